@@ -69,6 +69,13 @@ TEST(OrderOfEvents, LetsOperationsOverlapThatMeetAtOneMoment) {
         Judgement::ok);
 }
 
+TEST(OrderOfEvents, KeepsTheOrderOfOneProcessAtOneMoment) {
+    const std::string start = put(80, 1, "2") + ok(90, 1) + put(10, 0, "1") + ok(20, 0);
+    EXPECT_EQ(verdict_on(start + get(20, 0) + ok(30, 0)).judgement, Judgement::not_linearizable);
+    EXPECT_EQ(verdict_on(start + get(20, 0) + ok(30, 0, "1") + get(20, 2) + ok(30, 2)).judgement,
+              Judgement::ok);
+}
+
 TEST(OrderOfEvents, IsRefusedIfItIsUnknown) {
     const std::string untimed = R"({"p":3,"e":"invoke","f":"get","k":"x"})";
     EXPECT_TRUE(mentions(error_of(get(50, 0) + ok(60, 0, "1") + put(10, 1, "1") + untimed),

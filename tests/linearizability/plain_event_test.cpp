@@ -38,6 +38,7 @@ bool is_plain(const std::string& line) {
 TEST(PlainEvent, ReadsOnlyUsualLines) {
     const std::string put = R"({"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"x","v":"1"})";
     EXPECT_TRUE(is_plain(put));
+    EXPECT_TRUE(is_plain(R"({"p": 0, "e": "ok", "node": "n1", "v": [1, 2]})"));
     EXPECT_TRUE(is_plain(R"({"p":0,"e":"ok","r":false,"v":null})"));
     EXPECT_TRUE(is_plain(R"({"p":0,"e":"invoke","f":"cas","k":"x","v":["1",null]})"));
     for (std::size_t size = 0; size < put.size(); ++size)
@@ -47,7 +48,7 @@ TEST(PlainEvent, ReadsOnlyUsualLines) {
                                 R"({"p":0,"e":"ok","v":"\n"})",
                                 R"({"p":0,"e":"ok","v":1.5})",
                                 R"({"p":0,"e":"ok","v":01})",
-                                R"({"p":0,"e":"ok","z":1})",
+                                R"({"p":0,"e":"ok","z":1,"z":2})",
                                 R"({"p":0,"e":"ok","p":0})",
                                 R"({"p":0,"e":"invoke","r":true})",
                                 R"({"e":"ok"})",
@@ -67,12 +68,13 @@ TEST(PlainEvent, ReadsOnlyUsualLines) {
 
 // A blank after the brace makes a line unusual, but must not change what it means.
 TEST(PlainEvent, AgreesWithTheGeneralReader) {
-    constexpr std::array<const char*, 22> pieces = {
-        R"("p":0)",         R"("p":1)",     R"("e":"invoke")", R"("e":"invoke")", R"("e":"ok")",
-        R"("e":"info")",    R"("f":"put")", R"("f":"cas")",    R"("f":5)",        R"("k":"x")",
-        R"("k":3)",         R"("k":"")",    R"("v":"1")",      R"("v":[1,"2"])",  R"("v":null)",
-        R"("v":true)",      R"("t":4)",     R"("t":"4")",      R"("r":false)",    R"("id":7)",
-        R"("id":"\u0041")", R"("v":-3)"};
+    constexpr std::array<const char*, 26> pieces = {
+        R"( "k": 3)",   R"("node": "n1")", R"("i":1)",        R"("meta":1)", R"("p":0)",
+        R"("p":1)",     R"("e":"invoke")", R"("e":"invoke")", R"("e":"ok")", R"("e":"info")",
+        R"("f":"put")", R"("f":"cas")",    R"("f":5)",        R"("k":"x")",  R"("k":3)",
+        R"("k":"")",    R"("v":"1")",      R"("v":[1,"2"])",  R"("v":null)", R"("v":true)",
+        R"("t":4)",     R"("t":"4")",      R"("r":false)",    R"("id":7)",   R"("id":"\u0041")",
+        R"("v":-3)"};
     std::uint64_t plain = 0;
     std::uint64_t read = 0;
     for (std::uint64_t seed = 0; seed < 20'000 * test_scale() && !HasFailure(); ++seed) {

@@ -181,6 +181,34 @@ TEST(JudgeLog, ReadsElleHistories) {
     EXPECT_EQ(several("[1]").judgement, Judgement::not_linearizable);
 }
 
+TEST(JudgeLog, StartsListsWithTheInitialValue) {
+    const auto verdict = [](const char* initial, const std::string& seen) {
+        Log log = read(event(0, "invoke", "txn", "[[:append 3 2]]") +
+                       event(0, "ok", "txn", "[[:append 3 2]]") +
+                       event(0, "invoke", "txn", "[[:r 3 nil]]") +
+                       event(0, "ok", "txn", "[[:r 3 " + seen + "]]"));
+        log.initial = initial_value(initial, *log.store);
+        return judge_log(log, "", budget).value();
+    };
+    EXPECT_EQ(verdict("[]", "[2]").judgement, Judgement::ok);
+    EXPECT_EQ(verdict("[0 1]", "[0 1 2]").judgement, Judgement::ok);
+    EXPECT_EQ(verdict("[0 1]", "[2]").judgement, Judgement::not_linearizable);
+    for (const std::string& edge : verdict("[]", "[12]").edges)
+        EXPECT_EQ(edge.find("it saw"), std::string::npos) << edge;
+}
+
+TEST(JudgeLog, ReadsKeysAndErrorsInHistoryTxt) {
+    const auto judgement = [](const std::string& rest) {
+        const std::string text = "0 :invoke :write [0 3]\n0 :ok :write [0 3]\n" + rest;
+        return judge_log(read(text), "", budget).value().judgement;
+    };
+    EXPECT_EQ(judgement("0 :invoke :read [1 nil]\n0 :ok :read [1 nil]\n"), Judgement::ok);
+    EXPECT_EQ(judgement("0 :invoke :read [0 nil]\n0 :ok :read [0 nil]\n"),
+              Judgement::not_linearizable);
+    EXPECT_EQ(judgement("0 :invoke :cas [0 [3 4]]\n0 :fail :cas [0 [3 4]]\tno route (\n"),
+              Judgement::ok);
+}
+
 // Every release could still take effect later if its end were unknown. So the conflict needs all of
 // them, but they explain nothing.
 TEST(JudgeLog, ShowsOnlyTheTwoClientsThatHeldTheLock) {

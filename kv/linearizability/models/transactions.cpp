@@ -111,14 +111,19 @@ std::optional<Diagnostic> malformed_transaction(const Log& log, const Logged& lo
 
 namespace {
 
-// Returns the text of a list as the store holds it: "1 2 ". Other values remain as they are.
+// Both ends are marked, so that no item looks like a part of another.
+std::string item_text(const Datum& item) {
+    return fmt::format("[{}]", to_text(item));
+}
+
+// Returns the text of a list as the store holds it: "[1][2]". Other values remain as they are.
 Datum appended_text(const Datum& value, DataStore& store) {
     if (value.kind != Datum::Kind::list) return value;
     Datum text = value;
     text.items = {};
     text.kind = value.items.empty() ? Datum::Kind::nil : Datum::Kind::text;
     std::string items;
-    for (const Datum& item : value.items) items += to_text(item) + ' ';
+    for (const Datum& item : value.items) items += item_text(item);
     text.text = store.keep(items);
     return text;
 }
@@ -136,6 +141,7 @@ std::optional<Log> as_plain_operations(const Log& log) {
     }
     if (has_appends && has_writes) return std::nullopt;
     Log plain = log;
+    if (has_appends && log.initial) plain.initial = appended_text(*log.initial, *log.store);
     for (Logged& logged : plain.operations) {
         const Datum part = logged.argument.items[0];
         logged.f = is_append(part)                            ? "append"
@@ -145,7 +151,7 @@ std::optional<Log> as_plain_operations(const Log& log) {
         logged.key = log.store->keep(text_of(part.items[1]));
         logged.has_key = true;
         logged.argument = part.items[2];
-        if (is_append(part)) logged.argument.text = log.store->keep(to_text(part.items[2]) + ' ');
+        if (is_append(part)) logged.argument.text = log.store->keep(item_text(part.items[2]));
         if (is_append(part)) logged.argument.kind = Datum::Kind::text;
         if (logged.ending == Ending::ok) logged.result = logged.result.items[0].items[2];
         if (has_appends) logged.result = appended_text(logged.result, *log.store);

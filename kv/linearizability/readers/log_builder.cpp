@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
+#include <span>
 #include <utility>
 
 namespace whitewater::linearizability {
@@ -124,24 +126,58 @@ std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const Logge
     return std::nullopt;
 }
 
+namespace {
+
+struct Step {
+    bool is_call = false;
+    std::optional<std::uint32_t> process;  // if that has one operation at a time
+};
+
+// Returns the first process that ends an operation and then calls another one.
+std::optional<std::uint32_t> first_to_call_again(std::span<const Step> steps) {
+    if (steps.size() < 2) return std::nullopt;
+    std::set<std::uint32_t> seen;
+    for (const Step& step : steps)
+        if (step.process && !seen.insert(*step.process).second && step.is_call) return step.process;
+    return std::nullopt;
+}
+
+}  // namespace
+
 // Numbers the events again, so that among those with the same time, calls come first. Nobody knows
 // which came first, and a wrong guess could make a correct history look wrong.
+//
+// A process without IDs waits for each answer, so its own order is known. Between the calls and the
+// ends of the others, there is room for one such process.
 void LogBuilder::let_simultaneous_overlap() {
-    std::vector<bool> is_call(log_.events);
-    for (const Logged& operation : log_.operations) is_call[operation.called] = true;
+    const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
+                                     [](const LoggedEvent& event) { return !event.id.empty(); });
+    std::vector<Step> steps(log_.events);
+    for (const Logged& operation : log_.operations) {
+        const auto process = has_ids ? std::nullopt : std::optional(operation.process);
+        steps[operation.called] = {true, process};
+        if (operation.ending) steps[operation.ended] = {false, process};
+    }
     std::vector<std::uint32_t> numbers(log_.events);
     for (std::uint32_t from = 0, to = 0; from < log_.events; from = to) {
         while (to < log_.events && times_[to] == times_[from]) ++to;
+        const auto ordered = first_to_call_again({steps.data() + from, to - from});
+        const auto turn_of = [&ordered](const Step& step) {
+            if (ordered && step.process == ordered) return 1;
+            return step.is_call ? 0 : 2;
+        };
         std::uint32_t next = from;
-        for (const bool calls : {true, false})
+        for (const int turn : {0, 1, 2})
             for (std::uint32_t i = from; i < to; ++i)
-                if (is_call[i] == calls) numbers[i] = next++;
+                if (turn_of(steps[i]) == turn) numbers[i] = next++;
     }
     for (Logged& operation : log_.operations) {
         operation.called = numbers[operation.called];
         if (operation.ending) operation.ended = numbers[operation.ended];
     }
     for (Disturbance& disturbance : log_.disturbances) disturbance.at = numbers[disturbance.at];
+    std::sort(log_.operations.begin(), log_.operations.end(),
+              [](const Logged& a, const Logged& b) { return a.called < b.called; });
 }
 
 std::optional<Diagnostic> LogBuilder::place(const LoggedEvent& event) {

@@ -19,12 +19,14 @@ class PlainLine {
         event.column = 1;
         if (!skip('{')) return false;
         do {
-            const char field = take_field();
-            const bool is_new = field != '\0' && (seen_ & bit(field)) == 0;
+            Datum name;
             Datum value;
-            if (!is_new || !take_value(value) || !store_field(field, value, event)) return false;
-            seen_ |= bit(field);
-        } while (skip(','));
+            if (peek() != '"' || !take_string(name) || !skip_mark(':') || !take_value(value))
+                return false;
+            const char field = field_named(name.text);
+            if (field == '\0' ? !ignore_field(name.text) : !store_field(field, value, event))
+                return false;
+        } while (skip_mark(','));
         const bool has_result = (seen_ & bit('r')) != 0;
         if (has_result && event.type != LoggedEvent::Type::ok) return false;
         return skip('}') && at_ == line_.size() && (seen_ & bit('e')) != 0 &&
@@ -43,17 +45,25 @@ class PlainLine {
         return is_there;
     }
 
-    // Reads a field's name and the colon. Returns the name, `i` for "id", or '\0'.
-    char take_field() {
-        if (!skip('"')) return '\0';
-        const char name = peek();
-        const std::size_t size = name == 'i' && peek(1) == 'd' ? 2 : 1;
-        if (peek(size) != '"' || peek(size + 1) != ':') return '\0';
-        at_ += size + 2;
+    // Many programs write a blank after each comma and colon.
+    bool skip_mark(char expected) {
+        if (!skip(expected)) return false;
+        skip(' ');
+        return true;
+    }
+
+    // Returns the first letter of a field of events, or '\0' for any other.
+    static char field_named(std::string_view name) {
+        if (name.size() != 1) return name == "id" ? 'i' : '\0';
         constexpr std::uint32_t known =
-            bit('t') | bit('p') | bit('e') | bit('f') | bit('k') | bit('v') | bit('r') | bit('i');
-        const bool is_known = name >= 'a' && name <= 'z' && (known & bit(name)) != 0;
-        return is_known && (name == 'i') == (size == 2) ? name : '\0';
+            bit('t') | bit('p') | bit('e') | bit('f') | bit('k') | bit('v') | bit('r');
+        return name[0] >= 'a' && name[0] <= 'z' && (known & bit(name[0])) != 0 ? name[0] : '\0';
+    }
+
+    // Returns false for the header, and if the line may have this field twice.
+    bool ignore_field(std::string_view name) const {
+        const std::string_view quoted(name.data() - 1, name.size() + 2);
+        return name != "meta" && line_.find(quoted, at_) == std::string_view::npos;
     }
 
     bool take_value(Datum& value) {
@@ -88,18 +98,19 @@ class PlainLine {
     bool take_number(Datum& value) {
         constexpr std::size_t max_digits = 18;
         const std::size_t start = at_;
-        for (; is_digit(peek()); ++at_) value.integer = 10 * value.integer + (peek() - '0');
+        for (; is_digit(peek()) && at_ - start < max_digits; ++at_)
+            value.integer = 10 * value.integer + (peek() - '0');
         value.kind = Datum::Kind::integer;
         const bool has_leading_zero = line_[start] == '0' && at_ - start > 1;
         const bool goes_on = peek() != ',' && peek() != '}' && peek() != ']';
-        return !has_leading_zero && !goes_on && at_ - start <= max_digits;
+        return !has_leading_zero && !goes_on;
     }
 
     // Reads the two values of a cas.
     bool take_pair(Datum& value) {
         std::array<Datum, 2> items;
         ++at_;
-        if (peek() == '[' || !take_value(items[0]) || !skip(',')) return false;
+        if (peek() == '[' || !take_value(items[0]) || !skip_mark(',')) return false;
         if (peek() == '[' || !take_value(items[1]) || !skip(']')) return false;
         value.kind = Datum::Kind::list;
         value.items = store_.keep(Datum::Items(items.data(), items.size()));
@@ -113,8 +124,10 @@ class PlainLine {
         return line_.substr(start, at_ - start);
     }
 
-    // Returns false if the field has a value of the wrong kind.
-    bool store_field(char field, const Datum& value, LoggedEvent& event) const {
+    // Returns false if the field is repeated, or has a value of the wrong kind.
+    bool store_field(char field, const Datum& value, LoggedEvent& event) {
+        if ((seen_ & bit(field)) != 0) return false;
+        seen_ |= bit(field);
         const bool is_integer = value.kind == Datum::Kind::integer;
         const bool is_name = is_integer || value.kind == Datum::Kind::text;
         switch (field) {

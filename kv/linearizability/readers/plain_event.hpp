@@ -8,8 +8,8 @@
 namespace whitewater::linearizability {
 
 // Reads a line such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"x","v":"1"} without
-// building a map. Returns false for every line that is unusual: one with blanks, escapes, other
-// fields, or a mistake. The general parser has to read it.
+// building a map. Returns false for every line that is unusual: one with escapes, nested
+// values, or a mistake. The general parser has to read it.
 //
 // This takes a tenth of the time, and nearly all lines of long histories are of this form.
 bool read_plain_event(std::string_view line, int number, DataStore& store, LoggedEvent& event);

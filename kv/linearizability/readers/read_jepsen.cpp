@@ -114,7 +114,7 @@ Problem take_log_line(std::string_view line, int number, LogBuilder& builder) {
         return builder.wrong(number, "this is not a line of Jepsen's log");
     DataParser parser(line, Syntax::edn, *builder.log().store, number);
     if (is_logged) parser.skip(at + dash.size());
-    std::array<Datum, 5> said;  // one more than an operation has
+    std::array<Datum, 4> said;
     std::size_t count = 0;
     while (count < said.size() && parser.next(said[count])) ++count;
     if (Problem problem = parser.error(builder.log().file)) return problem;
@@ -126,10 +126,16 @@ Problem take_log_line(std::string_view line, int number, LogBuilder& builder) {
         event.f = name_in(said[2], builder);
         return builder.add(event);
     }
-    if (count > 4)
-        return builder.wrong(said[4], "an operation has only one value, so this is one too many");
     if (Problem problem = take_origin(said[1], said[0], builder, event)) return problem;
+    // An operation that went wrong may end with its error, which can be any text.
+    Datum extra;
+    extra.line = number;
+    const bool has_more = parser.next(extra) || parser.error(builder.log().file);
+    const bool has_failed = event.type == LoggedEvent::Type::fail;
+    if (has_more && !has_failed && event.type != LoggedEvent::Type::info)
+        return builder.wrong(extra, "an operation has only one value, so this is one too many");
     event.f = name_in(said[2], builder);
+    event.is_mismatch = is_logged && has_failed && !has_more && event.f == "cas";
     if (count > 3) {
         event.value = said[3];
         event.has_value = true;

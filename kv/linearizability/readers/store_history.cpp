@@ -63,9 +63,13 @@ Value value_of(const Datum& datum) {
     return text_of(datum);
 }
 
+bool is_of_jepsen(const Log& log) {
+    return log.format == Format::jepsen_edn || log.format == Format::etcd;
+}
+
 // Returns true if every value is [key value], as Jepsen's `independent` writes it.
 bool has_keys_in_values(const Log& log, StoreModel model) {
-    return log.format == Format::jepsen_edn && model == StoreModel::kv;
+    return is_of_jepsen(log) && model == StoreModel::kv;
 }
 
 class Translation {
@@ -159,7 +163,7 @@ class Translation {
         const Kind kind = *kind_named(logged.f);
         if (*logged.ending == Ending::info) return history_.abandon(id, now);
         if (*logged.ending == Ending::fail) {
-            const bool observed = log_.format == Format::etcd && kind == Kind::cas;
+            const bool observed = log_.format == Format::etcd && logged.is_mismatch;
             return history_.complete(id, observed ? Response::cas_failed() : Response::not_done(),
                                      now);
         }
@@ -208,8 +212,7 @@ std::optional<StoreModel> suggested_store_model(const Log& log) {
         std::all_of(log.operations.begin(), log.operations.end(),
                     [](const Logged& logged) { return kind_named(logged.f).has_value(); });
     if (!is_of_store) return std::nullopt;
-    if (log.format != Format::jepsen_edn)
-        return log.format == Format::etcd ? StoreModel::cas_register : StoreModel::kv;
+    if (!is_of_jepsen(log)) return StoreModel::kv;
     const bool has_keys =
         std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& logged) {
             const bool is_cas = logged.f == "cas";

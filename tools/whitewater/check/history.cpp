@@ -46,8 +46,8 @@ std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
 }
 
 void print_text(const Log& log, const LogVerdict& verdict) {
-    const std::string what =
-        fmt::format("{}  {} operations, model {}", log.file, log.operations.size(), verdict.model);
+    const std::string what = fmt::format(
+        "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     switch (verdict.judgement) {
         case Judgement::ok:
             print_out("linearizable      {}  ({})\n", what, verdict.path);
