@@ -179,6 +179,21 @@ class Partitions {
     std::optional<Partitioned> partitioned_;
 };
 
+// A watch without `for` ends with the steps. That is at once, unless something is still running.
+void check_last_watch(const std::vector<Step>& steps, std::vector<Warning>& found) {
+    const auto* watch = steps.empty() ? nullptr : std::get_if<Watch>(&steps.back().action);
+    if (watch == nullptr || watch->lasting || steps.back().depth > 0) return;
+    for (const Step& step : steps) {
+        const auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (std::holds_alternative<Load>(step.action) ||
+            std::holds_alternative<Chaos>(step.action) ||
+            (operation != nullptr && operation->outcomes.empty()))
+            return;
+    }
+    found.push_back(
+        {steps.back().at, "the steps end here, so this watches for no time; add 'for 1s'"});
+}
+
 }  // namespace
 
 std::vector<Warning> doubtful_steps(const Scenario& scenario) {
@@ -189,6 +204,7 @@ std::vector<Warning> doubtful_steps(const Scenario& scenario) {
         schedule.follow(step);
         partitions.follow(step);
     }
+    check_last_watch(scenario.steps, found);
     return found;
 }
 

@@ -59,6 +59,9 @@ struct NodeFinder {
 
 std::string missing_input(const Conditions& conditions, const Condition& condition,
                           Watch::Demand demand, Key key) {
+    const auto* count = std::get_if<MessageCount>(&condition.test);
+    if (count != nullptr && count->since > conditions.cluster.world().now())
+        return "it only counts from " + to_text(count->since);
     if (demand == Watch::Demand::never)
         return std::visit(NodeFinder{conditions, key}, condition.test);
     const bool is_about_loads = std::holds_alternative<LoadDone>(condition.test);

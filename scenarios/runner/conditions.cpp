@@ -67,7 +67,8 @@ struct Evaluator {
     }
     bool operator()(const TermIs& test) const {
         const auto base = at.named.terms.find(test.base);
-        const std::uint64_t term = test.term + (base == at.named.terms.end() ? 0 : base->second);
+        const std::uint64_t sum = test.term + (base == at.named.terms.end() ? 0 : base->second);
+        const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
         return all_of(at, test.who, key, [&](NodeId id) {
             return scenarios::holds(at.cluster.view(id).term.value, test.comparison, term);
         });

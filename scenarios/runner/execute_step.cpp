@@ -100,7 +100,9 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const auto& nodes = std::get<std::vector<NodeSet>>(chosen);
     active_faults_.note(fault, nodes, step);
     const std::optional<Unmatched> problem = injector_.perform(fault, nodes, step, key);
-    if (problem.has_value()) fail(step, *problem);
+    if (!problem.has_value()) return;
+    fail(Verdict::expectation, step, "selector", problem->sentence);
+    failure_->where = problem->at;
 }
 
 void StepRunner::execute(const Administration&, const Step& step) {

@@ -226,7 +226,7 @@ std::string StepRunner::what_is_running() const {
 }
 
 void StepRunner::fail(const Step& step, const Unmatched& unmatched) {
-    fail(Verdict::expectation, step, "selector", unmatched.sentence);
+    fail(Verdict::expectation, step, "selector", unmatched.sentence + active_faults_.clause());
     failure_->where = unmatched.at;
 }
 

@@ -25,6 +25,11 @@ void expect_warning(std::string_view text, std::string_view place, std::string_v
     EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
 }
 
+TEST(Warnings, NameAWatchThatEndsAtOnce) {
+    expect_warning("never leader\n", "1:1", "no time");
+    EXPECT_TRUE(warnings("chaos calm for 20s\nnever leaders > 2\n").empty());
+}
+
 TEST(Warnings, NameSettingsWithWhichNobodyCanLead) {
     expect_warning("nodes 3\nraft election 150ms..150ms\nheal\n", "2:1", "150ms..300ms");
     expect_warning("raft heartbeat 200ms\nheal\n", "1:1", "200ms apart");

@@ -59,6 +59,24 @@ TEST(Vacuity, NothingIsDoneIfNoLoadHasStarted) {
     EXPECT_EQ(play("nodes 3\nstop load\nwait 1s\n").warnings.size(), 1U);
 }
 
+TEST(Vacuity, MessagesAreNotCountedBeforeTheirTime) {
+    expect_vacuous("wait 1s\nalways messages any = 0 since 100s for 1s\n", "counts from 100.000s");
+    expect_passed("wait 1s\nalways messages request = 0 since 1500ms for 1s\n");
+}
+
+TEST(Vacuity, AHugeTermDoesNotWrapAround) {
+    const RunResult result = play(
+        "await converged within 5s\nlet t = term of leader\n"
+        "expect term of leader > t + 18446744073709551615\n");
+    EXPECT_EQ(result.verdict, Verdict::expectation);
+}
+
+TEST(Vacuity, ASelectorWithoutANodeNamesTheFaults) {
+    const RunResult result = play("isolate all\nwait 1s\ncrash leader\n");
+    EXPECT_NE(complaint(result).find("no leader at 1.000s, with 'isolate all'"), std::string::npos)
+        << complaint(result);
+}
+
 TEST(Vacuity, AClauseOfChaosMustHaveATurn) {
     const std::string chaos = "nodes 3\nchaos for 2s\n    crash 1 nodes every 2s..9s for 100ms";
     expect_vacuous(chaos + "\n", "the chaos ends before its first turn");
