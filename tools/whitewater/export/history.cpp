@@ -130,6 +130,9 @@ std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::stri
             next_text < trace.texts.size() && trace.texts[next_text].seq == event.seq;
         const std::string_view text = has_text ? trace.texts[next_text].text : std::string_view();
         if (auto wrong = is_end ? writer.end(event, text) : writer.call(event, text)) return wrong;
+        if (lines.size() < 65'536) continue;
+        out(lines);
+        lines.clear();
     }
     if (writer.operations() == 0)
         return Diagnostic{{file, 0, 0, 1},
