@@ -43,13 +43,15 @@ class RunWriter {
         return event.kind == static_cast<sim::Kind>(kind);
     }
 
-    // A fault that ends by itself is the cause of its end.
+    // The end of a fault needs no step if its cause is the fault itself, or the chaos that drew it.
     void find_durations() {
+        std::map<std::uint64_t, const Record*> beginnings;  // by ordinal
         for (const Record& event : trace_.records) {
-            if (event.kind != sim::Kind::fault_off || event.cause == 0) continue;
-            const Record& cause = trace_.records[event.cause - 1];
-            if (cause.kind == sim::Kind::fault_on && cause.a == event.a)
-                durations_[cause.seq] = event.time - cause.time;
+            if (event.kind == sim::Kind::fault_on) beginnings[event.a] = &event;
+            if (event.kind != sim::Kind::fault_off) continue;
+            const Record& on = *beginnings.at(event.a);
+            if (event.cause == on.seq || event.cause == on.cause)
+                durations_[on.seq] = event.time - on.time;
         }
     }
 

@@ -101,10 +101,11 @@ void Shrinker::find_earlier_failure() {
 
 void Shrinker::write_plainly(Loads loads) {
     const std::vector<Step>& steps = best_.scenario.steps;
-    const bool has_load = std::any_of(steps.begin(), steps.end(), [](const Step& step) {
-        return std::holds_alternative<Load>(step.action);
+    const bool is_random = std::any_of(steps.begin(), steps.end(), [](const Step& step) {
+        return std::holds_alternative<Load>(step.action) ||
+               std::holds_alternative<Chaos>(step.action);
     });
-    if (loads == Loads::written_out && !has_load) return;
+    if (loads == Loads::written_out && !is_random) return;
     if (executor_.is_interrupted()) return;
     const sim::Trace trace = executor_.record(best_.scenario);
     if (const auto plain = plain_steps(best_.scenario, trace, best_.finding, loads))

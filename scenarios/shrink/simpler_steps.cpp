@@ -51,6 +51,7 @@ class StepVariants {
     // Simplifies each kind of step that has something to simplify.
     void simplify(const FaultStep& fault) {
         if (fault.lasting) change<FaultStep>([](FaultStep& f) { f.lasting.reset(); });
+        if (fault.is_precaution) change<FaultStep>([](FaultStep& f) { f.is_precaution = false; });
         simplify_nodes(fault);
         if (const auto* on = std::get_if<OnMachines>(&fault.fault))
             if (const auto* crash = std::get_if<Crash>(&on->fault)) simplify_crash(*crash);
@@ -69,6 +70,7 @@ class StepVariants {
             });
     }
     void simplify(const Load& load) {
+        if (load.is_precaution) change<Load>([](Load& l) { l.is_precaution = false; });
         if (load.keys > 1) change<Load>([](Load& l) { l.keys = 1; });
         if (load.mix.size() > 1)
             for (std::size_t i = 0; i < load.mix.size(); ++i)
