@@ -1,21 +1,35 @@
 // Draws whole scenarios at random: the cluster, its settings, its faults, and its load.
-#pragma once
-
-#include <cstdint>
-#include <string>
-
-#include "scenarios/language/scenario.hpp"
-
-namespace whitewater::scenarios {
-
-// Returns the scenario for this seed, which also runs with it. A correct Raft passes, although the
-// run may be vacuous.
 //
 // Each scenario leaves out most kinds of faults, and repeats the others at its own pace. Together,
 // such scenarios find more than a single one with all faults, where each hides the consequences of
 // the others (Groce et al., "Swarm Testing", 2012).
-//
-// If `mutation` names a planted bug, the Raft has it.
-Scenario random_scenario(std::uint64_t seed, const std::string& mutation = {});
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/swarm/draws.hpp"
+
+namespace whitewater::scenarios {
+
+// The parts that all scenarios of a swarm have in common. By default, there are none.
+struct Swarm {
+    Scenario base;            // its steps stay, and random ones are added
+    std::set<Setting> fixed;  // these keep the value that they have in `base`
+    Duration min_election;    // the shortest election timeout that the Raft can work with
+};
+
+// Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step
+// of the base expects something that the random faults prevent.
+Scenario random_scenario(std::uint64_t seed, const Swarm& swarm = {});
+
+// Return the two parts of such a scenario. The steps are text, and the last one is a `wait`.
+Setup random_setup(const Draws& draws, const Swarm& swarm);
+std::string random_steps(const Draws& draws, const Setup& setup);
+
+// Returns how long a request and its answer usually take at most, with a sync on each side.
+Duration round_trip(const Setup& setup);
 
 }  // namespace whitewater::scenarios

@@ -13,8 +13,10 @@ namespace {
 
 // Returns the first scenario that fails, up to this seed.
 std::optional<Scenario> first_failure(std::uint64_t last, const std::string& mutation = {}) {
+    Swarm swarm;
+    if (!mutation.empty()) swarm.base.setup.mutation = mutation;
     for (std::uint64_t seed = 1; seed <= last; ++seed) {
-        Scenario scenario = random_scenario(seed, mutation);
+        Scenario scenario = random_scenario(seed, swarm);
         const Verdict verdict = run_here(scenario, {}).verdict;
         if (verdict != Verdict::passed && verdict != Verdict::vacuous) return scenario;
     }
@@ -43,6 +45,20 @@ TEST(Swarm, DrawsManyKindsOfClusters) {
     EXPECT_EQ(sizes, (std::set<std::uint32_t>{1, 2, 3, 4, 5, 6, 7}));
     EXPECT_GT(without_pre_vote, 50U);
     EXPECT_LT(idle, 50U);
+}
+
+TEST(Swarm, KeepsTheStepsAndFixedSettingsOfItsBase) {
+    Swarm swarm;
+    swarm.base = parse("raft batch 7\nwait 1s\ncrash n5\n", "base").value();
+    swarm.fixed = {Setting::raft_batch};
+    std::set<std::uint32_t> sizes;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Scenario scenario = random_scenario(seed, swarm);
+        sizes.insert(scenario.setup.nodes);
+        EXPECT_EQ(scenario.setup.raft.batch, 7U);
+        EXPECT_NE(print(scenario).find("\ncrash      n5\n"), std::string::npos) << print(scenario);
+    }
+    EXPECT_EQ(sizes, (std::set<std::uint32_t>{5, 6, 7}));
 }
 
 class FindsAPlantedBug : public ::testing::TestWithParam<const char*> {};

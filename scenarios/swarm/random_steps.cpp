@@ -1,0 +1,152 @@
+// Draws a load and phases of faults. All times are in proportion to the election timeout.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// The faults of one phase.
+class FaultDraw {
+  public:
+    FaultDraw(const Draws& draws, const Setup& setup)
+        : draws_(draws), setup_(setup), timeout_(setup.raft.election.min) {}
+
+    // Returns steps that take about this long.
+    std::string steps(Duration lasting) {
+        add_machine_faults();
+        add_clock_faults();
+        add_message_faults();
+        if (setup_.nodes > 1) add_link_faults();
+        std::string text;
+        if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
+        if (draws_["aimed"].one_in(4)) return text + aimed_crashes(draws_["aimed"], lasting);
+        return text + fmt::format("wait {}\n", to_text(lasting));
+    }
+
+  private:
+    // Adds the clause to one of `rarity` phases.
+    void add(std::string_view name, std::uint64_t rarity, const std::string& fault) {
+        const Draws draws = draws_[name];
+        if (!draws.one_in(rarity)) return;
+        const Duration every = draws["every"].any_of({timeout_ / 2, timeout_ * 2, timeout_ * 5});
+        const Duration lasting = draws["for"].any_of(
+            {microseconds(100), round_trip(setup_), every / 2, every / 2, every, timeout_ * 3});
+        clauses_ += fmt::format("    {} every {} for {} just in case\n", fault,
+                                to_text(draws["every"].around(every)),
+                                to_text(draws["for"].around(lasting)));
+    }
+
+    std::string some_nodes(std::string_view name) const {
+        const std::uint32_t half = std::max(setup_.nodes / 2, 1U);
+        return fmt::format("1..{} nodes", draws_[name].any_of({1U, half, half, setup_.nodes}));
+    }
+    std::string some_time(std::string_view name) const {
+        const Draws draws = draws_[name];
+        return to_text(draws.around(draws.any_of({round_trip(setup_), timeout_, timeout_ * 3})));
+    }
+    std::string some_messages(std::string_view name) const {
+        return fmt::format(
+            "{} {}",
+            draws_[name]["kind"].any_of({"any", "any", "append_entries", "append_entries_reply",
+                                         "request_vote", "request_vote_reply", "reply"}),
+            draws_[name]["share"].any_of({"5%..30%", "30%..70%", "100%"}));
+    }
+
+    void add_machine_faults() {
+        add("crash", 3, "crash " + some_nodes("crash"));
+        add("crash leader", 5, "crash leader");
+        add("power cut", 12, "crash all");
+        add("pause", 8, "pause " + some_nodes("pause"));
+        add("pause leader", 10, "pause leader");
+    }
+
+    void add_clock_faults() {
+        const Duration jump = timeout_ * draws_["jump"].any_of({1, 3, 1'000});
+        add("jump", 6,
+            fmt::format("clock {0} offset -{1}..{1}", some_nodes("jump"), to_text(jump)));
+        add("drift", 16, "clock drift -50%..50%");
+        add("freeze", 12, "clock freezes");
+    }
+
+    void add_message_faults() {
+        add("drop", 5, "drop " + some_messages("drop"));
+        add("hold", 4, "hold " + some_messages("hold"));
+        add("duplicate", 6, "duplicate " + some_messages("duplicate"));
+        add("delay", 10, "delay " + some_messages("delay") + " by " + some_time("delay"));
+    }
+
+    void add_link_faults() {
+        const std::string node = fmt::format("n{}", draws_["node"].between(1, setup_.nodes));
+        add("partition", 4, "partition any");
+        add("isolate leader", 4, "partition isolate leader");
+        add("isolate", 10, "partition isolate " + node);
+        add("cut", 6, "cut 1..3 links");
+        add("slow", 8, "slow 1..3 links by " + some_time("slow"));
+        if (setup_.nodes >= 3) add("bridge", 12, "partition bridge " + node);
+    }
+
+    // A crash at a random time rarely falls between a write and its sync. These wait for it.
+    std::string aimed_crashes(const Draws& draws, Duration lasting) const {
+        const Duration every = two_digits(draws["every"].any_of({timeout_ / 2, timeout_ * 2}));
+        const std::string wait = "wait " + to_text(every / 2);
+        return fmt::format(
+            "repeat {0} times\n"
+            "    crash {1} {2} #{3} just in case\n    {4}\n"
+            "    restart all just in case\n    {4}\n{4}\n",
+            lasting.us / every.us, draws["who"].any_of({"one of all", "one of all", "majority"}),
+            draws["when"].any_of({"after write", "after sync", "after send"}), draws.between(1, 3),
+            wait);
+    }
+
+    Draws draws_;
+    const Setup& setup_;
+    Duration timeout_;
+    std::string clauses_;
+};
+
+// From many clients on one key to a request every few election timeouts. Few loads are large,
+// because many short runs find more than a few long ones.
+std::string random_load(const Draws& draws, const Setup& setup, Duration lasting) {
+    if (setup.clients == 0 || draws.one_in(12)) return {};
+    const char* mix =
+        draws["mix"].any_of({"put 100%", "put 50% get 50%", "put 20% get 80%", "append 60% get 40%",
+                             "put 30% get 40% append 10% cas 10% delete 10%"});
+    const int operations = draws["large"].one_in(30) ? 4'000 : draws.any_of({3, 50, 150, 400});
+    const Duration pause = std::min(lasting * setup.clients / operations, lasting / 3);
+    return fmt::format("load {} {} on {} keys every {} for {} just in case\n",
+                       setup.clients == 1 ? "c1" : fmt::format("c1..c{}", setup.clients), mix,
+                       draws["keys"].any_of({1, 1, 3, 20}), to_text(draws.around(pause)),
+                       to_text(lasting));
+}
+
+}  // namespace
+
+std::string random_steps(const Draws& draws, const Setup& setup) {
+    if (draws["idle"].one_in(100) && setup.clients > 0 && setup.raft.heartbeat >= milliseconds(20))
+        return "load c1 put 50% get 50% on 1 keys every 60s for 130s just in case\nwait 130s\n";
+    std::string text;
+    Duration total;
+    const auto next_length = [&](const Draws& phase) {
+        const Duration lasting = two_digits(setup.raft.election.min * phase.between(8, 30));
+        total = total + lasting;
+        return lasting;
+    };
+    const auto add_quiet_phase = [&](const Draws& phase) {
+        text += fmt::format("wait {}\n", to_text(next_length(phase)));
+    };
+    const auto add_faults = [&](const Draws& phase) {
+        text += FaultDraw(phase, setup).steps(next_length(phase));
+    };
+    if (draws["quiet start"].one_in(4)) add_quiet_phase(draws["quiet start"]);
+    add_faults(draws["first"]);
+    if (draws["quiet"].one_in(4)) add_quiet_phase(draws["quiet"]);
+    if (draws["second"].one_in(3)) add_faults(draws["second"]);
+    return random_load(draws["load"], setup, two_digits(total)) + text;
+}
+
+}  // namespace whitewater::scenarios
