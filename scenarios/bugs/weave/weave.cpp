@@ -78,6 +78,12 @@ std::vector<Token> tokens_of(std::string_view code) {
     return tokens;
 }
 
+// A statement ends in a semicolon, or in the blocks around one. `x == Index{}` is an expression.
+bool is_statement(std::vector<Token> tokens) {
+    while (!tokens.empty() && tokens.back().text == "}") tokens.pop_back();
+    return tokens.empty() || tokens.back().text == ";";
+}
+
 // -- Bug files ------------------------------------------------------------------------------------
 
 // One change of a bug file: `removed` stands between `before` and `after`, and `added` replaces it.
@@ -226,10 +232,7 @@ class Weaver {
             edit.number == 0 ? "::whitewater::bugs::planted != 0"
                              : "::whitewater::bugs::planted == " + std::to_string(edit.number);
         const std::string added = "\n#line " + change.line + "\n" + change.added;
-        const std::vector<Token> removed = tokens_of(change.removed);
-        const bool is_statement =
-            removed.empty() || removed.back().text == ";" || removed.back().text == "}";
-        if (is_statement)
+        if (is_statement(tokens_of(change.removed)))
             return "{ if (" + planted + ") {" + added + "} else {" + correct + "\n} }";
         return "((" + planted + ") ? (" + added + ") : (" + correct + "))";
     }
