@@ -96,6 +96,7 @@ whitewater_layer(scenarios FOLDER scenarios/runner
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
+whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
 whitewater_layer(testing FOLDER scenarios/testing
   LINKS whitewater::shrink whitewater::swarm whitewater::trace)
 target_include_directories(whitewater_testing PUBLIC $<INSTALL_INTERFACE:include>)  # whitewater.h

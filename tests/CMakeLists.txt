@@ -57,6 +57,10 @@ add_test(NAME Tree.BreakCheckersKnowsTheCheckers WORKING_DIRECTORY ${CMAKE_SOURC
   COMMAND tools/break_checkers --list)
 set_tests_properties(Tree.BreakCheckersKnowsTheCheckers PROPERTIES LABELS source)
 
+add_test(NAME Tree.EquivalentMutantsExist WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  COMMAND tools/mutants/run --list)
+set_tests_properties(Tree.EquivalentMutantsExist PROPERTIES LABELS source)
+
 whitewater_test(source LINKS whitewater::base)
 whitewater_test(base LINKS whitewater::base)
 whitewater_test(sim WITHOUT sim/trace LINKS whitewater::sim whitewater::trace)
@@ -73,6 +77,7 @@ whitewater_test(language LINKS whitewater::language)
 whitewater_test(scenarios LINKS planted_bugs whitewater::scenarios)
 whitewater_test(shrink LINKS planted_bugs whitewater::shrink)
 whitewater_test(swarm LINKS planted_bugs whitewater::shrink whitewater::swarm)
+whitewater_test(budgets LINKS whitewater::budgets)
 whitewater_test(testing LINKS planted_bugs whitewater::testing)
 add_library(hostile_adapter MODULE guest/hostile/adapter.cpp)
 target_link_libraries(hostile_adapter PRIVATE whitewater::warnings)
@@ -119,6 +124,11 @@ set_tests_properties(readme PROPERTIES LABELS source)
 add_test(NAME output COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/output/check
   $<TARGET_FILE:whitewater> ${CMAKE_CURRENT_BINARY_DIR}/output)
 set_tests_properties(output PROPERTIES LABELS tools)
+
+# A campaign survives signals, and GNU parallel can spread it.
+add_test(NAME explore COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/explore/check
+  $<TARGET_FILE:whitewater> ${CMAKE_CURRENT_BINARY_DIR}/explore)
+set_tests_properties(explore PROPERTIES LABELS tools TIMEOUT 300)
 
 # The replay page, in a browser. WHITEWATER_SKIP_PAGE=1 skips these tests.
 add_executable(live_states ${CMAKE_CURRENT_SOURCE_DIR}/replay/live_states.cpp)

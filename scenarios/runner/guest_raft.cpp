@@ -44,11 +44,22 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
     return {};
 }
 
+std::set<Setting> GuestRaft::fixed_settings() const {
+    std::set<Setting> fixed{Setting::log};
+    if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
+    if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
+    return fixed;
+}
+
+Duration GuestRaft::min_election_timeout() const {
+    return milliseconds(adapter_.functions().min_election_timeout_ms);
+}
+
 std::set<std::string> GuestRaft::adapt(Scenario& scenario) const {
     std::set<std::string> changes;
     RaftSettings& raft = scenario.setup.raft;
     if (!adapter_.supports(WW_SUPPORTS_READS)) raft.reads = ReadMode::log;
-    const Duration least = milliseconds(adapter_.functions().min_election_timeout_ms);
+    const Duration least = min_election_timeout();
     if (raft.election.min < least) {
         const Duration longer = least - raft.election.min;
         raft.election = {raft.election.min + longer, raft.election.max + longer};

@@ -23,6 +23,9 @@ class GuestRaft {
 
     // Returns why it can't run the scenario; empty if it can.
     std::string obstacle(const Scenario& scenario) const;
+    // Returns the settings that it can't switch.
+    std::set<Setting> fixed_settings() const;
+    Duration min_election_timeout() const;
     // Changes the settings that it needs to be different. Returns a sentence for each change.
     std::set<std::string> adapt(Scenario& scenario) const;
 

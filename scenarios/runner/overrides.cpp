@@ -78,8 +78,8 @@ std::vector<Diagnostic> errors_in_steps(const Scenario& scenario) {
 
 }  // namespace
 
-std::vector<Diagnostic> override_setup(Scenario& scenario,
-                                       const std::vector<std::string>& settings) {
+std::vector<Diagnostic> override_setup(Scenario& scenario, const std::vector<std::string>& settings,
+                                       std::set<Setting>* named) {
     for (const std::string& setting : settings) {
         std::string line = setting;
         const std::size_t equals = line.find('=');
@@ -101,8 +101,10 @@ std::vector<Diagnostic> override_setup(Scenario& scenario,
             return {diagnostic};
         }
         for (const SetupLine& written : parsed.value().source.setup)
-            for (const Setting one : written.settings)
+            for (const Setting one : written.settings) {
                 copy(one, parsed.value().setup, scenario.setup);
+                if (named != nullptr) named->insert(one);
+            }
     }
     return settings.empty() ? std::vector<Diagnostic>() : errors_in_steps(scenario);
 }

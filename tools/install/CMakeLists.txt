@@ -25,7 +25,7 @@ install(FILES whitewater-config.cmake
 # The other layers
 install(TARGETS whitewater_sim whitewater_trace whitewater_raft whitewater_kv whitewater_language
   whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm whitewater_testing
-  EXPORT simulator ARCHIVE DESTINATION lib)
+  whitewater_budgets EXPORT simulator ARCHIVE DESTINATION lib)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/sim ${PROJECT_SOURCE_DIR}/raft ${PROJECT_SOURCE_DIR}/kv
   ${PROJECT_SOURCE_DIR}/scenarios DESTINATION include/whitewater
   FILES_MATCHING PATTERN "*.hpp" PATTERN whitewater.h
@@ -42,10 +42,12 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios/library/ DESTINATION share/whi
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/guests DESTINATION share/whitewater
   PATTERN __pycache__ EXCLUDE)
 foreach(folder scenarios scenarios/testing tools/whitewater tools/whitewater/server_logs
-    kv/linearizability/readers)
+    tools/whitewater/explore kv/linearizability/readers)
   install(FILES ${PROJECT_SOURCE_DIR}/${folder}/README.md
     DESTINATION share/whitewater/docs/${folder})
 endforeach()
+install(FILES ${PROJECT_SOURCE_DIR}/tools/whitewater/explore/MACHINES.md
+  DESTINATION share/whitewater/docs/tools/whitewater/explore)
 install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/whitewater)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/whitewater RENAME copyright)
 

@@ -9,6 +9,9 @@ namespace whitewater::tools {
 using Words = std::vector<std::string>;
 
 int run_command(const Words& words);
+int explore_command(const Words& words);
+int merge_command(const Words& words);
+int replay_command(const Words& words);
 int shrink_command(const Words& words);
 int show_command(const Words& words);
 int list_command(const Words& words);

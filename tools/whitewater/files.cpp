@@ -17,7 +17,7 @@ namespace whitewater::tools {
 
 namespace {
 
-Diagnostic about(const std::string& name, const char* what) {
+Diagnostic system_error_of(const std::string& name, const char* what) {
     Diagnostic diagnostic;
     diagnostic.place = {name, 0, 0, 1};
     diagnostic.message = fmt::format("{}: {}", what, std::strerror(errno));
@@ -28,7 +28,7 @@ Diagnostic about(const std::string& name, const char* what) {
 
 Result<Bytes> read_file(const std::string& name) {
     std::FILE* file = std::fopen(name.c_str(), "rb");
-    if (file == nullptr) return about(name, "cannot open the file");
+    if (file == nullptr) return system_error_of(name, "cannot open the file");
     Bytes bytes;
     std::error_code unknown_size;  // of a pipe, for example
     const auto size = std::filesystem::file_size(name, unknown_size);
@@ -38,7 +38,7 @@ Result<Bytes> read_file(const std::string& name) {
     while ((got = std::fread(block, 1, sizeof block, file)) > 0)
         bytes.insert(bytes.end(), block, block + got);
     const bool failed = std::ferror(file) != 0;
-    const Diagnostic why = failed ? about(name, "cannot read the file") : Diagnostic();
+    const Diagnostic why = failed ? system_error_of(name, "cannot read the file") : Diagnostic();
     std::fclose(file);
     if (failed) return why;
     return bytes;

@@ -85,21 +85,39 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
     return "there is no such scenario" + hint_for(chosen, names);
 }
 
+// Does the same for a path.
+std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files) {
+    std::error_code none;
+    if (!fs::is_directory(path, none)) {
+        files.push_back({path, path});
+        return "";
+    }
+    const Words names = names_in(path);
+    for (const std::string& name : names) {
+        const std::string file = (fs::path(path) / name).string().append(extension);
+        files.push_back({file, file, true});
+    }
+    return names.empty() ? "no file in this folder ends in .scenario" : "";
+}
+
 }  // namespace
 
 Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
     std::vector<ScenarioFile> files;
     std::vector<Diagnostic> errors;
     for (const std::string& word : words) {
-        if (!word.starts_with('@')) {
-            files.push_back({word, word});
-            continue;
-        }
-        const std::string problem = add_from_library(word, files);
+        const std::string problem =
+            word.starts_with('@') ? add_from_library(word, files) : add_from_path(word, files);
         if (!problem.empty()) errors.push_back({{word, 0, 0, 1}, problem, ""});
     }
     if (!errors.empty()) return errors;
     return files;
+}
+
+Words paths_of(const std::vector<ScenarioFile>& files) {
+    Words paths;
+    for (const ScenarioFile& file : files) paths.push_back(file.path);
+    return paths;
 }
 
 }  // namespace whitewater::tools

@@ -19,12 +19,14 @@ inline constexpr std::string_view about_names =
 struct ScenarioFile {
     std::string name;               // for output: the path as given, or a name that starts with @
     std::string path;               // where the file is
-    bool is_from_a_folder = false;  // chosen by @FOLDER or @all, not by its own name
+    bool is_from_a_folder = false;  // chosen by its folder or by @all, not by its own name
 };
 
-// Returns the files that the words of a command line stand for: a path, @FOLDER/NAME for one
-// scenario of the library, @FOLDER for all scenarios in a folder, or @all. Sorts the scenarios of a
-// folder by name. Returns an error for each name that is not in the library.
+// Returns the files that the words of a command line stand for: the path of a file or a folder,
+// @FOLDER/NAME for one scenario of the library, @FOLDER for all scenarios in a folder, or @all.
+// Sorts the scenarios of a folder by name. Returns an error for each name or folder without any.
 Result<std::vector<ScenarioFile>> find_scenarios(const Words& words);
+
+Words paths_of(const std::vector<ScenarioFile>& files);
 
 }  // namespace whitewater::tools

@@ -32,6 +32,12 @@ struct Subcommand {
 
 constexpr std::array subcommands = {
     Subcommand{"run", "run scenarios and check the results", run_command, WithoutReader::goes_on},
+    Subcommand{"explore", "search many random runs for failures, and shrink them", explore_command,
+               WithoutReader::goes_on},
+    Subcommand{"merge", "print one report for the shards of a search", merge_command,
+               WithoutReader::goes_on},
+    Subcommand{"replay", "repeat a saved failure with today's code", replay_command,
+               WithoutReader::goes_on},
     Subcommand{"shrink", "find the shortest scenario that fails in the same way", shrink_command,
                WithoutReader::goes_on},
     Subcommand{"show", "print a trace as text: one event per line, one column per node",

@@ -63,6 +63,10 @@ std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors) {
     return count_of(parsed, is_alias ? "most" : "limit", errors).value_or(0);
 }
 
+std::string text_of(const Parsed& parsed, const char* option) {
+    return parsed.options.count(option) == 0 ? "" : parsed.options[option].as<std::string>();
+}
+
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
                                       std::vector<Diagnostic>& errors) {
     const auto count = scenarios::read_count(parsed.options[option].as<std::string>());

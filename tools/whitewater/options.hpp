@@ -40,6 +40,9 @@ void add_limit_option(boost::program_options::options_description& options, std:
 // Returns the value of --limit or --most. If it is not a number, adds an error and returns 0.
 std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors);
 
+// Returns the value of an option that is a string; empty if it was not given.
+std::string text_of(const Parsed& parsed, const char* option);
+
 // Returns the value of the option. If it is not a whole number, adds an error and returns nullopt.
 // REQUIRES: the option is a string, and was given or has a default.
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,

@@ -38,6 +38,18 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
 
 }  // namespace
 
+std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
+    settings.insert(settings.end(), more.begin(), more.end());
+    setup = settings;
+    return extract_inert_faults(setup, inert);
+}
+
+SimulationOptions without_setup(SimulationOptions options) {
+    std::erase_if(options.settings, [](const std::string& s) { return !s.starts_with("inert="); });
+    options.setup.clear();
+    return options;
+}
+
 void add_simulation_options(po::options_description& options) {
     const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     options.add_options()("jobs,j", text("N"),
@@ -61,10 +73,9 @@ void add_simulation_options(po::options_description& options) {
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
     const po::variables_map& given = parsed.options;
     std::vector<Diagnostic> errors;
-    if (given.count("set") != 0) options.settings = given["set"].as<Words>();
-    options.setup = options.settings;
-    if (const auto error = extract_inert_faults(options.setup, options.inert))
-        errors.push_back(*error);
+    if (given.count("set") != 0)
+        if (const auto error = options.add_settings(given["set"].as<Words>()))
+            errors.push_back(*error);
     read_counts(parsed, options, errors);
     if (given.count("known") != 0) {
         const Words known = given["known"].as<Words>();
@@ -88,9 +99,14 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                    : Guest::start(given["raft-command"].as<std::string>(), needs);
     if (!guest) return report_errors(guest.errors());
     options.guest = std::move(guest.value());
+    if (scenarios.empty()) return std::nullopt;
     scenarios = options.guest->runnable(std::move(scenarios));
     if (scenarios.empty()) return exit_code(Verdict::vacuous);
     return std::nullopt;
+}
+
+Diagnostic unnamed_raft(const std::string& file, const std::string& raft) {
+    return about(file, fmt::format("this tested {}: name it with --raft or --raft-command", raft));
 }
 
 scenarios::RunOptions run_options(const SimulationOptions& options) {

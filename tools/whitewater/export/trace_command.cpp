@@ -47,10 +47,6 @@ struct TraceCommandOptions {
     std::string output;  // empty: standard output
 };
 
-Diagnostic about(const char* option, std::string message) {
-    return {{option, 0, 0, 1}, std::move(message), ""};
-}
-
 po::options_description trace_options() {
     po::options_description options("options");
     options.add_options()("to", po::value<std::string>()->value_name("FORMAT"),

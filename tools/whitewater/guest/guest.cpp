@@ -20,10 +20,6 @@ namespace whitewater::tools {
 
 namespace {
 
-Diagnostic about(const char* option, std::string message) {
-    return {{option, 0, 0, 1}, std::move(message), ""};
-}
-
 std::string digits_of(std::uint64_t hash) {
     return fmt::format("{:08x}", hash >> 32);
 }

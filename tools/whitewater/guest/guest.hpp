@@ -32,6 +32,7 @@ class Guest {
     // Returns the option that names this guest: "--raft ./mine_adapter.so".
     const std::string& option() const { return option_; }
 
+    const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 

@@ -39,12 +39,9 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
     const po::variables_map& given = parsed.options;
     options.seeds = seeds_given(given, errors);
-    const auto read = [&given](const char* name, std::string& file) {
-        if (given.count(name) != 0) file = given[name].as<std::string>();
-    };
-    read("trace", options.trace_file);
-    read("html", options.html_file);
-    read("junit", options.junit_file);
+    options.trace_file = text_of(parsed, "trace");
+    options.html_file = text_of(parsed, "html");
+    options.junit_file = text_of(parsed, "junit");
     options.json = given.count("json") != 0;
     options.explain = given.count("explain") != 0;
     options.twice = given.count("twice") != 0;
@@ -59,9 +56,7 @@ std::vector<Diagnostic> clashes(const po::variables_map& given,
     for (const char* name : {"trace", "html", "junit"})
         if (given.count(name) != 0)
             outputs.push_back({std::string("--") + name, given[name].as<std::string>()});
-    Words inputs;
-    for (const ScenarioFile& file : files) inputs.push_back(file.path);
-    return output_errors(inputs, outputs);
+    return output_errors(paths_of(files), outputs);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "tools/whitewater/check/judge.hpp"
 #include "tools/whitewater/explanation_text.hpp"
 #include "tools/whitewater/files.hpp"
+#include "tools/whitewater/output/file_writer.hpp"
 #include "tools/whitewater/output/print.hpp"
 #include "tools/whitewater/replay_page.hpp"
 
@@ -54,29 +55,36 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     }
     if (!options_.trace_file.empty())
         write_trace(binary, fmt::format("{}{} events", run, result.figures.records));
-    if (!options_.html_file.empty()) write_page(result, reproduction, binary, run);
+    if (!options_.html_file.empty())
+        tools::write(options_.html_file, page_of_run(binary, result, reproduction),
+                     run + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& binary, const std::string& remark) const {
     const std::string& file = options_.trace_file;
     if (!file.ends_with(".jsonl")) return tools::write(file, as_text(ByteView(binary)), remark);
-    tools::write(file, sim::to_jsonl(trace_in(binary)), remark);
-}
-
-void RunFiles::write_page(const RunResult& result, const std::string& reproduction,
-                          const Bytes& binary, const std::string& run) const {
-    ReplayReport report;
-    report.verdict = result.verdict;
-    report.findings = result.findings;
-    report.explanation = explanation_of(trace_in(binary)).sentences;
-    report.reproduction = reproduction;
-    tools::write(options_.html_file, replay_page(binary, report), run + "open it in a browser");
+    // The text repeats each value that was read, so it may be far larger than the trace.
+    FileWriter writer(file);
+    sim::write_jsonl(trace_in(binary), [&writer](std::string_view text) { writer.write(text); });
+    if (const std::string problem = writer.commit(); !problem.empty())
+        return print_unwritten(problem);
+    print_err("wrote {} ({})\n", file, remark);
 }
 
 std::string RunFiles::unwritten() const {
     if (written_.has_value() || !are_wanted()) return {};
     const bool has_both = !options_.trace_file.empty() && !options_.html_file.empty();
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
+}
+
+std::string page_of_run(const Bytes& binary, const RunResult& result,
+                        const std::string& reproduction) {
+    ReplayReport report;
+    report.verdict = result.verdict;
+    report.findings = result.findings;
+    report.explanation = explanation_of(trace_in(binary)).sentences;
+    report.reproduction = reproduction;
+    return replay_page(binary, report);
 }
 
 kv::Explanation explanation_of(const sim::Trace& trace) {

@@ -35,13 +35,15 @@ class RunFiles {
 
   private:
     void write_trace(const Bytes& binary, const std::string& remark) const;
-    void write_page(const scenarios::RunResult& result, const std::string& reproduction,
-                    const Bytes& binary, const std::string& run) const;
 
     const RunCommandOptions& options_;
     Recordings& recordings_;
     std::optional<Rank> written_;
 };
+
+// Returns the replay page for a run and its binary trace.
+std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
+                        const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

@@ -2,25 +2,35 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "tools/whitewater/run/run_scenarios.hpp"
+#include "tools/whitewater/run/seeds.hpp"
 #include "tools/whitewater/run/tally.hpp"
 
 namespace whitewater::tools {
 
-// Each scenario is a test case, whatever the number of its seeds.
 class JunitReport {
   public:
-    explicit JunitReport(const RunCommandOptions& options) : options_(options) {}
+    struct Failure {
+        scenarios::Verdict verdict{};
+        std::string message;
+        std::string details;  // may have several lines
+    };
 
+    // `raft` names the Raft under test; empty: ours.
+    explicit JunitReport(const std::string& raft) : raft_(raft.empty() ? "whitewater" : raft) {}
+
+    // Adds a test case.
+    void add(const std::string& name, const std::vector<Failure>& failures);
+    // Adds a scenario as one test case, whatever the number of its seeds.
     void add(const scenarios::Scenario& scenario, const Seeds& seeds, const SeedTally& tally);
 
-    // Writes the file for --junit, if there is one.
-    void write() const;
+    // Writes the file, unless its name is empty.
+    void write(const std::string& file) const;
 
   private:
-    const RunCommandOptions& options_;
+    std::string raft_;
     std::string cases_;
     std::uint64_t count_ = 0;
     std::uint64_t failures_ = 0;

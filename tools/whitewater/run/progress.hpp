@@ -13,9 +13,11 @@ namespace whitewater::tools {
 // Prints nothing unless standard error is a terminal. Call clear() before you print something else.
 class ProgressLine {
   public:
+    static bool is_visible() { return isatty(STDERR_FILENO) != 0; }
+
     void show(const std::string& text) {
-        if (isatty(STDERR_FILENO) == 0) return;
-        print_err_bytes("\r" + printable(text) + " ");
+        if (!is_visible()) return;
+        print_err_bytes("\r" + printable(text) + " \033[K");
         is_shown_ = true;
     }
     void clear() {

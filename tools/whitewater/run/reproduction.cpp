@@ -51,4 +51,11 @@ std::string command_to_run(const RunCommandOptions& options, const std::string& 
     return command;
 }
 
+std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
+                                 std::uint64_t seed) {
+    RunCommandOptions run;
+    static_cast<SimulationOptions&>(run) = without_setup(options);
+    return command_to_run(run, file, {seed, seed});
+}
+
 }  // namespace whitewater::tools

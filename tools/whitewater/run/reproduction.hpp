@@ -14,5 +14,8 @@ std::string shell_word(const std::string& word);
 // quoted for a shell.
 std::string command_to_run(const RunCommandOptions& options, const std::string& file,
                            const Seeds& seeds);
+// Does the same for a scenario that Whitewater wrote, which already has the settings.
+std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
+                                 std::uint64_t seed);
 
 }  // namespace whitewater::tools

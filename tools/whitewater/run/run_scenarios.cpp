@@ -38,7 +38,7 @@ class Runner {
         for (const std::string& signature : options_.known)
             if (!known_found_.contains(signature))
                 print_err("no run had the known finding '{}'\n", signature);
-        junit_.write();
+        junit_.write(options_.junit_file);
         return exit_code(worst_.verdict());
     }
 
@@ -89,7 +89,7 @@ class Runner {
         const Outcome outcome = *pool_.next();
         ScenarioAnswer answer = answer_of(outcome);
         RunResult& result = answer.result;
-        if (options_.guest != nullptr) result.raft = options_.guest->title_and_hash();
+        result.raft = options_.raft();
         ignore_known(result, options_.known);  // also if the worker died
         known_found_.insert(result.known.begin(), result.known.end());
         const bool has_failed =
@@ -269,7 +269,7 @@ class Runner {
     scenarios::WorstFinding worst_;
     Recordings recordings_{options_};
     RunFiles files_{options_, recordings_};
-    JunitReport junit_{options_};
+    JunitReport junit_{options_.guest == nullptr ? "" : options_.guest->title()};
     Pool pool_ = pool();
     std::size_t current_ = 0;  // the index of the scenario whose runs are being printed
     std::set<std::string> known_found_;

@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "scenarios/language/vocabulary.hpp"
+#include "tools/whitewater/files.hpp"
 
 namespace whitewater::tools {
 
@@ -19,10 +20,6 @@ std::optional<std::uint64_t> number(std::string_view text) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
     return value;
-}
-
-Diagnostic about(const std::string& option, std::string message) {
-    return {{option, 0, 0, 1}, std::move(message), ""};
 }
 
 }  // namespace

@@ -18,6 +18,7 @@ namespace whitewater::tools {
 struct Seeds {
     std::uint64_t first = 1;
     std::uint64_t last = 1;
+    friend bool operator==(const Seeds&, const Seeds&) = default;
 };
 
 // Add --seed and --seeds, and return what was given. Both at once are a mistake.

@@ -75,12 +75,8 @@ class Shrink {
         print_err("shrunk from {} events to {}, in {} runs\n", events_at_first_, shrunk.events,
                   shrunk.runs);
         if (output_.empty()) return;
-        RunCommandOptions run;
-        static_cast<SimulationOptions&>(run) = options_;
-        std::erase_if(run.settings, [](const std::string& s) { return !s.starts_with("inert="); });
-        const std::uint64_t seed = shrunk.scenario.setup.seed;
-        print_out("{} steps; reproduce with\n  {} --explain\n", shrunk.scenario.steps.size(),
-                  command_to_run(run, output_, {seed, seed}));
+        print_out("{} steps; reproduce with\n  {}\n", shrunk.scenario.steps.size(),
+                  command_to_run_saved(options_, output_, shrunk.scenario.setup.seed));
     }
 
     const SimulationOptions& options_;
@@ -98,9 +94,10 @@ int shrink_command(const Words& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater shrink [OPTION]... FAILURE",
-        "Finds the shortest scenario that fails in the same way. FAILURE is the trace of a failed "
-        "run, or\na scenario; then the first seed that fails counts. The scenario that it writes "
-        "repeats the\nfailure without chance: each fault and each operation has its own line.\n" +
+        "Finds the shortest scenario that fails in the same way. FAILURE is the folder or the "
+        "trace "
+        "of a failed run, or a scenario; then the first seed that fails counts. In the result, "
+        "each fault and each operation has its own line.\n" +
             std::string(about_names)};
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 
@@ -110,24 +107,17 @@ int shrink_command(const Words& words) {
     if (parsed.files.size() > 1)
         errors.push_back({{"FAILURE", 0, 0, 1}, "shrink one failure at a time", ""});
     if (!errors.empty()) return report_errors(errors);
-    std::string output;
-    if (parsed.options.count("output") != 0) output = parsed.options["output"].as<std::string>();
+    const std::string output = text_of(parsed, "output");
     if (!output.empty())
         if (const auto clashes = output_errors(parsed.files, {{"--output", output}});
             !clashes.empty())
             return report_errors(clashes);
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
     if (!file) return report_errors(file.errors());
-    options.known.merge(file.value().known);
     std::vector<scenarios::Scenario> runnable{file.value().scenario};
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
     file.value().scenario = std::move(runnable.front());
-    if (!file.value().raft.empty() && options.guest == nullptr)
-        return report_errors({{{parsed.files.front(), 0, 0, 1},
-                               fmt::format("this run tested {}: name it with --raft or "
-                                           "--raft-command",
-                                           file.value().raft),
-                               ""}});
+    if (const auto error = adopt_options(file.value(), options)) return report_errors({*error});
     catch_interrupts();
     return Shrink(options, output).run(file.value());
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
@@ -24,10 +25,6 @@ namespace {
 // The number of seeds that are tried at a time.
 constexpr std::uint64_t batch = 64;
 
-Diagnostic about(const std::string& place, std::string message) {
-    return {{place, 0, 0, 1}, std::move(message), ""};
-}
-
 // A trace holds its scenario and its seed.
 Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
                                     const std::optional<Seeds>& seeds) {
@@ -39,10 +36,26 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     if (!scenario) return scenario.errors();
     const std::uint64_t seed = trace.value().seed;
     const std::vector<std::string>& known = trace.value().known;
-    return FailureFile{std::move(scenario.value()),
-                       {seed, seed},
-                       trace.value().raft,
-                       {known.begin(), known.end()}};
+    FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
+    failure.scenario.setup.seed = seed;
+    failure.saved.raft = trace.value().raft;
+    failure.saved.options.known = {known.begin(), known.end()};
+    return failure;
+}
+
+Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
+                                     const std::optional<Seeds>& seeds) {
+    if (!folder.has(failure_files::verdict))
+        return about(folder.path(),
+                     "this is no failure's folder; a campaign has them in failures/");
+    const Result<SavedVerdict> saved = folder.read_verdict();
+    if (!saved) return saved.errors();
+    Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
+    if (!failure) return failure;
+    failure.value().saved = saved.value();
+    if (folder.has(failure_files::trace))
+        failure.value().trace_file = folder.file(failure_files::trace);
+    return failure;
 }
 
 Seeds seeds_of(const Scenario& scenario) {
@@ -61,9 +74,11 @@ bool has_failed(const Scenario& scenario, const RunResult& result) {
 
 Result<FailureFile> read_failure(const std::string& word, const Words& setup,
                                  const std::optional<Seeds>& seeds) {
+    if (std::error_code none; std::filesystem::is_directory(word, none))
+        return read_from_folder(FailureFolder(word), setup, seeds);
     const Result<std::vector<ScenarioFile>> files = find_scenarios({word});
     if (!files) return files.errors();
-    if (files.value().size() != 1) return about(word, "shrink one scenario at a time");
+    if (files.value().size() != 1) return about(word, "name one scenario at a time");
     const ScenarioFile& file = files.value().front();
     const Result<Bytes> bytes = read_file(file.path);
     if (!bytes) return bytes.errors();
@@ -83,6 +98,16 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
     if (!is_trace) failure.value().seeds = seeds.value_or(seeds_of(scenario));
     return failure;
+}
+
+std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options) {
+    if (!file.saved.raft.empty() && options.guest == nullptr)
+        return unnamed_raft(file.scenario.source.file, file.saved.raft);
+    const VerdictOptions& saved = file.saved.options;
+    options.known.insert(saved.known.begin(), saved.known.end());
+    options.strict |= saved.strict;
+    if (!options.max_events) options.max_events = saved.max_events;
+    return options.add_settings(saved.settings);
 }
 
 std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Executor& executor) {

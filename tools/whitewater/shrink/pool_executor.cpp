@@ -18,6 +18,18 @@ constexpr std::uint64_t batch = 16;
 
 }  // namespace
 
+RunResult result_alone(const Scenario& scenario, const SimulationOptions& options) {
+    const Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
+    RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
+    result.raft = options.raft();
+    ignore_known(result, options.known);  // also if the worker died
+    return result;
+}
+
+Bytes trace_alone(const Scenario& scenario, const SimulationOptions& options) {
+    return trace_of({scenario}, run_options(options), {0, scenario.setup.seed, nullptr});
+}
+
 void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
                        const std::function<bool(const RunResult&)>& next) {
     if (scenarios.empty()) return;
@@ -46,9 +58,7 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
 }
 
 sim::Trace PoolExecutor::record(const Scenario& scenario) {
-    const std::vector<Scenario> only{scenario};
-    const Bytes binary =
-        trace_of(only, tools::run_options(options_), {0, scenario.setup.seed, nullptr});
+    const Bytes binary = trace_alone(scenario, options_);
     return binary.empty() ? sim::Trace() : trace_in(binary);
 }
 

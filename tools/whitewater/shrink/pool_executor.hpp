@@ -10,6 +10,12 @@
 
 namespace whitewater::tools {
 
+// Run the scenario with its own seed in a new process. The binary trace is empty if the first event
+// ends the process.
+scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
+                                  const SimulationOptions& options);
+Bytes trace_alone(const scenarios::Scenario& scenario, const SimulationOptions& options);
+
 class PoolExecutor : public scenarios::Executor {
   public:
     // `report` is called from time to time while scenarios run. Both must outlive this object.

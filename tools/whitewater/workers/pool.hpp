@@ -41,6 +41,9 @@ struct PoolOptions {
 // Returns the number of cores that this process may use.
 unsigned available_cores();
 
+// Runs the task for one seed in a new process.
+Outcome outcome_alone(const Task& task, const Assignment& assignment);
+
 class Pool {
   public:
     // The outcomes come in the order of `work`. REQUIRES: no two neighbors have the same scenario.

@@ -74,12 +74,6 @@ Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions&
     };
 }
 
-Outcome outcome_alone(const Task& task, const Assignment& assignment) {
-    Pool pool({{assignment.scenario, assignment.seed, assignment.seed}}, task,
-              {.is_interrupted = assignment.should_stop});
-    return *pool.next();
-}
-
 }  // namespace
 
 Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {

@@ -11,7 +11,7 @@ namespace whitewater::tools {
 
 // How to run each seed.
 struct ScenarioTask {
-    scenarios::RunOptions options;  // without seed, trace, recording, and callbacks
+    scenarios::RunOptions options;  // without seed, trace, and callbacks
     bool is_twice = false;          // run each seed twice and compare the runs
     bool is_recorded = false;       // return the trace, too
 };

@@ -41,6 +41,12 @@ void write_all(int to, ByteView bytes) {
     }
 }
 
+// An exception must not unwind the copy of the main process's stack, which would kill other
+// workers.
+Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
+    return task(assignment);
+}
+
 }  // namespace
 
 // The memory that both processes see.
@@ -101,7 +107,7 @@ void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
     Assignment assignment{seeds.scenario, seeds.first,
                           [this] { return page_->should_stop.load(); }};
     for (;; ++assignment.seed) {
-        const Bytes answer = task(assignment);
+        const Bytes answer = answer_or_abort(task, assignment);
         std::array<std::uint8_t, size_bytes> size{};
         store_le<std::uint64_t>(answer.size(), size.data());
         write_all(answers, size);

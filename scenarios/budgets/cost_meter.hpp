@@ -1,0 +1,35 @@
+// Counts the needless work of one run. It sees only the events, so it works for every Raft.
+//
+//     CostMeter meter(scenario.setup);
+//     run(scenario, {.recording = &meter});
+//     const Costs costs = meter.costs();
+#pragma once
+
+#include "scenarios/budgets/meters.hpp"
+
+namespace whitewater::scenarios {
+
+class CostMeter : public sim::Sink {
+  public:
+    // `setup` must outlive the meter.
+    explicit CostMeter(const Setup& setup) : situation_(setup) {}
+    CostMeter(const CostMeter&) = delete;
+
+    void on_record(const sim::Record& event, std::string_view text) override {
+        if (event.node != nobody && !is_client(event.node)) {
+            elections_.follow(event);
+            replication_.follow(event);
+        }
+        situation_.follow(event, text);
+    }
+    void on_fact(const sim::Fact&) override {}
+
+    const Costs& costs() const { return situation_.costs; }
+
+  private:
+    meters::Situation situation_;
+    meters::Elections elections_{situation_};
+    meters::Replication replication_{situation_};
+};
+
+}  // namespace whitewater::scenarios

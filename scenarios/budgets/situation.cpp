@@ -1,0 +1,73 @@
+// Follows the roles of the servers, and decides when the cluster is healthy.
+#include "scenarios/budgets/meters.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+
+namespace whitewater::scenarios::meters {
+
+using kv::TraceKind;
+using sim::Kind;
+
+namespace {
+
+// The trace records a repair as a fault, but never its end.
+bool is_repair(std::string_view fault) {
+    return fault.starts_with("heal") || fault.starts_with("release") ||
+           fault.starts_with("restart") || fault.starts_with("resume") || fault.ends_with("mends");
+}
+
+bool has_good_clocks(const Setup& setup) {
+    const Range<Ratio> drift = setup.clock.drift;
+    return drift.min >= Ratio::percent(-2) && drift.max <= Ratio::percent(2);
+}
+
+bool is_reliable(const NetworkSettings& network) {
+    return network.loss == Ratio{} && network.duplicate == Ratio{} && network.reorder == Ratio{};
+}
+
+}  // namespace
+
+Situation::Situation(const Setup& its_setup)
+    : setup(its_setup),
+      longest_round((longest_latency(setup) + setup.disk.sync.max) * 2),
+      servers_(setup.machines() + 1) {
+    for (Server& server : servers_) server.is_punctual = has_good_clocks(setup);
+    note_disturbance(Time{});
+}
+
+void Situation::follow(const sim::Record& event, std::string_view text) {
+    if (event.node == nobody) return follow_faults(event, text);
+    if (is_client(event.node)) return;
+    Server& server = servers_[event.node.value];
+    if (is(event, TraceKind::committed)) {
+        server.committed = event.a;
+    } else if (is(event, TraceKind::role_changed)) {
+        server.role = static_cast<raft::Role>(event.label);
+        server.role_began = event.time;
+    } else if (is(event, TraceKind::recovered) || is(event, TraceKind::term_changed)) {
+        server.term = event.term;
+    } else if (event.kind == Kind::pause ||
+               (event.kind == Kind::clock_changed && event.cause != 0)) {
+        server.is_punctual = false;
+    } else if (event.kind == Kind::crash || event.kind == Kind::boot) {
+        server.role = raft::Role::follower;
+        down_.insert(event.node);
+        if (event.kind == Kind::boot) down_.erase(event.node);
+        note_disturbance(event.time);
+    }
+}
+
+void Situation::follow_faults(const sim::Record& event, std::string_view text) {
+    if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
+    if (event.kind == Kind::fault_on && !is_repair(text)) faults_.insert(event.a);
+    if (event.kind == Kind::fault_off) faults_.erase(event.a);
+    note_disturbance(event.time);
+}
+
+void Situation::note_disturbance(Time now) {
+    const bool has_good_settings = is_reliable(setup.network) && has_good_clocks(setup) &&
+                                   setup.raft.heartbeat + longest_round < setup.raft.election.min;
+    const bool can_recover = has_good_settings && faults_.empty() && down_.is_empty();
+    healthy_from_ = can_recover ? now + setup.raft.election.max * 3 : Time::never();
+}
+
+}  // namespace whitewater::scenarios::meters

@@ -1,0 +1,224 @@
+// `whitewater explore`, `merge`, and `replay`, as people use them.
+#include <filesystem>
+
+#include "tests/tools/support.hpp"
+#include "tools/whitewater/explore/records.hpp"
+#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/output/file_calls.hpp"
+
+namespace whitewater::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string new_folder(const std::string& name = "out") {
+    const std::string folder = temporary_file(name);
+    fs::remove_all(folder);
+    return folder;
+}
+
+std::string contents(const std::string& file) {
+    return std::string(as_text(read_file(file).value()));
+}
+
+std::string without(std::string text, const std::string& part) {
+    for (std::size_t at = 0; (at = text.find(part)) != std::string::npos;)
+        text.erase(at, part.size());
+    return text;
+}
+
+CommandResult explore(Words words, const Words& more = {}) {
+    words.insert(words.end(), more.begin(), more.end());
+    return result_of(explore_command, words);
+}
+
+void expect_result(const CommandResult& result, int code, const std::string& part) {
+    const std::string all = result.out + result.err;
+    EXPECT_EQ(result.code, code) << all;
+    EXPECT_NE(all.find(part), std::string::npos) << part << "\nis not in\n" << all;
+}
+
+const Words with_a_bug = {"--swarm", "--set", "mutation=no_dedup",
+                          "--seeds", "1..40", "--no-shrink"};
+
+// Returns the folder of a shrunk failure.
+std::string found_failure() {
+    const std::string out = new_folder();
+    const CommandResult found =
+        explore({"--swarm", "--set", "mutation=no_dedup", "--fail-fast", "--out", out});
+    expect_result(found, 1, ", 1 failed\n");
+    return fs::directory_iterator(out + "/failures")->path();
+}
+
+TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
+    const CommandResult result = explore({"--swarm", "--seeds", "1..3000", "--out", new_folder()});
+    expect_result(result, 0, "passed: 3000 runs");
+    EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
+}
+
+TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
+    const std::string folder = found_failure();
+    for (const char* name : {"/failure.scenario", "/plain.scenario", "/shrunk.scenario"})
+        expect_result(result_of(run_command, {folder + name}), 1, "safety: exactly_once");
+    EXPECT_EQ(result_of(check_command, {folder + "/failure.trace"}).code, 1);
+    EXPECT_TRUE(contents(folder + "/REPRODUCE").starts_with("whitewater run " + folder));
+    EXPECT_TRUE(fs::exists(folder + "/replay.html"));
+    EXPECT_EQ(result_of(shrink_command, {folder}).out, contents(folder + "/shrunk.scenario"));
+}
+
+TEST(Explore, DoesNotDependOnTheNumberOfJobs) {
+    const auto results = [](const char* jobs) {
+        const std::string out = new_folder();
+        const std::string report = explore(with_a_bug, {"--out", out, "--jobs", jobs}).out;
+        return report + contents(out + "/results.jsonl");
+    };
+    EXPECT_EQ(results("1"), results("3"));
+}
+
+TEST(Explore, ResumesWhereverItsLogEnds) {
+    const std::string out = new_folder();
+    const std::string report = explore(with_a_bug, {"--out", out}).out;
+    const std::string log = contents(out + "/results.jsonl");
+    for (const std::size_t size : {std::size_t{0}, log.size() / 2, log.size() - 1, log.size()}) {
+        fs::resize_file(out + "/results.jsonl", size);
+        fs::remove_all(out + "/failures");
+        EXPECT_EQ(explore({"--resume", out, "--no-shrink"}).out, report);
+        EXPECT_EQ(contents(out + "/results.jsonl"), log);
+        EXPECT_TRUE(fs::exists(out + "/failures"));
+    }
+    expect_result(explore({"--resume", out, "--seeds", "2..9"}), 2, "other seeds");
+    expect_result(explore(with_a_bug, {"--out", out}), 2, "--resume");
+}
+
+TEST(Explore, DoesNotPassIfItsDiskIsFull) {
+    const std::string out = new_folder();
+    file_calls().write = [left = 5](int to, const void* bytes, std::size_t size) mutable {
+        errno = ENOSPC;
+        return --left > 0 ? FileCalls().write(to, bytes, size) : -1;
+    };
+    expect_result(explore({"--swarm", "--seeds", "1..20", "--out", out}), 8, "No space left");
+    file_calls() = FileCalls();
+    expect_result(explore({"--resume", out}), 0, "passed: 20 runs");
+}
+
+TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
+    const std::string folder = new_folder("scenarios");
+    fs::create_directory(folder);
+    const auto result = [&](const std::string& text, const Words& more = {}) {
+        write_bytes(folder + "/a.scenario", as_bytes("nodes 3\n" + text));
+        return explore({folder, "--seeds", "1..30", "--out", new_folder()}, more);
+    };
+    expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run of");
+    expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0, "were vacuous");
+    expect_result(result("expect leaders = 9\n", {"--swarm"}), 7, "every run of");
+}
+
+TEST(Explore, ReportsAPlannedFailureAndGoesOn) {
+    const std::string junit = temporary_file("xml");
+    expect_result(explore({"--swarm", "--seeds", "1..5", "--planned-failure", "--fail-fast"},
+                          {"--junit", junit, "--out", new_folder()}),
+                  5, "FAILED  expectation: 6 runs");
+    EXPECT_NE(contents(junit).find(R"(tests="2" failures="1")"), std::string::npos);
+}
+
+TEST(Explore, NamesTheSeedOfACrash) {
+    ::setenv("HOSTILE", "crash", 1);
+    const std::string out = new_folder();
+    expect_result(explore({"--swarm", "--seeds", "7..9", "--raft", HOSTILE_ADAPTER},
+                          {"--no-shrink", "--out", out}),
+                  1, "first seed 7: the process crashed");
+    ::unsetenv("HOSTILE");
+    expect_result(explore({"--resume", out}), 2, "name it with --raft");
+}
+
+TEST(Explore, JudgesBudgetsOverAllRuns) {
+    const std::string out = new_folder();
+    ASSERT_EQ(explore({"--swarm", "--seeds", "1..100", "--out", out}).code, 0);
+    const auto result = [&](std::uint64_t slow_runs) {
+        std::string log;
+        for (RunRecord record; ++record.run.seed <= 100; log += to_json(record))
+            record.costs.back() = {record.run.seed <= slow_runs ? 500U : 0U, 500 / record.run.seed};
+        write_bytes(out + "/results.jsonl", as_bytes(log));
+        return result_of(merge_command, {out});
+    };
+    expect_result(result(1), 0, "passed");
+    expect_result(result(2), 5, "budget: slow_reads");
+}
+
+TEST(Explore, RefusesBadOptions) {
+    expect_result(explore({}), 2, "--swarm");
+    expect_result(explore({"--swarm", "--shard", "0/4"}), 2, "1/4 to 4/4");
+    expect_result(explore({"--swarm", "--shard", "1/4", "--seeds", "1..3"}), 2, "more shards");
+    expect_result(explore({"--swarm", "--for", "60"}), 2, "30s");
+    expect_result(explore({"--swarm", "--set", "mutation=none_such"}), 2, "no mutation");
+    expect_result(explore({"--resume", new_folder()}), 2, "campaign.json");
+}
+
+TEST(Merge, ReportsLikeOneCampaign) {
+    const std::string whole = new_folder();
+    const std::string report = without(explore(with_a_bug, {"--out", whole}).out, whole);
+    Words shards;
+    for (const std::string number : {"3", "1", "2"})
+        explore(with_a_bug,
+                {"--shard", number + "/3", "--out", shards.emplace_back(new_folder(number))});
+    CommandResult merged = result_of(merge_command, shards);
+    for (const std::string& shard : shards) merged.out = without(merged.out, shard);
+    EXPECT_EQ(merged.code, 1);
+    EXPECT_EQ(merged.out, report);
+    expect_result(result_of(merge_command, {shards[0], shards[0]}), 2, "the same shard");
+    expect_result(result_of(merge_command, {shards[0], whole}), 2, "another number of shards");
+}
+
+TEST(Merge, DoesNotPassIfRunsAreMissing) {
+    const std::string out = new_folder();
+    ASSERT_EQ(explore({"--swarm", "--seeds", "1..9", "--shard", "2/3", "--out", out}).code, 0);
+    expect_result(result_of(merge_command, {out}), 8, "no folder has shard 1, 3 of 3");
+    const std::string log = contents(out + "/results.jsonl");
+    fs::resize_file(out + "/results.jsonl", log.size() - 1);
+    expect_result(result_of(merge_command, {out}), 8, "is unfinished");
+    write_bytes(out + "/results.jsonl", as_bytes(log.substr(log.find('\n') + 1)));
+    expect_result(result_of(merge_command, {out}), 2, "results.jsonl:1:1: ");
+}
+
+TEST(Merge, SurvivesDamageToEveryByte) {
+    const std::string out = new_folder();
+    explore({"--swarm", "--seeds", "3", "--planned-failure", "--for", "1h", "--out", out});
+    for (const std::string& file : {out + "/campaign.json", out + "/results.jsonl"}) {
+        const std::string text = contents(file);
+        for (std::size_t at = 0; at < text.size(); ++at) {
+            for (const char other : {'0', '9', '-', '"', '[', '\n', '\x1b'}) {
+                write_bytes(file, as_bytes(std::string(text).replace(at, 1, 1, other)));
+                const CommandResult result = result_of(merge_command, {out});
+                ASSERT_TRUE(result.code == 5 || (result.code == 2 && result.err.starts_with(out)))
+                    << contents(file) << result.out << result.err;
+            }
+        }
+        write_bytes(file, as_bytes(text));
+    }
+}
+
+TEST(Replay, SaysHowFarARunHasDrifted) {
+    const std::string folder = found_failure();
+    const CommandResult same = result_of(replay_command, {folder});
+    expect_result(same, 1, "decisions: ");
+    EXPECT_EQ(same.out.find("is missing"), std::string::npos) << same.out;
+    expect_result(result_of(replay_command, {folder + "/failure.trace"}), 1, "decisions: ");
+    expect_result(result_of(replay_command, {folder, "--set", "network loss=20%"}), 1,
+                  "is missing");
+}
+
+TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
+    const std::string folder = found_failure();
+    const auto repair = [&folder](const char* name) {
+        write_bytes(folder + name,
+                    as_bytes(without(contents(folder + name), "mutation   no_dedup")));
+    };
+    repair("/failure.scenario");
+    repair("/plain.scenario");
+    expect_result(result_of(replay_command, {folder}), 1, "but a simpler one does");
+    repair("/shrunk.scenario");
+    expect_result(result_of(replay_command, {folder}), 0, "the failure is gone");
+}
+
+}  // namespace
+}  // namespace whitewater::tools
