@@ -64,6 +64,13 @@ function(whitewater_precompile target)
     target_precompile_headers(whitewater_base PRIVATE
       <algorithm> <functional> <map> <memory> <optional> <set> <string> <variant> <vector>
       <fmt/format.h>)
+  elseif(target STREQUAL whitewater_language)  # its variants take two seconds in each source
+    target_precompile_headers(${target} PRIVATE scenarios/language/scenario.hpp)
+  elseif(target MATCHES "_(scenarios|shrink|swarm|budgets|testing)$")
+    target_precompile_headers(${target} REUSE_FROM whitewater_language)
+  elseif(target STREQUAL whitewater_tools)
+    target_precompile_headers(${target} PRIVATE
+      <boost/program_options.hpp> ${PROJECT_SOURCE_DIR}/scenarios/runner/run.hpp)
   else()
     target_precompile_headers(${target} REUSE_FROM whitewater_base)
   endif()

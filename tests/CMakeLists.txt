@@ -18,6 +18,14 @@ target_compile_options(test_support PRIVATE -O0)
 if(WHITEWATER_PRECOMPILED_HEADERS)
   target_precompile_headers(test_support PRIVATE
     <algorithm> <map> <set> <string> <vector> <fmt/format.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
+  # The same for tests of scenarios. A library needs a source, so it gets an empty one.
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(scenario_headers STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+  target_link_libraries(scenario_headers PRIVATE
+    whitewater::base whitewater::warnings rapidcheck GTest::gtest)
+  target_compile_options(scenario_headers PRIVATE -O0)
+  target_precompile_headers(scenario_headers PRIVATE
+    <gtest/gtest.h> ${PROJECT_SOURCE_DIR}/scenarios/runner/run.hpp)
 endif()
 
 # Adds the program LAYER_tests and labels its tests LAYER. It contains every source in FOLDER (by
@@ -37,7 +45,10 @@ function(whitewater_test layer)
   target_compile_options(${layer}_tests PRIVATE -O0)
   target_link_libraries(${layer}_tests PRIVATE
     ${ARG_LINKS} test_support whitewater::warnings rapidcheck GTest::gtest GTest::gtest_main)
-  if(WHITEWATER_PRECOMPILED_HEADERS)
+  if(WHITEWATER_PRECOMPILED_HEADERS
+      AND ARG_LINKS MATCHES "::(language|scenarios|shrink|budgets|testing|tools)")
+    target_precompile_headers(${layer}_tests REUSE_FROM scenario_headers)
+  elseif(WHITEWATER_PRECOMPILED_HEADERS)
     target_precompile_headers(${layer}_tests REUSE_FROM test_support)
   endif()
   gtest_discover_tests(${layer}_tests PROPERTIES LABELS ${layer} DISCOVERY_TIMEOUT 60)
