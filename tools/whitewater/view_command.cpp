@@ -24,7 +24,7 @@ namespace {
 // Returns the default name of the page: "run.html" for "run.trace" and "run.trace.jsonl".
 std::string page_name(std::string name) {
     for (const std::string_view ending : {".jsonl", ".trace"})
-        if (name.ends_with(ending)) name.resize(name.size() - ending.size());
+        if (name.ends_with(ending)) name.erase(name.size() - ending.size());
     return name + ".html";
 }
 
