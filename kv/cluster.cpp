@@ -13,6 +13,11 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     world.seed = seed;
     for (int kind = 0; kind <= static_cast<int>(raft::MessageKind::other); ++kind)
         world.message_kinds.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
+    // Rot elsewhere would make a server forget a promise unnoticed. No Raft survives that.
+    world.rot_targets[DiskRots::Area::log] = {static_cast<std::uint8_t>(raft::FileId::log),
+                                              raft::LogFile::protected_offsets};
+    world.rot_targets[DiskRots::Area::meta] = {static_cast<std::uint8_t>(raft::FileId::meta),
+                                               raft::MetaFile::protected_offsets};
     return world;
 }
 

@@ -34,7 +34,7 @@ struct ClusterSettings {
     std::uint64_t seed = 1;
     raft::Settings raft;       // `self`, `voters` and `seed` are filled in
     ClientSettings client;     // `seed` and `servers` are filled in
-    sim::WorldSettings world;  // `seed` and `message_kinds` are filled in
+    sim::WorldSettings world;  // `seed`, `message_kinds`, and `rot_targets` are filled in
     ConsensusFactory consensus = our_raft;
     // The files that servers find when they start for the first time. Only our own Raft reads them.
     std::map<NodeId, raft::SavedFiles> disks;

@@ -45,20 +45,26 @@ void Replica::synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult resu
     step(raft::Synced{raft::Token{ticket}, static_cast<raft::FileId>(file), outcome});
 }
 
-// A halted server ignores everything.
+bool Replica::verifies_messages_from(NodeId from) const {
+    return !is_client(from) && consensus_->verifies_packets();
+}
+
 void Replica::step(const raft::Input& input) {
-    if (effects_.halted) return;
     consensus_->step(machine_.now(), input, effects_);
     execute_effects();
 }
 
-// Executes the effects in the order that Effects prescribes.
+// Executes the effects in the order that Effects prescribes. After a failed write, the disk lacks
+// what consensus has in memory, so the server halts.
 void Replica::execute_effects() {
     for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
     listener_.on_election_due(machine_.id(), effects_.election_due);
-    for (const raft::FileWrite& write : effects_.writes)
-        machine_.write(static_cast<std::uint8_t>(write.file), write.offset,
-                       effects_.view(write.bytes));
+    if (effects_.halted) return machine_.halt();
+    for (const raft::FileWrite& write : effects_.writes) {
+        const sim::WriteResult result = machine_.write(static_cast<std::uint8_t>(write.file),
+                                                       write.offset, effects_.view(write.bytes));
+        if (result == sim::WriteResult::failed) machine_.halt();
+    }
     for (const raft::FileSync& sync : effects_.syncs)
         machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
     transmit();

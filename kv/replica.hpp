@@ -54,6 +54,7 @@ class Replica : public sim::Process {
     void receive(NodeId from, ByteView bytes) override;
     void timer_fired() override;
     void synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) override;
+    bool verifies_messages_from(NodeId from) const override;
 
     const Store& store() const { return store_; }
     raft::Index applied() const { return applied_; }

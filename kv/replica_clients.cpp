@@ -11,7 +11,6 @@ namespace whitewater::kv {
 using raft::MessageKind;
 
 void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
-    if (effects_.halted) return;
     const bool without_entry =
         command.kind == OperationKind::get && settings_.reads != raft::ReadMode::log;
     if (without_entry) {

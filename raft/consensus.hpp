@@ -201,6 +201,9 @@ class Consensus {
 
     // Returns an entry. REQUIRES: index <= the last Effects::committed, and it is not compacted.
     virtual Committed committed(Index index) const = 0;
+
+    // Returns true if step() ignores a damaged Packet. Otherwise it must not get one.
+    virtual bool verifies_packets() const { return false; }
 };
 
 }  // namespace whitewater::raft

@@ -19,6 +19,7 @@ class Server final : public Consensus {
     void start(LocalTime now, const DiskImage& disk, Effects& effects) override;
     void step(LocalTime now, const Input& input, Effects& effects) override;
     Committed committed(Index index) const override;
+    bool verifies_packets() const override { return true; }
 
     // Why the server did not start; nullopt unless the disk was corrupt.
     const std::optional<Corruption>& corruption() const { return corruption_; }

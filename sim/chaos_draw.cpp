@@ -66,11 +66,20 @@ NodeSet ChaosDraw::draw_nodes(const Victims& victims) const {
     return choose_nodes(targets, count, key.with("who"));
 }
 
+// Returns as many of the fault's nodes as can lose their disks while a majority keeps them.
+NodeSet ChaosDraw::expendable(const OnMachines& on) const {
+    const NodeSet lost = world.lost_disks().all() & targets;
+    const std::uint64_t minority = (targets.size() - 1) / 2;
+    const std::uint64_t more = minority - std::min<std::uint64_t>(minority, lost.size());
+    return (on.nodes & lost) | choose_nodes(on.nodes - lost, more, key.with("expendable"));
+}
+
 std::vector<Fault> ChaosDraw::draw_faults(const ChaosOnMachines& chaos) const {
     OnMachines on{{}, chaos.fault};
     draw_amounts(on.fault, key);
     for (const NodeId id : draw_nodes(chaos.victims))
         if (world.would_affect(id, on.fault)) on.nodes.insert(id);
+    if (is_permanent(on.fault)) on.nodes = expendable(on);
     if (on.nodes.is_empty()) return {};
     return {on};
 }

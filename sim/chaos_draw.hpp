@@ -27,6 +27,7 @@ struct ChaosDraw {
     std::vector<Fault> draw_faults(const ChaosCall&) const { return {}; }
 
     NodeSet draw_nodes(const Victims& victims) const;
+    NodeSet expendable(const OnMachines& on) const;
 };
 
 }  // namespace whitewater::sim

@@ -76,6 +76,9 @@ struct ChaosProfile {
 // Fires each clause again and again. A clause first draws its victims and then drops those that
 // the fault would not affect now, such as crashed nodes for a crash. So its draws don't depend on
 // other clauses, and removing one clause leaves the others as they were.
+//
+// Permanent faults are never undone. They hit at most a minority of the targets, and disks that
+// were lost in other ways count towards it.
 class ChaosInjector : public Actor {
   public:
     // Starts immediately. The world must outlive the injector.

@@ -28,18 +28,39 @@ void Disk::write(std::uint8_t number, std::uint64_t offset, ByteView bytes) {
     file.end = std::max(file.end, offset + bytes.size());
 }
 
-Disk::Sync Disk::begin_sync(std::uint8_t number, Time now) {
+Disk::Sync Disk::begin_sync(std::uint8_t number, Time now, Duration slower_by) {
     File& file = at(number);
     const std::uint64_t nth = file.syncs.count({0, file.end});
     const Key key = key_.with(number).with(file.end).with(nth);
     const Duration latency = uniform(key, settings_.sync_min, settings_.sync_max);
-    file.last_sync_ends = std::max(file.last_sync_ends, now + latency);
+    file.last_sync_ends = std::max(file.last_sync_ends, now + latency + slower_by);
     return {file.applied + file.pending.size(), file.pending_bytes.size(), file.last_sync_ends};
 }
 
 std::uint64_t Disk::end_sync(std::uint8_t number, const Sync& sync) {
     File& file = at(number);
     return sync.writes > file.applied ? apply_first(file, sync.writes - file.applied) : 0;
+}
+
+void Disk::fail_sync(std::uint8_t number, const Sync& sync) {
+    File& file = at(number);
+    for (; file.applied < sync.writes; ++file.applied) {
+        file.pending_bytes.pop_front(file.pending.front().size);
+        file.pending.pop_front();
+    }
+    file.end = file.durable.size();
+    for (const Write& write : file.pending)
+        file.end = std::max(file.end, write.offset + write.size);
+}
+
+void Disk::rot(std::uint8_t number, const std::vector<Range<std::uint64_t>>& offsets) {
+    const Key key = key_.with("rot").with(rots_++);
+    const Range<std::uint64_t> range = offsets[uniform(key.with("range"), 0, offsets.size() - 1)];
+    const std::uint64_t offset = uniform(key.with("byte"), range.min, range.max);
+    FileImage& image = at(number).durable;
+    const auto flipped =
+        static_cast<std::uint8_t>(image.bytes()[offset] ^ (1U << uniform(key.with("bit"), 0, 7)));
+    image.write(offset, ByteView(&flipped, 1));
 }
 
 std::uint64_t Disk::apply_first(File& file, std::size_t count) {
@@ -99,6 +120,10 @@ Bytes Disk::read(std::uint8_t number) const {
 
 Bytes Disk::durable(std::uint8_t number) const {
     return number < files_.size() ? files_[number].durable.bytes() : Bytes();
+}
+
+std::uint64_t Disk::size(std::uint8_t number) const {
+    return number < files_.size() ? files_[number].end : 0;
 }
 
 std::uint64_t Disk::unsynced_bytes() const {

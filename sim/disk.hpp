@@ -39,9 +39,17 @@ class Disk {
     };
     // Starts a sync and draws its duration. The draw's key holds the seed, the node, the file, its
     // size, and the number of earlier syncs at that size. Syncs of a file end in order.
-    Sync begin_sync(std::uint8_t file, Time now);
+    Sync begin_sync(std::uint8_t file, Time now, Duration slower_by = {});
     // Makes the covered writes durable. Returns the number of bytes that were not durable before.
     std::uint64_t end_sync(std::uint8_t file, const Sync& sync);
+    // Discards the covered writes. Linux marks their pages as clean, so no later sync writes them
+    // (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
+    void fail_sync(std::uint8_t file, const Sync& sync);
+
+    // Flips a random bit at one of these offsets. REQUIRES: there are some, and all are durable.
+    void rot(std::uint8_t file, const std::vector<Range<std::uint64_t>>& offsets);
+    // Removes all files.
+    void wipe() { files_.clear(); }
 
     // The effect of a crash on a file with unsynced bytes.
     struct Loss {
@@ -53,8 +61,9 @@ class Disk {
     // (disk_crash.hpp). The bytes of a sync in progress count as unsynced.
     std::vector<Loss> crash(CrashStyle style);
 
-    Bytes read(std::uint8_t file) const;     // includes unsynced writes
-    Bytes durable(std::uint8_t file) const;  // excludes them
+    Bytes read(std::uint8_t file) const;          // includes unsynced writes
+    Bytes durable(std::uint8_t file) const;       // excludes them
+    std::uint64_t size(std::uint8_t file) const;  // of read()
     std::uint64_t unsynced_bytes() const;
 
   private:
@@ -79,6 +88,7 @@ class Disk {
     Key key_;
     DiskSettings settings_;
     std::uint64_t crashes_ = 0;
+    std::uint64_t rots_ = 0;
     std::vector<File> files_;  // by number
 };
 

@@ -50,6 +50,22 @@ struct Heal {
 
 using Fault = std::variant<OnMachines, OnLinks, Partition, Release, Heal>;
 
+// The machines that permanent faults have hit.
+struct LostDisks {
+    NodeSet wiped{};
+    NodeSet rotten{};  // and not wiped
+
+    NodeSet all() const { return wiped | rotten; }
+    void add(NodeSet nodes, const MachineFault& fault) {
+        if (std::holds_alternative<Wipe>(fault)) wiped = wiped | nodes;
+        rotten = (rotten | nodes) - wiped;
+    }
+    // Returns true if most of `servers` still have their disks.
+    bool spare_a_majority_of(NodeSet servers) const {
+        return (servers - all()).size() > servers.size() / 2;
+    }
+};
+
 // Returns the fault as a scenario step that names its nodes, such as "partition n1 n2 | n3".
 // `message_kinds` are the names of the message kinds, by number.
 std::string to_text(const Fault& fault, const std::vector<std::string>& message_kinds);

@@ -35,6 +35,12 @@ struct PendingCrash {
     std::uint64_t remaining = 0;  // I/O actions of this kind until the crash
 };
 
+// A DiskFails, DiskFull, or DiskSlow that is in force.
+struct DiskFault {
+    std::uint64_t ordinal = 0;
+    MachineFault fault;
+};
+
 struct Host {
     // Takes a machine because only the world can construct one.
     Host(Machine new_machine, World::Program new_program, Disk new_disk)
@@ -53,6 +59,9 @@ struct Host {
     Timer timer;
     std::deque<Event> waiting;  // events that came during a pause and are not processed yet
     std::vector<PendingCrash> pending_crashes;
+    std::vector<DiskFault> disk_faults;
+    Seq disk_error = 0;  // the fault_on that failed a write or sync since the last start; 0: none
+    bool awaits_repair = false;  // the program has halted after such an error
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

@@ -1,8 +1,21 @@
 // The I/O of programs, and crashes in the middle of it.
+#include <algorithm>
+
 #include "sim/base/check.hpp"
 #include "sim/world_state.hpp"
 
 namespace whitewater::sim {
+
+namespace {
+
+void flip_a_bit(Packet& packet, Key key) {
+    if (packet.bytes.empty()) return;
+    packet.sent_checksum = checksum(packet.bytes);
+    const std::uint64_t bit = uniform(key, 0, packet.bytes.size() * 8 - 1);
+    packet.bytes[bit / 8] ^= static_cast<std::uint8_t>(1U << (bit % 8));
+}
+
+}  // namespace
 
 std::optional<PendingCrash> World::State::due_crash(Host& host, CrashAt::IoAction action) {
     std::optional<PendingCrash> due;
@@ -54,6 +67,8 @@ Seq World::State::send(Host& host, NodeId to, const MessageLabel& label, ByteVie
         packet.sent = sent;
         packet.copy = copy;
         packet.bytes.assign(bytes.begin(), bytes.end());
+        packet.sent_checksum.reset();
+        if (fate.damage) flip_a_bit(packet, *fate.damage);
         return slot;
     };
     if (fate.outcome == Fate::Outcome::held) {
@@ -65,18 +80,26 @@ Seq World::State::send(Host& host, NodeId to, const MessageLabel& label, ByteVie
     return sent;
 }
 
-void World::State::write(Host& host, std::uint8_t file, std::uint64_t offset, ByteView bytes) {
+WriteResult World::State::write(Host& host, std::uint8_t file, std::uint64_t offset,
+                                ByteView bytes) {
+    const std::optional<std::size_t> fails_after =
+        host.disk_faults.empty() ? std::nullopt : fail_write(host, file, offset, bytes.size());
+    if (fails_after == 0U) return WriteResult::failed;
+    if (fails_after) bytes = bytes.first(*fails_after);
     record({.kind = Kind::disk_write,
             .label = file,
             .node = host.machine.id(),
             .a = offset,
             .b = bytes.size()});
     host.disk.write(file, offset, bytes);
+    return fails_after ? WriteResult::failed : WriteResult::written;
 }
 
 void World::State::begin_sync(Host& host, std::uint8_t file, Ticket ticket) {
     const NodeId id = host.machine.id();
-    const Disk::Sync extent = host.disk.begin_sync(file, now);
+    const Duration slower_by = slow_down_sync(host);
+    const Disk::Sync extent = host.disk.begin_sync(file, now, slower_by);
+    if (slower_by > Duration{}) slow_syncs_end = std::max(slow_syncs_end, extent.ends);
     const Seq begun = record(
         {.kind = Kind::sync_begun, .label = file, .node = id, .a = extent.bytes, .b = ticket});
     const std::uint32_t slot = syncs.take();
@@ -124,10 +147,12 @@ Seq Machine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
     return sent;
 }
 
-void Machine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
+WriteResult Machine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
-    s.perform(host, CrashAt::IoAction::write, [&] { s.write(host, file, offset, bytes); });
+    WriteResult result = WriteResult::failed;
+    s.perform(host, CrashAt::IoAction::write, [&] { result = s.write(host, file, offset, bytes); });
+    return result;
 }
 
 void Machine::sync(std::uint8_t file, Ticket ticket) {
@@ -138,6 +163,11 @@ void Machine::sync(std::uint8_t file, Ticket ticket) {
 
 Bytes Machine::read(std::uint8_t file) const {
     return world_.state_->host(id_).disk.read(file);
+}
+
+void Machine::halt() {
+    Host& host = world_.state_->host(id_);
+    if (host.is_up) world_.state_->halt(host);
 }
 
 Seq Machine::record(Record record, std::string_view text) {

@@ -4,15 +4,28 @@
 
 namespace whitewater::sim {
 
-bool World::State::would_affect(const Host& host, const MachineFault& fault) {
+bool World::State::would_affect(const Host& host, const MachineFault& fault) const {
+    if (lost_disks.wiped.contains(host.machine.id())) return false;
     // A crash that waits for an I/O action can be injected before the machine starts.
     if (const auto* crash = std::get_if<Crash>(&fault)) return host.is_up || crash->at;
     if (std::holds_alternative<Restart>(fault)) return !host.is_up;
     if (std::holds_alternative<Pause>(fault)) return host.is_up && !host.is_paused;
     if (std::holds_alternative<Resume>(fault)) return host.is_paused;
+    if (const auto* rot = std::get_if<DiskRots>(&fault))
+        return !rot_offsets(host, rot->area).empty();
+    if (std::holds_alternative<DiskMends>(fault))
+        return !host.disk_faults.empty() || host.awaits_repair;
+    if (fault == MachineFault(DiskSlow{})) return false;
     const auto* step = std::get_if<ClockStep>(&fault);
     if (step != nullptr && step->by == Range<Duration>(Duration{})) return false;
-    return !is_client(host.machine.id());  // only servers have clock faults
+    return !is_client(host.machine.id());  // only servers have faults of clocks and disks
+}
+
+NodeSet World::State::affected_by(const OnMachines& on) const {
+    NodeSet affected;
+    for (const NodeId id : on.nodes)
+        if (machines.contains(id) && would_affect(host(id), on.fault)) affected.insert(id);
+    return affected;
 }
 
 // One `apply` per fault, followed by its `undo` if it has one.
@@ -39,6 +52,23 @@ struct World::State::MachineEffect {
     void undo(const Pause&) const { s.resume(host); }
 
     void apply(const Resume&) const { s.resume(host); }
+
+    void apply(const Wipe&) const { s.wipe(host); }
+
+    void apply(const DiskFails& fails) const { host.disk_faults.push_back({ordinal, fails}); }
+    void undo(const DiskFails&) const { end_disk_error(); }
+
+    void apply(const DiskFull& full) const { host.disk_faults.push_back({ordinal, full}); }
+    void undo(const DiskFull&) const { end_disk_error(); }
+
+    void apply(const DiskSlow& slow) const { host.disk_faults.push_back({ordinal, slow}); }
+    void undo(const DiskSlow&) const { end_disk_fault(); }
+
+    void apply(const DiskRots& rot) const {
+        host.disk.rot(s.settings.rot_targets.at(rot.area).file, s.rot_offsets(host, rot.area));
+    }
+
+    void apply(const DiskMends&) const { s.mend_disk(host); }
 
     void apply(const ClockStep& step) const { s.step_clock(host, step.by.value()); }
     void undo(const ClockStep& step) const { s.step_clock(host, Duration{} - step.by.value()); }
@@ -73,11 +103,17 @@ struct World::State::MachineEffect {
     }
 
     template <class Other>
-    void apply(const Other&) const {
-        CHECK(false, "the simulator does not have this fault yet");
-    }
-    template <class Other>
     void undo(const Other&) const {}
+
+  private:
+    void end_disk_fault() const {
+        std::erase_if(host.disk_faults,
+                      [this](const DiskFault& each) { return each.ordinal == ordinal; });
+    }
+    void end_disk_error() const {
+        end_disk_fault();
+        s.restart_if_repaired(host);
+    }
 };
 
 void World::State::mend_clock(Host& host) {

@@ -10,7 +10,7 @@ namespace whitewater::sim {
 namespace {
 
 // Separates the random draws for one message. Its latency uses the message key directly.
-enum class Draw : std::uint64_t { loss = 1, reorder, duplicate, copy_latency };
+enum class Draw : std::uint64_t { loss = 1, reorder, duplicate, copy_latency, damage };
 
 Key for_draw(Key message, Draw draw) {
     return message.with(static_cast<std::uint64_t>(draw));
@@ -82,6 +82,7 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
                              .key = key_of(on, label)};
     fate_.outcome = Fate::Outcome::delivered;
     fate_.copies = 0;
+    fate_.damage.reset();
     if (!is_connected(from, to)) return drop(DropCause::cut);
     if (acts_on_messages_) apply_faults(message);
     if (fate_.outcome != Fate::Outcome::delivered) return fate_;
@@ -117,6 +118,9 @@ void Network::apply_faults(MessageInTransit& message) {
                 return;
             case MessageRule::Effect::delay:
                 message.delay = message.delay + rule.by.value();
+                break;
+            case MessageRule::Effect::damage:
+                fate_.damage = for_draw(message.key, Draw::damage);
                 break;
             case MessageRule::Effect::duplicate:
                 ++message.copies;

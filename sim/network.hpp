@@ -29,6 +29,7 @@ struct Fate {
     std::uint64_t holder = 0;               // held only: the ordinal of the fault that holds it
     std::size_t copies = 0;                 // delivered only: the original and its duplicates
     std::array<Time, max_copies> arrivals;  // when each copy arrives, the original first
+    std::optional<Key> damage;              // chooses a bit that flips in all copies
 };
 
 // Decides the fate of messages but doesn't carry them. A fate depends only on the active faults and

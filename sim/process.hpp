@@ -15,6 +15,7 @@ class World;
 // Names a sync in progress. The process chooses it and gets it back when the sync ends.
 using Ticket = std::uint64_t;
 enum class SyncResult : std::uint8_t { durable, failed };
+enum class WriteResult : std::uint8_t { written, failed };
 
 // Describes a message. The network derives its fate from the seed, the sender, the receiver, the
 // kind, term, and index, and the number of earlier messages in which all of these were the same. So
@@ -41,6 +42,9 @@ class Process {
     // is no longer set.
     virtual void timer_fired() = 0;
     virtual void synced(std::uint8_t file, Ticket ticket, SyncResult result) = 0;
+    // Returns true if the program verifies a checksum in the messages from this sender. Then it
+    // receives damaged ones, too. Otherwise, the machine verifies a checksum for it, as TCP does.
+    virtual bool verifies_messages_from(NodeId) const { return false; }
 };
 
 // The machine that a process runs on. It exists as long as the world.
@@ -61,11 +65,16 @@ class Machine {
     Seq send(NodeId to, const MessageLabel& label, ByteView bytes);
 
     // Writes to the page cache. The bytes are durable once a sync that began later has ended.
-    void write(std::uint8_t file, std::uint64_t offset, ByteView bytes);
+    // A failed write may have written its first bytes.
+    WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes);
     // Starts to make all earlier writes to the file durable. Process::synced reports the end.
     void sync(std::uint8_t file, Ticket ticket);
     // Returns the whole file, including unsynced writes. Slow, so call it only at startup.
     Bytes read(std::uint8_t file) const;
+
+    // Stops the machine like a crash, because the program can't use its disk. If a write or sync
+    // had failed, the machine restarts when the disk is repaired.
+    void halt();
 
     // Adds an event of the program to the trace. Fills in the node, the time, and the cause.
     Seq record(Record record, std::string_view text = {});

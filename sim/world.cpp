@@ -1,6 +1,8 @@
 // The public interface of World.
 #include "sim/world.hpp"
 
+#include <algorithm>
+
 #include "sim/base/check.hpp"
 #include "sim/world_state.hpp"
 
@@ -115,7 +117,7 @@ void World::set_cause(Seq cause) {
 // -- Faults ---------------------------------------------------------------------------------------
 
 bool World::would_affect(NodeId id, const MachineFault& fault) const {
-    return State::would_affect(state_->host(id), fault);
+    return state_->would_affect(state_->host(id), fault);
 }
 
 std::uint64_t World::inject(const Fault& fault, std::optional<Duration> duration) {
@@ -142,6 +144,14 @@ std::string World::fault_in_force(std::uint64_t ordinal) const {
 
 void World::heal_everything() {
     state_->heal_everything();
+}
+
+const LostDisks& World::lost_disks() const {
+    return state_->lost_disks;
+}
+
+Time World::slow_syncs_end() const {
+    return std::max(state_->now, state_->slow_syncs_end);
 }
 
 // -- Queries for tests and checkers ---------------------------------------------------------------

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -43,12 +44,20 @@ struct ClockSettings {
     Ratio drift_min, drift_max;
 };
 
+// The place where a DiskRots may flip a bit. Only the program knows the format of its files.
+struct RotTarget {
+    std::uint8_t file = 0;
+    // Returns ranges of offsets within the durable bytes of the file; none if it can't rot now.
+    std::function<std::vector<Range<std::uint64_t>>(ByteView)> offsets{};
+};
+
 struct WorldSettings {
     std::uint64_t seed = 1;
     NetworkSettings network;
     DiskSettings disk;
     ClockSettings clock;
     std::vector<std::string> message_kinds;  // their names, for the text of faults
+    std::map<DiskRots::Area, RotTarget> rot_targets{};
 };
 
 // Something outside the machines that acts at chosen times, such as a ChaosInjector.
@@ -114,15 +123,18 @@ class World {
     // Undoes a fault. Does nothing if it was undone or healed before.
     void undo(std::uint64_t ordinal);
     // Returns how often the fault acted: the number of messages for a MessageRule, the number of
-    // machines for a machine fault, and 1 for all others. A crash with CrashAt counts when it
-    // comes.
+    // writes and syncs for a disk that fails or is full or slow, the number of machines for other
+    // machine faults, and 1 for the rest. A crash with CrashAt counts when it comes.
     std::uint64_t fired(std::uint64_t ordinal) const;
     // Returns the text of the fault, or "" if it has ended.
     std::string fault_in_force(std::uint64_t ordinal) const;
 
-    // Ends all faults of the network and of clocks, resumes paused machines, and cancels pending
-    // crashes. Crashed machines stay down.
+    // Ends all faults of the network, of clocks, and of disks, resumes paused machines, and cancels
+    // pending crashes. Machines that are down stay down, and lost disks stay lost.
     void heal_everything();
+    const LostDisks& lost_disks() const;
+    // Returns when the last sync that began on a slow disk ends, but at least now().
+    Time slow_syncs_end() const;
 
     // -- Queries for tests and checkers -----------------------------------------------------------
     bool is_connected(NodeId from, NodeId to) const;  // false during a partition or cut

@@ -37,6 +37,9 @@ void World::State::deliver(const Event& event) {
     Host* const host = hosts[event.node].get();
     if (!network.is_connected(from, packet.to)) return drop(event.slot, DropCause::cut);
     if (host == nullptr || !host->is_up) return drop(event.slot, DropCause::down);
+    if (packet.sent_checksum && !host->process->verifies_messages_from(from) &&
+        checksum(packet.bytes) != *packet.sent_checksum)
+        return drop(event.slot, DropCause::rule);
 
     cause = packet.sent;
     cause = record({.kind = Kind::deliver,
@@ -62,15 +65,18 @@ void World::State::end_sync(const Event& event) {
     Host& host = *hosts[event.node];
     if (!host.is_up || host.incarnation != sync.incarnation) return;
 
-    const std::uint64_t bytes = host.disk.end_sync(sync.file, sync.extent);
     cause = sync.begun;
-    cause = record({.kind = Kind::sync_done,
+    const bool has_failed = !host.disk_faults.empty() && fail(host, DiskFails::Operation::sync);
+    if (has_failed) host.disk.fail_sync(sync.file, sync.extent);
+    const std::uint64_t bytes = has_failed ? 0 : host.disk.end_sync(sync.file, sync.extent);
+    cause = record({.kind = has_failed ? Kind::sync_failed : Kind::sync_done,
                     .label = sync.file,
                     .node = event.machine(),
                     .a = bytes,
                     .b = sync.ticket});
     const InCall call(running, host);
-    host.process->synced(sync.file, sync.ticket, SyncResult::durable);
+    host.process->synced(sync.file, sync.ticket,
+                         has_failed ? SyncResult::failed : SyncResult::durable);
 }
 
 void World::State::fire_timer(const Event& event) {

@@ -24,14 +24,13 @@ struct World::State::Injection {
 
     void operator()(const OnMachines& on) {
         s.for_each_host(on.nodes, [&](Host& host) {
-            if (!would_affect(host, on.fault)) return;
+            if (!s.would_affect(host, on.fault)) return;
             s.apply(on.fault, host, ordinal);
             changed.insert(host.machine.id());
         });
-        const auto* crash = std::get_if<Crash>(&on.fault);
-        const bool is_pending = crash != nullptr && crash->at.has_value();
-        acted = is_pending ? 0 : changed.size();
-        is_active = !changed.is_empty() && !is_repair(on.fault);
+        if (is_permanent(on.fault)) s.lost_disks.add(changed, on.fault);
+        acted = waits_for_io(on.fault) ? 0 : changed.size();
+        is_active = !changed.is_empty() && can_end(on.fault);
     }
     void operator()(const OnLinks& on) {
         acted = std::holds_alternative<MessageRule>(on.fault) || changes_nothing(on) ? 0 : 1;
@@ -59,9 +58,19 @@ struct World::State::Injection {
         const bool has_link = on.from.size() + on.to.size() > 2 || on.from != on.to;
         return !has_link || (slow != nullptr && slow->by.max == Duration{});
     }
+    static bool waits_for_io(const MachineFault& fault) {
+        if (const auto* crash = std::get_if<Crash>(&fault)) return crash->at.has_value();
+        return std::holds_alternative<DiskFails>(fault) ||
+               std::holds_alternative<DiskFull>(fault) || std::holds_alternative<DiskSlow>(fault);
+    }
+    static bool can_end(const MachineFault& fault) {
+        return !is_repair(fault) && !std::holds_alternative<Wipe>(fault) &&
+               !std::holds_alternative<DiskRots>(fault);
+    }
     static bool is_repair(const MachineFault& fault) {
         return std::holds_alternative<Restart>(fault) || std::holds_alternative<Resume>(fault) ||
-               std::holds_alternative<ClockMends>(fault);
+               std::holds_alternative<ClockMends>(fault) ||
+               std::holds_alternative<DiskMends>(fault);
     }
 };
 
@@ -69,6 +78,11 @@ std::uint64_t World::State::inject(Fault fault, std::optional<Duration> duration
     name_crash_style(fault, settings.disk.crash);
     fired.push_back(0);
     const std::uint64_t ordinal = fired.size();
+    // The text of a permanent fault tells readers of the trace which disks are lost.
+    if (auto* hit = std::get_if<OnMachines>(&fault); hit != nullptr && is_permanent(hit->fault)) {
+        hit->nodes = affected_by(*hit);
+        if (hit->nodes.is_empty()) return ordinal;
+    }
     const Seq on =
         record({.kind = Kind::fault_on, .a = ordinal}, to_text(fault, settings.message_kinds));
     const CausedBy injected(cause, on);
@@ -131,6 +145,7 @@ void World::State::heal_everything() {
     apply_change(network.end_everything());
     for_each_host(machines, [this](Host& host) {
         host.pending_crashes.clear();
+        host.disk_faults.clear();
         if (host.clock.is_frozen() || host.clock.drift() != Ratio{}) {
             mend_clock(host);
             change_clock(host);

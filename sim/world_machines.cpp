@@ -8,6 +8,8 @@ void World::State::boot(Host& host) {
     end_effect(host.crashed_by, id);
     ++host.incarnation;
     host.is_up = true;
+    host.disk_error = 0;
+    host.awaits_repair = false;
     const CausedBy booting(cause, record({.kind = Kind::boot, .node = id, .a = host.incarnation}));
     const InCall call(running, host);
     std::unique_ptr<Process> process = host.program(host.machine);

@@ -25,6 +25,9 @@ struct Packet {
     MessageLabel label;
     Seq sent = 0;
     std::uint32_t copy = 0;  // 0: the original
+    // The checksum of the bytes as they were sent. Only a damaged packet has it, because it would
+    // always match for the others.
+    std::optional<std::uint32_t> sent_checksum;
     Bytes bytes;
 };
 
@@ -75,7 +78,7 @@ struct World::State {
 
     // -- I/O of machines (machine.cpp) ------------------------------------------------------------
     Seq send(Host& host, NodeId to, const MessageLabel& label, ByteView bytes);
-    void write(Host& host, std::uint8_t file, std::uint64_t offset, ByteView bytes);
+    WriteResult write(Host& host, std::uint8_t file, std::uint64_t offset, ByteView bytes);
     void begin_sync(Host& host, std::uint8_t file, Ticket ticket);
     void set_timer(Host& host, LocalTime deadline);
     // Calls `act` and crashes the machine if a pending crash is due before or after this action.
@@ -119,10 +122,25 @@ struct World::State {
 
     // -- What a fault does to one machine (machine_faults.cpp) ------------------------------------
     struct MachineEffect;
-    static bool would_affect(const Host& host, const MachineFault& fault);
+    bool would_affect(const Host& host, const MachineFault& fault) const;
+    NodeSet affected_by(const OnMachines& on) const;
     // `ordinal` names the fault.
     void apply(const MachineFault& fault, Host& host, std::uint64_t ordinal);
     void undo(const MachineFault& fault, Host& host, std::uint64_t ordinal);
+
+    // -- Faults of disks (disk_faults.cpp) --------------------------------------------------------
+    // These three apply the faults in force to one I/O action, and count that they acted.
+    // Returns how many bytes are written before the write fails, or nullopt if it succeeds.
+    std::optional<std::size_t> fail_write(Host& host, std::uint8_t file, std::uint64_t offset,
+                                          std::size_t size);
+    bool fail(Host& host, DiskFails::Operation operation);  // returns true if it fails
+    Duration slow_down_sync(const Host& host);
+    void note_disk_error(Host& host, std::uint64_t ordinal);
+    void halt(Host& host);
+    void mend_disk(Host& host);
+    void restart_if_repaired(Host& host);
+    std::vector<Range<std::uint64_t>> rot_offsets(const Host& host, DiskRots::Area area) const;
+    void wipe(Host& host);
 
     template <class Action>
     void for_each_host(NodeSet nodes, Action action) {
@@ -156,6 +174,8 @@ struct World::State {
 
     std::vector<std::uint64_t> fired;  // how often each fault acted; index = ordinal - 1
     std::map<std::uint64_t, ActiveFault> active_faults;
+    LostDisks lost_disks;
+    Time slow_syncs_end;
 };
 
 // Sets the cause of recorded events during its lifetime.

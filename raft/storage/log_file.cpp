@@ -131,4 +131,18 @@ std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::ui
     return contents;
 }
 
+// Records after the end of the chain don't count, because the next write may destroy them.
+std::vector<Range<std::uint64_t>> LogFile::protected_offsets(ByteView file) {
+    std::size_t at = 0;
+    FileRecord last;
+    while (const auto found = record_at(file, at)) {
+        if (found->previous != last.checksum) break;
+        last = *found;
+        at += last.size;
+    }
+    const std::uint64_t size = std::min<std::uint64_t>(last.log_end, at);
+    if (size == 0) return {};
+    return {Range<std::uint64_t>(0, size - 1)};
+}
+
 }  // namespace whitewater::raft

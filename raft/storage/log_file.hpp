@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <variant>
+#include <vector>
 
 #include "raft/consensus.hpp"
 #include "raft/log.hpp"
@@ -74,6 +75,11 @@ class LogFile {
     // Reads the chain. `durable` is the size that the file `meta` calls durable: if the chain ends
     // before that, the disk has lost data.
     static std::variant<Contents, Corruption> read(ByteView file, std::uint64_t durable);
+
+    // Returns the offsets at which read() is sure to report damage, because a record of the chain
+    // calls them durable. Damage to the last records looks like a torn write (Alagappan et al.,
+    // "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
+    static std::vector<Range<std::uint64_t>> protected_offsets(ByteView file);
 
   private:
     End end_;

@@ -87,4 +87,18 @@ std::variant<MetaFile::Contents, Corruption> MetaFile::read(ByteView file) {
     return newest;
 }
 
+std::vector<Range<std::uint64_t>> MetaFile::protected_offsets(ByteView file) {
+    std::uint64_t version = 0;
+    std::vector<Range<std::uint64_t>> copies;
+    for (std::size_t number = 0; number < sector_count; ++number) {
+        const Sector copy = read_sector(file, number);
+        if (copy.state != SectorState::valid || copy.contents.version < version) continue;
+        if (copy.contents.version > version) copies.clear();
+        version = copy.contents.version;
+        copies.emplace_back(number * sector_size, number * sector_size + record_size - 1);
+    }
+    if (copies.size() < 2) copies.clear();
+    return copies;
+}
+
 }  // namespace whitewater::raft

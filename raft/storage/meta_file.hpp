@@ -4,10 +4,12 @@
 
 #include <cstdint>
 #include <variant>
+#include <vector>
 
 #include "raft/consensus.hpp"
 #include "raft/output.hpp"
 #include "sim/base/bytes.hpp"
+#include "sim/base/range.hpp"
 
 namespace whitewater::raft {
 
@@ -47,6 +49,10 @@ class MetaFile {
 
     // Returns the newest version in the file, or corruption if a durable version is lost.
     static std::variant<Contents, Corruption> read(ByteView file);
+
+    // Returns the offsets of both copies of the newest version, either of which may be damaged
+    // without harm. Returns none if a crash or earlier damage has left only one.
+    static std::vector<Range<std::uint64_t>> protected_offsets(ByteView file);
 
   private:
     std::uint64_t version_ = 0;

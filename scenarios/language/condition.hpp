@@ -58,6 +58,7 @@ enum class FaultKind {
     delay,
     duplicate,
     hold,
+    damage,
     crash,
     restart,
     pause,

@@ -41,6 +41,7 @@ constexpr Translation translations[] = {
     {"drop", "lose discard"},
     {"duplicate", "repeat copy"},
     {"hold", "buffer block"},
+    {"damage", "corrupt garble"},
     {"release", "deliver unhold flush"},
     {"crash", "kill fail shutdown terminate halt power-off poweroff stop"},
     {"restart", "start boot reboot recover revive"},

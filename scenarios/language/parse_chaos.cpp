@@ -91,7 +91,7 @@ ChaosAction parse_chaos_action(Cursor& line) {
     }
     line.fail_choice("a clause of chaos",
                      {"crash", "pause", "wipe", "partition", "cut", "slow", "drop", "delay",
-                      "duplicate", "hold", "clock", "disk", "transfer"});
+                      "duplicate", "hold", "damage", "clock", "disk", "transfer"});
     return ChaosTransfer{};
 }
 

@@ -58,16 +58,16 @@ VOCABULARY(MessageKind, "a kind of message",                    //
            {"timeout_now", timeout_now},                        //
            {"request", request}, {"reply", reply}, {"any", any})
 
-VOCABULARY(FaultKind, "a fault",                                //
-           {"partition", partition}, {"isolate", isolate},      //
-           {"bridge", bridge}, {"cut", cut},                    //
-           {"slow", slow}, {"drop", drop},                      //
-           {"delay", delay}, {"duplicate", duplicate},          //
-           {"hold", hold}, {"crash", crash},                    //
-           {"restart", restart}, {"pause", pause},              //
-           {"wipe", wipe}, {"disk", disk},                      //
-           {"clock", clock}, {"loss", loss},                    //
-           {"latency", latency}, {"duplication", duplication},  //
+VOCABULARY(FaultKind, "a fault",                                  //
+           {"partition", partition}, {"isolate", isolate},        //
+           {"bridge", bridge}, {"cut", cut},                      //
+           {"slow", slow}, {"drop", drop},                        //
+           {"delay", delay}, {"duplicate", duplicate},            //
+           {"hold", hold}, {"damage", damage}, {"crash", crash},  //
+           {"restart", restart}, {"pause", pause},                //
+           {"wipe", wipe}, {"disk", disk},                        //
+           {"clock", clock}, {"loss", loss},                      //
+           {"latency", latency}, {"duplication", duplication},    //
            {"reorder", reorder})
 
 VOCABULARY(Role, "a role",                                  //
@@ -80,7 +80,8 @@ VOCABULARY(Presence, "a verb", {"holds", holds}, {"lacks", lacks})
 VOCABULARY(Direction, "an arrow", {"->", one_way}, {"<->", both_ways})
 
 VOCABULARY(MessageRule::Effect, "a message fault",  //
-           {"drop", drop}, {"delay", delay}, {"duplicate", duplicate}, {"hold", hold})
+           {"drop", drop}, {"delay", delay}, {"duplicate", duplicate}, {"hold", hold},
+           {"damage", damage})
 
 VOCABULARY(CrashAt::Moment, "a moment", {"before", before}, {"after", after})
 
@@ -114,7 +115,7 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "isolate", "bridge",  "cut",      "slow",    "heal",    "drop",   "delay",   "duplicate",
      "hold",    "release", "crash",    "restart", "pause",   "resume", "wipe",    "disk",
      "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
-     "load",    "stop",    "elect",    "repeat"});
+     "load",    "stop",    "elect",    "repeat",  "damage"});
 
 constexpr auto other_words = std::to_array<std::string_view>(
     {"among",          "attempt",      "as",    "batch",       "by",
@@ -130,9 +131,9 @@ constexpr auto other_words = std::to_array<std::string_view>(
      "snapshot-every", "store",        "term",  "to",          "via",
      "violate",        "with",         "terms", "within",      "just"});
 
-// Names may be equal to this statement, because no line starts with a name. Reserve a new word only
-// if it can follow a name. Otherwise it breaks files that use it as one.
-constexpr std::string_view free_statement = "repeat";
+// Names may be equal to these statements, because no line starts with a name. Reserve a new word
+// only if it can follow a name. Otherwise it breaks files that use it as one.
+constexpr auto free_statements = std::to_array<std::string_view>({"repeat", "damage"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {
@@ -159,7 +160,7 @@ std::vector<std::string_view> all_words() {
     words.insert(words.end(), other_words.begin(), other_words.end());
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());
-    std::erase(words, free_statement);
+    for (const std::string_view statement : free_statements) std::erase(words, statement);
     return words;
 }
 

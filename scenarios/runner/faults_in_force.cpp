@@ -22,13 +22,33 @@ bool is_rule(const FaultStep& step, MessageRule::Effect effect) {
     return rule != nullptr && rule->effect == effect;
 }
 
+bool is_mendable_disk_fault(const MachineFault& fault) {
+    return std::holds_alternative<DiskFails>(fault) || std::holds_alternative<DiskFull>(fault) ||
+           std::holds_alternative<DiskSlow>(fault);
+}
+
+// Such a fault matters as long as it keeps its server down.
+bool fails_once(const MachineFault& fault) {
+    const auto* fails = std::get_if<DiskFails>(&fault);
+    return fails != nullptr && fails->extent == DiskFails::Extent::once;
+}
+
 // Returns true if `repair` ends `fault` on the same machine.
 bool ends(const MachineFault& repair, const MachineFault& fault) {
-    if (std::holds_alternative<Restart>(repair)) return std::holds_alternative<Crash>(fault);
+    if (std::holds_alternative<Restart>(repair))
+        return std::holds_alternative<Crash>(fault) || fails_once(fault);
+    if (is_mendable_disk_fault(fault)) return std::holds_alternative<DiskMends>(repair);
+    if (is_permanent(fault)) return false;
     const bool is_about_clocks =
         std::holds_alternative<ClockDrift>(fault) || std::holds_alternative<ClockFreeze>(fault);
     if (std::holds_alternative<ClockMends>(repair)) return is_about_clocks;
     return repair.index() == fault.index() && !std::holds_alternative<ClockStep>(fault);
+}
+
+std::string text_if_in_force(const sim::ChaosInjector::Drawn& drawn, const sim::World& world) {
+    const auto* on = std::get_if<sim::OnMachines>(&drawn.fault);
+    if (on != nullptr && is_permanent(on->fault)) return to_text(on->fault, names_of(on->nodes));
+    return world.fault_in_force(drawn.ordinal);
 }
 
 }  // namespace
@@ -109,7 +129,10 @@ bool FaultsInForce::is_in_force(const Entry& entry) const {
     if (on == nullptr) return true;
     const sim::World& world = cluster_.world();
     const auto is_hit = [&](NodeId id) {
-        if (std::holds_alternative<Crash>(on->fault)) return !world.is_up(id);
+        if (std::holds_alternative<Crash>(on->fault) || fails_once(on->fault))
+            return !world.is_up(id);
+        if (is_mendable_disk_fault(on->fault)) return true;
+        if (is_permanent(on->fault)) return world.lost_disks().all().contains(id);
         if (std::holds_alternative<Pause>(on->fault)) return world.is_paused(id);
         return std::holds_alternative<ClockStep>(on->fault) ||
                std::holds_alternative<ClockDrift>(on->fault) ||
@@ -142,8 +165,7 @@ std::vector<std::string> FaultsInForce::drawn_by_chaos() const {
     std::vector<std::string> faults;
     for (const auto& run : chaos_runs_)
         for (const sim::ChaosInjector::Drawn& drawn : run->drawn())
-            if (const std::string text = cluster_.world().fault_in_force(drawn.ordinal);
-                !text.empty())
+            if (const std::string text = text_if_in_force(drawn, cluster_.world()); !text.empty())
                 faults.push_back(fmt::format("'{}' (chaos, since {})", text, to_text(drawn.at)));
     return faults;
 }

@@ -20,13 +20,34 @@ using Plan = std::variant<std::vector<sim::Fault>, Unmatched>;
 const char* objection(const MachineFault& fault, const sim::World& world, NodeId id) {
     if (std::holds_alternative<Crash>(fault) && !world.is_up(id)) return "is down already";
     if (std::holds_alternative<Restart>(fault) && world.is_up(id)) return "is not down";
+    if (std::holds_alternative<Restart>(fault) && world.lost_disks().wiped.contains(id))
+        return "was wiped, so it can't restart";
     if (std::holds_alternative<Resume>(fault) && !world.is_paused(id)) return "is not paused";
+    return nullptr;
+}
+
+// Says why a fault of disks can have no effect. Returns null for other faults.
+const char* reason_if_disk_is_idle(const MachineFault& fault) {
+    if (const auto* fails = std::get_if<DiskFails>(&fault))
+        return fails->operation == DiskFails::Operation::sync ? "it met no sync"
+                                                              : "it met no write";
+    if (const auto* slow = std::get_if<DiskSlow>(&fault))
+        return slow->by.max == Duration{} ? "it changes nothing" : "it met no sync";
+    if (const auto* rot = std::get_if<DiskRots>(&fault))
+        return rot->area == DiskRots::Area::log
+                   ? "the log had no record that a later one calls durable"
+                   : "the disk didn't have two copies of the term and vote";
+    if (std::holds_alternative<DiskFull>(fault)) return "no file had to grow";
+    if (std::holds_alternative<DiskMends>(fault)) return "there was nothing to mend";
     return nullptr;
 }
 
 // Says why a fault has no effect, in case it turns out to have none. Call it before the injection.
 std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     if (const auto* on = std::get_if<sim::OnMachines>(&fault)) {
+        if ((on->nodes - world.lost_disks().wiped).is_empty())
+            return fmt::format("{} had been wiped", list_of(on->nodes));
+        if (const char* reason = reason_if_disk_is_idle(on->fault)) return reason;
         if (std::holds_alternative<Crash>(on->fault))
             return fmt::format("{} didn't get that far", names_of(on->nodes));
         if (std::holds_alternative<ClockStep>(on->fault)) return "it changes nothing";

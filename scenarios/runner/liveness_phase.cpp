@@ -13,7 +13,9 @@
 namespace whitewater::scenarios {
 
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed)
-    : cluster_(cluster), began_(cluster.world().now()), deadline_(began_ + recovery_bound(setup)) {
+    : cluster_(cluster),
+      began_(cluster.world().now()),
+      deadline_(cluster.world().slow_syncs_end() + recovery_bound(setup)) {
     prepare(setup, seed);
     start_writes(seed);
 }
@@ -25,13 +27,15 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     cluster_.abandon_operations();
     world.heal_everything();
     NodeSet core = cluster_.servers();
+    const sim::LostDisks& lost = world.lost_disks();
     if (setup.liveness == LivenessScope::core) {
         const std::uint32_t majority = raft::Configuration(core).majority();
-        core = sim::choose_nodes(core, majority, Key(seed).with("closing core"));
+        core = sim::choose_nodes(core - lost.all(), majority, Key(seed).with("closing core"));
         const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
         if (!rest.is_empty()) world.inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
     }
-    NodeSet down = core - cluster_.up();
+    required_ = core - lost.all();
+    const NodeSet down = core - cluster_.up() - lost.wiped;
     if (!down.is_empty()) world.inject(sim::OnMachines{down, Restart{}});
     world.set_cause(0);
 }
@@ -61,7 +65,7 @@ void LivenessPhase::write(std::uint32_t ordinal, Key key, std::uint64_t attempt)
 }
 
 bool LivenessPhase::is_over() const {
-    return open_writes_ == 0 && cluster_.is_converged();
+    return open_writes_ == 0 && cluster_.is_converged() && (required_ - cluster_.up()).is_empty();
 }
 
 Finding LivenessPhase::failure() const {
@@ -77,6 +81,13 @@ Finding LivenessPhase::failure() const {
         fmt::format("all faults were healed at {}, but by {} the cluster {}{}: {}", to_text(began_),
                     to_text(deadline_), missing, why, describe(cluster_));
     finding.signature = fmt::format("recovery: {}", missing);
+    if (const NodeSet down = required_ - cluster_.up(); !down.is_empty()) {
+        finding.sentence = fmt::format(
+            "all faults were healed at {}, but {} refused to start, although no fault had "
+            "destroyed synced data: {}",
+            to_text(began_), list_of(down), describe(cluster_));
+        finding.signature = "recovery: a server refused its own files";
+    }
     finding.at = cluster_.world().now();
     finding.event = cluster_.world().recorder().last();
     return finding;

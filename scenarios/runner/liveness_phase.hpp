@@ -9,14 +9,16 @@
 
 namespace whitewater::scenarios {
 
-// Heals the network, repairs clocks, resumes paused servers, and restarts crashed ones. With
-// `liveness core`, only a random quorum keeps running, and the other servers are crashed. The
+// Heals the network, repairs clocks and disks, resumes paused servers, and restarts crashed ones.
+// With `liveness core`, only a random quorum keeps running, and the other servers are crashed. The
 // cluster must then elect a leader, complete one write per client, and converge. If there are no
 // clients, a probe client writes.
+//
+// A server that has lost its disk may stay down, and is never in the quorum. All others must start.
 class LivenessPhase {
   public:
     // Starts the phase. The outcome of operations that are still open becomes unknown. `cluster`
-    // must outlive this object.
+    // must outlive this object. REQUIRES: a majority of the servers have intact disks.
     LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed);
 
     // Returns true once the cluster has recovered.
@@ -36,6 +38,7 @@ class LivenessPhase {
     kv::Cluster& cluster_;
     Time began_;
     Time deadline_;
+    NodeSet required_;  // the servers that must be up at the end
     std::uint32_t open_writes_ = 0;
 };
 

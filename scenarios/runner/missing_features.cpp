@@ -90,7 +90,7 @@ class Finder {
         if (const auto* on = std::get_if<OnMachines>(&fault.fault)) look_at(on->fault, at);
     }
     void look_at(const MachineFault& fault, const Spot& at) {
-        std::visit([this, &at](const auto& one) { look_at_fault(one, at); }, fault);
+        if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot})) report("snapshots", at);
     }
     void look_at(const Administration& request, const Spot& at) {
         if (std::holds_alternative<Transfer>(request)) return report("leadership transfers", at);
@@ -119,15 +119,6 @@ class Finder {
     }
     template <class Other>
     void look_at(const Other&, const Spot&) {}
-
-    void look_at_fault(const Wipe&, const Spot& at) { report("wiped disks", at); }
-    void look_at_fault(const DiskFails&, const Spot& at) { report("disk errors", at); }
-    void look_at_fault(const DiskFull&, const Spot& at) { report("full disks", at); }
-    void look_at_fault(const DiskSlow&, const Spot& at) { report("slow disks", at); }
-    void look_at_fault(const DiskRots&, const Spot& at) { report("rotting disks", at); }
-    void look_at_fault(const DiskMends&, const Spot& at) { report("disk errors", at); }
-    template <class Other>
-    void look_at_fault(const Other&, const Spot&) {}
 
     const Scenario& scenario_;
     std::vector<Diagnostic> found_;

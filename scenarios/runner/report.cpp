@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -54,10 +55,12 @@ const char* unchecked_recovery(const Scenario& scenario) {
 
 std::string headline(const Scenario& scenario, const RunResult& result) {
     const RunFigures& figures = result.figures;
+    const std::string caveat = result.void_reason.empty() ? unchecked_recovery(scenario)
+                                                          : fmt::format(" ({} void)", void_checks);
     return fmt::format("{}{}  {}  seed {}{}  {} simulated, {}, {} committed, {}",
-                       name_of(result.verdict), unchecked_recovery(scenario),
-                       printable(scenario.source.file), result.seed, raft_of(result),
-                       to_text(figures.ended), plural(figures.elections, "election", "elections"),
+                       name_of(result.verdict), caveat, printable(scenario.source.file),
+                       result.seed, raft_of(result), to_text(figures.ended),
+                       plural(figures.elections, "election", "elections"),
                        plural(figures.committed, "entry", "entries"),
                        plural(figures.operations, "operation", "operations"));
 }
@@ -73,6 +76,7 @@ std::string details(const RunResult& result) {
         text +=
             fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));
     if (!result.skipped.empty()) text += fmt::format("  {}\n", describe(result.skipped));
+    text += void_line(result.void_reason);
     text += fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
     for (const std::string& warning : result.warnings)
         text += fmt::format("  warning: {}\n", printable(warning));
@@ -94,6 +98,7 @@ std::string failure(const Scenario& scenario, const RunResult& result,
                             sentence_of(result.findings[i]));
     if (result.findings.size() > max_other_findings + 1)
         text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
+    text += void_line(result.void_reason);
     text += fmt::format("  signature: {}\n", printable(first.signature));
     text += fmt::format("reproduce with\n  {}\n", reproduction);
     return text;
@@ -122,6 +127,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["not_checked"] = skipped_json(result.skipped);
     if (scenario.setup.liveness == LivenessScope::off)
         line["not_checked"].push_back({{"check", "recovery"}, {"reason", "liveness off"}});
+    line["void"] = void_json(result.void_reason);
     line["fingerprint"] = fmt::format("{:016x}", result.fingerprint);
     const RunFigures& figures = result.figures;
     line["simulated_us"] = figures.ended.us;

@@ -12,6 +12,7 @@
 #include "scenarios/runner/run_limits.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "scenarios/runner/vacuity_check.hpp"
+#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -58,8 +59,8 @@ class Run {
 
     void run_to_the_end() {
         run_steps();
-        const bool is_intact =
-            result_.findings.empty() && !cluster_.first_property() && !has_failed();
+        const bool is_intact = result_.findings.empty() && !cluster_.first_property() &&
+                               !has_failed() && void_reason(cluster_).empty();
         if (is_intact && scenario_.setup.liveness != LivenessScope::off) check_liveness();
     }
 
@@ -300,6 +301,7 @@ class Run {
             if (count > 0) figures.faults.push_back(fmt::format("{} {}", kind.word, count));
         }
         result_.skipped = cluster_.safety().skipped();
+        result_.void_reason = void_reason(cluster_);
         result_.seed = options_.seed;
         result_.raft = options_.raft;
         result_.known = cluster_.safety().findings().ignored();

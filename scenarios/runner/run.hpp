@@ -63,6 +63,7 @@ struct RunResult {
     std::vector<std::string> warnings;  // these don't affect the verdict
     std::set<std::string> known;        // signatures in RunOptions::known that were found
     std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
+    std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
     RunFigures figures;
 };

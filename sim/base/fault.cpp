@@ -57,6 +57,8 @@ const char* name_of(MessageRule::Effect effect) {
             return "duplicate";
         case MessageRule::Effect::hold:
             return "hold";
+        case MessageRule::Effect::damage:
+            return "damage";
     }
     return "?";
 }
@@ -123,6 +125,12 @@ Words words_of(const ClockMends&) {
 }
 
 }  // namespace
+
+bool is_permanent(const MachineFault& fault) {
+    const auto* rot = std::get_if<DiskRots>(&fault);
+    return std::holds_alternative<Wipe>(fault) ||
+           (rot != nullptr && rot->area == DiskRots::Area::log);
+}
 
 std::string to_text(const MachineFault& fault, const std::string& machines) {
     const Words words = std::visit([](const auto& f) { return words_of(f); }, fault);

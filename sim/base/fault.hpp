@@ -67,7 +67,7 @@ struct Resume {
     friend bool operator==(const Resume&, const Resume&) = default;
 };
 
-// "wipe A": replaces the disk by an empty one, so the server also loses its identity.
+// "wipe A": replaces the disk by an empty one, so the server loses its identity and stays down.
 struct Wipe {
     friend bool operator==(const Wipe&, const Wipe&) = default;
 };
@@ -81,7 +81,7 @@ struct DiskFails {
     friend bool operator==(const DiskFails&, const DiskFails&) = default;
 };
 
-// "disk A full".
+// "disk A full": no file can grow.
 struct DiskFull {
     friend bool operator==(const DiskFull&, const DiskFull&) = default;
 };
@@ -99,7 +99,7 @@ struct DiskRots {
     friend bool operator==(const DiskRots&, const DiskRots&) = default;
 };
 
-// "disk A mends".
+// "disk A mends": the disk no longer fails and is neither full nor slow. Flipped bits stay.
 struct DiskMends {
     friend bool operator==(const DiskMends&, const DiskMends&) = default;
 };
@@ -130,6 +130,10 @@ using MachineFault =
     std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails, DiskFull, DiskSlow, DiskRots,
                  DiskMends, ClockStep, ClockDrift, ClockFreeze, ClockMends>;
 
+// Returns true if the fault costs a server its disk for good: a wipe, or rot in its log. The file
+// `meta` has a second copy of everything.
+bool is_permanent(const MachineFault& fault);
+
 // -- Faults of links -- They last until they are healed.
 
 enum class Direction : std::uint8_t { one_way, both_ways };
@@ -147,7 +151,7 @@ struct Slow {
 
 // "delay append_entries #2 from A to B 20% by 30ms": a rule for messages of one kind.
 struct MessageRule {
-    enum class Effect : std::uint8_t { drop, delay, duplicate, hold };
+    enum class Effect : std::uint8_t { drop, delay, duplicate, hold, damage };
     Effect effect = Effect::drop;
     std::uint64_t nth = 0;  // applies to the n-th such message on each link only; 0: to all
     Range<Ratio> share = Ratio::percent(100);  // of these messages

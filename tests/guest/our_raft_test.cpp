@@ -47,9 +47,10 @@ RunResult run_behind_header(const Scenario& scenario, std::uint64_t seed) {
 
 // These bugs are planted in code that the adapter replaces: the storage, and what connects it to
 // the core (raft/server.cpp).
-const std::set<std::string> elsewhere = {"bugs/apply_before_commit.scenario",
-                                         "bugs/torn_tail_accepted.scenario",
-                                         "bug_demos/apply_before_commit.scenario"};
+const std::set<std::string> elsewhere = {
+    "bugs/apply_before_commit.scenario",      "bugs/torn_tail_accepted.scenario",
+    "bugs/failed_sync_ignored.scenario",      "bugs/rotten_log_truncated.scenario",
+    "bug_demos/failed_sync_ignored.scenario", "bug_demos/apply_before_commit.scenario"};
 
 // Only a leader must not do what this run shows: it removes an entry that no other server has. From
 // outside, it has stepped down by then.

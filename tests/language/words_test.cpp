@@ -162,7 +162,7 @@ TEST(Suggestion, ReturnsTheClosestWordIfItIsCloseEnough) {
 TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
     for (const std::string_view word : setup_words()) EXPECT_TRUE(is_reserved(word)) << word;
     for (const std::string_view word : step_words())
-        EXPECT_EQ(is_reserved(word), word != "repeat") << word;
+        EXPECT_EQ(is_reserved(word), word != "repeat" && word != "damage") << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",
                                         "candidate", "brutal", "any", "via", "refused", "rots"}) {
         EXPECT_TRUE(is_reserved(word)) << word;

@@ -7,6 +7,7 @@
 
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrinker.hpp"
+#include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
 namespace {
@@ -24,8 +25,7 @@ chaos for 20s
     clock offset -50ms..50ms every 900ms for 300ms
 )";
 
-TEST(PlainSteps, RepeatTheRunExactlyIfLoadsStay) {
-    Scenario scenario = parse(stormy, "stormy.scenario").value();
+void expect_exact_repetitions(Scenario scenario) {
     std::uint64_t failures = 0;
     for (scenario.setup.seed = 1; failures < 5; ++scenario.setup.seed) {
         RunOptions options;
@@ -45,6 +45,16 @@ TEST(PlainSteps, RepeatTheRunExactlyIfLoadsStay) {
         EXPECT_EQ(again.findings.front().sentence, failure.sentence) << print(*plain);
         EXPECT_EQ(again.findings.front().at, failure.at) << print(*plain);
     }
+}
+
+TEST(PlainSteps, RepeatTheRunExactlyIfLoadsStay) {
+    expect_exact_repetitions(parse(stormy, "stormy.scenario").value());
+}
+
+TEST(PlainSteps, RepeatFaultsOfDisksAndDamagedMessages) {
+    const std::string text =
+        testing::read_project_file("scenarios/library/chaos/failing_hardware.scenario");
+    expect_exact_repetitions(parse("mutation rotten_log_truncated\n" + text, "test").value());
 }
 
 TEST(PlainSteps, WriteEachOperationOfALoad) {

@@ -157,6 +157,24 @@ void ExplanationBuilder::add_truncation(Seq truncation) {
                 copies(entry, truncation)});
 }
 
+namespace {
+
+// Returns the last fault up to `end` that can destroy entries which the server believes durable;
+// 0 if there is none.
+Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
+    const std::string name = name_of(server) + ' ';
+    for (Seq seq = end; seq >= 1; --seq) {
+        if (trace.event(seq).kind != sim::Kind::fault_on) continue;
+        const auto says = [text = trace.text(seq)](std::string_view words) {
+            return text.find(words) != std::string_view::npos;
+        };
+        if (says(name) && (says("rots log") || says("fails sync"))) return seq;
+    }
+    return 0;
+}
+
+}  // namespace
+
 // Adds how each server lost the entry. If a crash removed it, adds the restart, and whether the
 // server had acknowledged the entry before it was on its disk.
 void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
@@ -171,6 +189,9 @@ void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
             return each.kind == static_cast<sim::Kind>(TraceKind::recovered);
         });
         if (restart != 0) steps_.add(Step::Importance::context, restart_claims(restart));
+        const bool was_durable = entry.index <= trace_.server(server, lost - 1).durable;
+        const Seq fault = was_durable ? last_destructive_fault(trace_, server, restart) : 0;
+        if (fault != 0) steps_.add(Step::Importance::detail, {event_claim(fault)});
     }
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "scenarios/runner/report.hpp"
+#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/explanation_text.hpp"
 #include "tools/whitewater/files.hpp"
@@ -53,18 +54,20 @@ void print_text(const sim::Trace& trace, const std::string& file, const Outcome&
         print_out("vacuous  {}  {}: the trace has no events, so nothing was checked\n", file, run);
         return;
     }
+    const std::string void_line = scenarios::void_line(scenarios::void_reason(trace));
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
         for (const Finding& each : judged.findings)
             print_out("  {}: {}: {}{}\n", name_of(each.verdict), each.name,
                       printable(each.sentence),
                       each.event == 0 ? "" : fmt::format(" (event {})", each.event));
-        print_lines(explanation);
+        print_lines(void_line + explanation);
         return;
     }
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
               judged.observations, judged.operations, trace.records.size());
     if (!judged.skipped.empty()) print_out("  {}\n", describe(judged.skipped));
+    print_lines(void_line);
     if (outcome.reported)
         print_out(
             "  The trace shows no violation, but the run failed a check that needs more than its "
@@ -96,6 +99,7 @@ void print_json(const sim::Trace& trace, const std::string& file, const Outcome&
                                     {"at_us", each.at.us},
                                     {"event", each.event}});
     line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
+    line["void"] = scenarios::void_json(scenarios::void_reason(trace));
     line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);
     print_json_lines(line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
 }

@@ -155,6 +155,7 @@ class Runner {
     void count(std::size_t index, const RunResult& result, SeedTally& tally) {
         const Scenario& scenario = options_.scenarios[index];
         ++tally.runs;
+        if (!result.void_reason.empty()) ++tally.with_void_checks;
         tally.last = result;
         if (!result.known.empty()) ++tally.known;
         for (const std::string& warning : result.warnings) ++tally.warnings[warning];

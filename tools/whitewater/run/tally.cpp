@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {
@@ -28,6 +29,9 @@ std::string to_text(const SeedTally& tally) {
     if (tally.failures.size() > 1) text += fmt::format(" in {} ways", tally.failures.size());
     if (tally.known > 0) text += fmt::format("; {} had known findings", tally.known);
     text += "\n";
+    if (tally.with_void_checks > 0)
+        text += fmt::format("  void in {} of {} runs: {}, because no majority has intact disks\n",
+                            tally.with_void_checks, tally.runs, scenarios::void_checks);
     if (tally.failures.size() != tally.failed)
         for (const FailureGroup& group : tally.failures)
             text += fmt::format("  {} x {}: {}, first with seed {}\n", group.count,

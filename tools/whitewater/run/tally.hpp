@@ -25,6 +25,7 @@ struct SeedTally {
     std::uint64_t as_expected = 0;
     std::uint64_t failed = 0;
     std::uint64_t known = 0;  // runs with findings that --known ignores; those passed otherwise
+    std::uint64_t with_void_checks = 0;
     std::optional<scenarios::RunResult> last;
     std::optional<scenarios::RunResult> first_as_expected;
     std::vector<FailureGroup> failures;             // by their lowest seeds

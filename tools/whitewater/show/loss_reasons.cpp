@@ -18,7 +18,8 @@ using sim::Record;
 namespace {
 
 // Faults that do not affect the network.
-constexpr std::array<std::string_view, 4> local_faults = {"crash", "pause", "clock", "disk"};
+constexpr std::array<std::string_view, 5> local_faults = {"wipe", "crash", "pause", "clock",
+                                                          "disk"};
 
 bool is_network_fault(std::string_view text) {
     const std::string_view word = text.substr(0, text.find(' '));

@@ -107,6 +107,7 @@ void write_result(const RunResult& result, Writer& to) {
     write_texts({result.known.begin(), result.known.end()}, to);
     to.u64(result.skipped.size());
     for (const raft::SkippedCheck& skipped : result.skipped) write_skipped(skipped, to);
+    to.blob(as_bytes(result.void_reason));
     to.u64(result.fingerprint);
     write_figures(result.figures, to);
 }
@@ -121,6 +122,7 @@ RunResult read_result(Reader& from) {
     for (std::string& signature : read_texts(from)) result.known.insert(std::move(signature));
     result.skipped.resize(from.u64());
     for (raft::SkippedCheck& skipped : result.skipped) skipped = read_skipped(from);
+    result.void_reason = read_text(from);
     result.fingerprint = from.u64();
     result.figures = read_figures(from);
     CHECK(from.ok(), "a worker sent an incomplete result");

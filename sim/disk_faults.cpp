@@ -1,0 +1,88 @@
+// Disks that fail, are full or slow, rot, or are wiped, and the machines that halt because of it.
+#include <algorithm>
+
+#include "sim/world_state.hpp"
+
+namespace whitewater::sim {
+
+std::optional<std::size_t> World::State::fail_write(Host& host, std::uint8_t file,
+                                                    std::uint64_t offset, std::size_t size) {
+    if (fail(host, DiskFails::Operation::write)) return 0;
+    const std::uint64_t room = std::max(host.disk.size(file), offset) - offset;
+    if (size <= room) return std::nullopt;
+    for (const DiskFault& each : host.disk_faults) {
+        if (!std::holds_alternative<DiskFull>(each.fault)) continue;
+        note_disk_error(host, each.ordinal);
+        return static_cast<std::size_t>(room);
+    }
+    return std::nullopt;
+}
+
+bool World::State::fail(Host& host, DiskFails::Operation operation) {
+    const auto found = std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
+                                    [operation](const DiskFault& each) {
+                                        const auto* fails = std::get_if<DiskFails>(&each.fault);
+                                        return fails != nullptr && fails->operation == operation;
+                                    });
+    if (found == host.disk_faults.end()) return false;
+    note_disk_error(host, found->ordinal);
+    if (std::get<DiskFails>(found->fault).extent == DiskFails::Extent::once) {
+        end_effect(found->ordinal, host.machine.id());
+        host.disk_faults.erase(found);
+    }
+    return true;
+}
+
+Duration World::State::slow_down_sync(const Host& host) {
+    Duration total;
+    for (const DiskFault& each : host.disk_faults) {
+        const auto* slow = std::get_if<DiskSlow>(&each.fault);
+        if (slow == nullptr) continue;
+        ++fired[each.ordinal - 1];
+        total = total + slow->by.value();
+    }
+    return total;
+}
+
+void World::State::note_disk_error(Host& host, std::uint64_t ordinal) {
+    ++fired[ordinal - 1];
+    host.disk_error = active_faults.at(ordinal).on;
+}
+
+// A failed write has no event of its own, so the crash names the fault as its cause.
+void World::State::halt(Host& host) {
+    host.awaits_repair = host.disk_error != 0;
+    const CausedBy error(cause, host.awaits_repair ? host.disk_error : cause);
+    crash(host, settings.disk.crash, 0);
+}
+
+void World::State::mend_disk(Host& host) {
+    for (DiskFault& each : host.disk_faults) end_effect(each.ordinal, host.machine.id());
+    host.disk_faults.clear();
+    restart_if_repaired(host);
+}
+
+void World::State::restart_if_repaired(Host& host) {
+    const bool works = std::all_of(
+        host.disk_faults.begin(), host.disk_faults.end(),
+        [](const DiskFault& each) { return std::holds_alternative<DiskSlow>(each.fault); });
+    if (host.awaits_repair && works) boot(host);
+}
+
+std::vector<Range<std::uint64_t>> World::State::rot_offsets(const Host& host,
+                                                            DiskRots::Area area) const {
+    const auto target = settings.rot_targets.find(area);
+    if (target == settings.rot_targets.end()) return {};
+    return target->second.offsets(host.disk.durable(target->second.file));
+}
+
+// No earlier fault may restart the machine when it ends.
+void World::State::wipe(Host& host) {
+    if (host.is_up) crash(host, CrashStyle::losing, 0);
+    end_effect(host.crashed_by, host.machine.id());
+    host.awaits_repair = false;
+    mend_disk(host);
+    host.disk.wipe();
+}
+
+}  // namespace whitewater::sim

@@ -1,0 +1,173 @@
+// Whole runs with failing disks, lost disks, and damaged messages.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "kv/offline.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/runner/report.hpp"
+#include "scenarios/runner/void_checks.hpp"
+#include "tests/scenarios/play.hpp"
+#include "tests/support/project_file.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+const std::string two_writes = "c1 put x 1 -> ok\nwait 100ms\nc1 put x 2 -> ok\nwait 100ms\n";
+
+struct TracedRun {
+    explicit TracedRun(const std::string& text, std::uint64_t seed = 1)
+        : scenario(scenario_of(text)) {
+        RunOptions options;
+        options.seed = seed;
+        options.trace = &trace;
+        options.watch = [this](const kv::Cluster& cluster) {
+            lost = cluster.world().lost_disks().all();
+        };
+        result = run(scenario, options);
+    }
+
+    template <class Kind, class Label>
+    std::ptrdiff_t count(Kind kind, Label label) const {
+        return std::count_if(trace.records.begin(), trace.records.end(),
+                             [&](const sim::Record& event) {
+                                 return event.kind == static_cast<sim::Kind>(kind) &&
+                                        event.label == static_cast<std::uint8_t>(label);
+                             });
+    }
+
+    Scenario scenario;
+    sim::Trace trace;
+    NodeSet lost;
+    RunResult result;
+};
+
+TEST(DamagedMessages, ReachOurRaftWhichIgnoresEachOne) {
+    const TracedRun run(
+        "nodes 3\nliveness off\ndamage any from all to all\nnever leader for 20s\n");
+    EXPECT_EQ(complaint(run.result), "");
+    const auto delivered = run.count(sim::Kind::deliver, raft::MessageKind::pre_vote);
+    EXPECT_GT(delivered, 300);
+    EXPECT_EQ(run.count(kv::TraceKind::ignored, raft::DropReason::malformed), delivered);
+}
+
+TEST(DamagedMessages, OfClientsAreDroppedOnArrival) {
+    const TracedRun run(
+        "nodes 1\nwait 1s\ndamage request #1 from c1 to n1\n"
+        "damage reply #1 from n1 to c1\nc1 append x a -> ok\nc1 get x -> a\n");
+    EXPECT_EQ(complaint(run.result), "");
+    EXPECT_EQ(run.count(sim::Kind::drop, raft::MessageKind::request), 1);
+    EXPECT_EQ(run.count(sim::Kind::drop, raft::MessageKind::reply), 1);
+}
+
+TEST(DiskErrors, KeepAServerDownUntilTheLivenessPhase) {
+    for (const char* fault :
+         {"fails sync", "fails sync once", "fails write", "fails write once", "full"}) {
+        const RunResult result =
+            play(fmt::format("disk n1 {}\n{}always n1 is down for 1s\n", fault, two_writes));
+        EXPECT_EQ(complaint(result), "") << fault;
+        EXPECT_TRUE(result.figures.recovery.has_value()) << fault;
+    }
+}
+
+TEST(DiskErrors, AreNamedWhenAStepFails) {
+    const std::string said =
+        complaint(play("disk n1 n2 full\ndisk n2 mends\nwipe n3\nexpect leader\n"));
+    EXPECT_NE(said.find("full' (line 1, since 0.000s) and 'wipe n3'"), std::string::npos) << said;
+}
+
+TEST(SlowDisks, AreWaitedForInTheLivenessPhase) {
+    EXPECT_EQ(complaint(play("nodes 1\ndisk n1 slow by 30s\nwait 1s\n")), "");
+}
+
+TEST(Rot, InTheLogIsAlwaysNoticed) {
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        const TracedRun run(
+            two_writes + "disk all rots log\ncrash all\nrestart all\nexpect all is down\n", seed);
+        EXPECT_EQ(complaint(run.result), "") << seed;
+    }
+}
+
+TEST(Rot, SparesTheLastRecordAndTheLastCopyOfTheVote) {
+    for (const char* steps :
+         {"disk n1 rots meta\ndisk all rots log\n", "disk n1 rots meta\ndisk all rots meta\n"}) {
+        const RunResult result = play(fmt::format("nodes 1\nwait 1s\n{}", steps));
+        EXPECT_EQ(result.verdict, Verdict::vacuous) << steps;
+        EXPECT_TRUE(complaint(result).starts_with("'disk all rots")) << complaint(result);
+    }
+}
+
+TEST(LostDisks, OfAMajorityMakeChecksVoid) {
+    const TracedRun run("nodes 4\ndisk n2 rots log just in case\n" + two_writes +
+                        "wipe n1\ndisk n1 n3 rots log\n");
+    const std::string reason = "no majority has intact disks (wiped: n1; rotten log: n3)";
+    EXPECT_EQ(run.result.void_reason, reason);
+    EXPECT_EQ(void_reason(run.trace), reason);
+    EXPECT_FALSE(run.result.figures.recovery.has_value());
+    EXPECT_TRUE(
+        headline(run.scenario, run.result).starts_with("passed (durability and recovery void)"));
+    EXPECT_NE(details(run.result).find(reason), std::string::npos);
+    EXPECT_NE(to_json(run.scenario, run.result, "", nullptr)
+                  .find(R"({"check":"recovery","reason":")" + reason),
+              std::string::npos);
+}
+
+TEST(LostDisks, AreAMinorityUnderChaosAndNeverInTheCore) {
+    for (std::uint32_t nodes = 1; nodes <= 7; ++nodes) {
+        const TracedRun run(
+            fmt::format("nodes {}\nliveness core\n{}chaos for 2s\n"
+                        "  wipe 1..2 nodes every 100ms..300ms just in case\n"
+                        "  disk 1..7 nodes rots log every 100ms..300ms just in case\n"
+                        "  crash all every 500ms for 10ms\n",
+                        nodes, two_writes),
+            nodes);
+        EXPECT_EQ(complaint(run.result), "") << nodes;
+        EXPECT_EQ(run.lost.size(), (nodes - 1) / 2);
+        EXPECT_TRUE(run.result.figures.recovery.has_value()) << nodes;
+        EXPECT_TRUE(kv::judge_offline(run.trace).findings.is_empty()) << nodes;
+    }
+}
+
+TEST(LostDisks, CannotBeRestartedAfterAWipe) {
+    EXPECT_NE(complaint(play("wipe n1\nrestart n1\n")).find("n1 was wiped"), std::string::npos);
+}
+
+TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
+    const RunResult result =
+        play("mutation failed_sync_ignored\nwait 1s\ndisk n1 fails sync once\n" + two_writes +
+             "crash n1\n");
+    ASSERT_EQ(result.verdict, Verdict::liveness);
+    EXPECT_EQ(result.findings.front().signature, "recovery: a server refused its own files");
+}
+
+TEST(LostEntries, AreExplainedByTheFaultOfTheDisk) {
+    for (const char* bug : {"failed_sync_ignored", "rotten_log_truncated"}) {
+        const TracedRun run(testing::read_project_file(
+            fmt::format("scenarios/library/bug_demos/{}.scenario", bug)));
+        const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
+        const linearizability::Verdict history = linearizability::check(offline.history);
+        const kv::Explanation explanation = kv::explain(run.trace, {offline.findings, history});
+        std::string text;
+        for (const kv::Sentence& sentence : explanation.sentences) text += sentence.text;
+        EXPECT_NE(text.find("A fault began: disk n"), std::string::npos) << text;
+    }
+}
+
+TEST(Library, ScenariosAboutDamageAreVacuousWithoutIt) {
+    RunOptions options;
+    options.inert = {FaultKind::disk, FaultKind::wipe, FaultKind::damage};
+    std::vector<std::string> names{"network/damaged_messages_are_ignored.scenario",
+                                   "chaos/failing_hardware.scenario"};
+    for (const auto& entry :
+         std::filesystem::directory_iterator(testing::project_file("scenarios/library/disk")))
+        names.push_back("disk/" + entry.path().filename().string());
+    for (const std::string& name : names) {
+        const RunResult result =
+            play(testing::read_project_file("scenarios/library/" + name), options);
+        EXPECT_EQ(result.verdict, Verdict::vacuous) << name << ": " << complaint(result);
+    }
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
