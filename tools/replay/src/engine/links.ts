@@ -88,13 +88,14 @@ function linksIn(text: string): Found | undefined {
       from: addressesIn(from), to: addressesIn(to),
     };
   }
-  const rule = /^(drop|delay|hold) (\S+)( #\d+)? from (.*?) to ((?:[nc]\d+ ?)+)(.*)$/.exec(text);
+  const rule =
+    /^(drop|damage|delay|hold) (\S+)( #\d+)? from (.*?) to ((?:[nc]\d+ ?)+)(.*)$/.exec(text);
   if (!rule) return undefined;
   const [, verb, kind, nth, from, to, share] = rule;
   const losesAll = kind === 'any' && !nth && !share;
   const loss = losesAll ? 'cut' : 'lossy';
   return {
-    state: verb === 'drop' ? loss : 'slow', isBothWays: false,
+    state: verb === 'drop' || verb === 'damage' ? loss : 'slow', isBothWays: false,
     from: addressesIn(from), to: addressesIn(to),
   };
 }

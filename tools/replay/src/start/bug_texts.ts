@@ -144,6 +144,18 @@ export const bugTexts: Record<string, BugText> = {
     chip: 'half-written records are accepted',
     sources: 'LogCabin and ZooKeeper (Alagappan et al., FAST 2018)', time: 734_000,
   },
+  failed_sync_ignored: {
+    title: 'Go on after a failed sync', consequence: 'lost write',
+    text: 'The servers acknowledge a write that never reached their disks.',
+    chip: 'failed syncs are ignored',
+    sources: 'PostgreSQL (2018) and Redis (Rebello et al., ATC 2020)', time: 1_153_000,
+  },
+  rotten_log_truncated: {
+    title: 'Cut off the log at a flipped bit', consequence: 'lost write',
+    text: 'A server forgets a write, and helps to elect a leader that never had it.',
+    chip: 'damaged logs are cut off',
+    sources: 'LogCabin (Alagappan et al., FAST 2018)', time: 959_000,
+  },
 
   entry_terms_unchecked: {
     title: 'Keep entries that conflict with the leader’s', consequence: 'logs differ',

@@ -54,6 +54,10 @@ export const groups: BugGroup[] = [
         'says nothing about entries that have replaced them since.',
       torn_tail_accepted: 'Each record on disk has a checksum. If a crash cut the last record ' +
         'short, the checksum is wrong, and the log ends before it.',
+      failed_sync_ignored: 'After a failed sync, the data may be gone, even if the next sync ' +
+        'succeeds. The server must stop and read its disk again.',
+      rotten_log_truncated: 'A crash can only damage records that weren’t synced. If an older ' +
+        'one is damaged, the server has lost what it promised to keep, and must not start.',
     },
   },
   {

@@ -94,6 +94,9 @@ function restartCaption(run: Run, group: Seq[]): Caption {
   if (group.length > 1)
     return caption(run, first, 'repair', [`${who} restart.`, 'They read their logs from disk.']);
   const recovered = effectsAtOnce(run, first).find((seq) => run.kindName(seq) === 'recovered');
+  if (recovered === undefined &&
+      effectsAtOnce(run, first).some((seq) => run.kindName(seq) === 'crash'))
+    return caption(run, first, 'fault', [`${who} can’t restart.`, 'Its files are damaged.']);
   const entries = recovered === undefined ? 0 : a[recovered];
   const log = entries === 0 ? 'Its disk has no entries.'
     : `Its disk still has ${entries === 1 ? 'one entry' : `${entries} entries`}.`;
@@ -115,9 +118,9 @@ function rivalOf(run: Run, seq: Seq): string {
     ? `It doesn’t know yet that ${nameOf(newest)} leads now.` : '';
 }
 
-const machineFaults = new Set(['crash', 'restart', 'pause', 'resume', 'wipe', 'disk']);
+const machineFaults = new Set(['crash', 'restart', 'pause', 'resume']);
 
-// Faults of links and clocks. A step may cause several, such as one for each direction of a link.
+// Faults of links, clocks, and disks. A step may cause several, such as one for each direction.
 function networkCaptions(run: Run): Caption[] {
   const { cause } = run.trace.events;
   const found: Caption[] = [];

@@ -24,6 +24,7 @@ const phrases: Record<string, Phrase> = {
   drop: (rest) => ruleWords(rest, 'is lost', 'are lost'),
   delay: (rest) => ruleWords(rest, 'arrives % later', 'arrive % later'),
   duplicate: (rest) => ruleWords(rest, 'arrives twice', 'arrive twice'),
+  damage: (rest) => ruleWords(rest, 'is damaged', 'are damaged'),
   hold: (rest) => ruleWords(rest, 'is held back', 'are held back'),
   release: () => 'The messages that were held back are delivered',
   heal: (rest) => (rest ? `The links of ${names(nodesIn(rest))} are healed`
@@ -55,13 +56,15 @@ export function faultEndWords(text: string, servers: number): string {
   if (verb === 'partition') return 'The partition ends';
   if (verb === 'clock')
     return clockWords(`${rest.replace(/ (drift|freezes|mends|[+-]).*/, '')} mends`);
+  if (verb === 'disk' && !rest.endsWith(' once'))
+    return diskWords(rest.replace(/ (fails|full|slow).*/, ' mends'));
   if (verb === 'cut') {
     const words = / isolated$/.exec(cutWords(rest, servers));
     return words ? `${words.input.slice(0, words.index)} reachable again`
       : `Messages ${linkWords(rest)} get through again`;
   }
   const [, links] = /^(?:\S+ (?:#\d+ )?(?=from))?(.*?)(?: by .*| [\d.]+%.*)?$/.exec(rest) ?? [];
-  return /^(slow|drop|delay|duplicate|hold)$/.test(verb ?? '')
+  return /^(slow|drop|delay|duplicate|damage|hold)$/.test(verb ?? '')
     ? `Messages ${linkWords(links ?? '')} arrive normally again` : '';
 }
 
