@@ -51,7 +51,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     });
     if (!has_failed) return std::nullopt;
     find_earlier_failure();
-    most_events_ = 2 * best_.events + 1'000;
+    most_events_ = 2 * best_.events + 2'000;
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
     while (simplify(few_seeds)) {
@@ -74,7 +74,7 @@ bool Shrinker::is_same_failure(const RunResult& result) const {
 void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     best_.scenario = scenario;
     best_.finding = result.findings.front();
-    best_.events = result.figures.steps;
+    best_.events = result.figures.records;
     if (report_) report_(best_);
 }
 
