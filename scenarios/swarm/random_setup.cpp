@@ -26,6 +26,7 @@ class SetupDraw {
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
             !is_fixed(Setting::client_attempt) && !is_fixed(Setting::client_timeout))
             draw_times();
+        avoid_overload();
         set(Setting::limit, setup_.limit, std::max(setup_.limit, setup_.raft.election.max * 200));
         return setup_;
     }
@@ -106,6 +107,23 @@ class SetupDraw {
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);
         setup_.attempt = two_digits(std::max(trip * 4, election * draws_["attempt"].between(0, 2)));
         setup_.timeout = two_digits(setup_.attempt * 4 + election * 8);
+    }
+
+    // Each retry is another entry. If clients retry faster than a small window lets the leader
+    // commit, the log grows faster than it drains, and no Raft ever recovers from that.
+    void avoid_overload() {
+        RaftSettings& raft = setup_.raft;
+        const Duration round = round_trip(setup_) + raft.heartbeat / 4;  // after a loss, it waits
+        const Duration least = two_digits(round * 2 * setup_.clients /
+                                          static_cast<std::int64_t>(raft.batch * raft.inflight));
+        if (setup_.attempt >= least) return;
+        if (is_fixed(Setting::client_attempt) || is_fixed(Setting::client_timeout)) {
+            raft.batch = swarm_.base.setup.raft.batch;
+            raft.inflight = swarm_.base.setup.raft.inflight;
+            return;
+        }
+        setup_.attempt = least;
+        setup_.timeout = std::max(setup_.timeout, least * 4);
     }
 
     Draws draws_;

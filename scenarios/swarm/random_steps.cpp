@@ -19,6 +19,7 @@ class FaultDraw {
     // Returns steps that take about this long.
     std::string steps(Duration lasting) {
         add_machine_faults();
+        add_disk_faults();
         add_clock_faults();
         add_message_faults();
         if (setup_.nodes > 1) add_link_faults();
@@ -34,11 +35,19 @@ class FaultDraw {
         const Draws draws = draws_[name];
         if (!draws.one_in(rarity)) return;
         const Duration every = draws["every"].any_of({timeout_ / 2, timeout_ * 2, timeout_ * 5});
-        const Duration lasting = draws["for"].any_of(
+        Duration lasting = draws["for"].any_of(
             {microseconds(100), round_trip(setup_), every / 2, every / 2, every, timeout_ * 3});
+        // Overlapping rules add up their copies, and each copy gets an answer that is copied again.
+        if (name == "duplicate") lasting = std::min(lasting, every / 2);
         clauses_ += fmt::format("    {} every {} for {} just in case\n", fault,
                                 to_text(draws["every"].around(every)),
                                 to_text(draws["for"].around(lasting)));
+    }
+
+    void add_permanent(std::string_view name, std::uint64_t rarity, std::string_view fault) {
+        if (!draws_[name].one_in(rarity)) return;
+        clauses_ += fmt::format("    {} every {} just in case\n", fault,
+                                to_text(draws_[name].around(timeout_ * 4)));
     }
 
     std::string some_nodes(std::string_view name) const {
@@ -65,6 +74,18 @@ class FaultDraw {
         add("pause leader", 10, "pause leader");
     }
 
+    void add_disk_faults() {
+        add("slow disk", 5,
+            "disk " + some_nodes("slow disk") + " slow by " + some_time("slow disk"));
+        add("disk error", 8,
+            fmt::format(
+                "disk {} {}", some_nodes("disk error"),
+                draws_["error"].any_of({"fails sync", "fails sync", "fails write", "full"})));
+        add_permanent("rot in meta", 10, "disk rots meta");
+        add_permanent("rot in log", 16, "disk rots log");
+        add_permanent("wipe", 40, "wipe 1 nodes");
+    }
+
     void add_clock_faults() {
         const Duration jump = timeout_ * draws_["jump"].any_of({1, 3, 1'000});
         add("jump", 6,
@@ -77,6 +98,7 @@ class FaultDraw {
         add("drop", 5, "drop " + some_messages("drop"));
         add("hold", 4, "hold " + some_messages("hold"));
         add("duplicate", 6, "duplicate " + some_messages("duplicate"));
+        add("damage", 12, "damage " + some_messages("damage"));
         add("delay", 10, "delay " + some_messages("delay") + " by " + some_time("delay"));
     }
 
@@ -86,7 +108,7 @@ class FaultDraw {
         add("isolate leader", 4, "partition isolate leader");
         add("isolate", 10, "partition isolate " + node);
         add("cut", 6, "cut 1..3 links");
-        add("slow", 8, "slow 1..3 links by " + some_time("slow"));
+        add("slow", 5, fmt::format("slow 1..{} links by {}", setup_.nodes, some_time("slow")));
         if (setup_.nodes >= 3) add("bridge", 12, "partition bridge " + node);
     }
 

@@ -143,6 +143,9 @@ RunRecord Runs::record_of(const RunId& run, const MeasuredResult& measured) cons
     for (const std::string& fault : result.figures.faults)
         record.faults.push_back(fault.substr(0, fault.find(' ')));
     record.warnings = result.warnings;
+    if (!result.void_reason.empty())
+        record.warnings.emplace_back(
+            "durability and recovery are void, because too many disks were lost");
     record.costs = measured.costs;
     return record;
 }
