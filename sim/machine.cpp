@@ -75,6 +75,7 @@ Seq World::State::send(Host& host, NodeId to, const MessageLabel& label, ByteVie
         network.hold({pack(0), fate.holder, label.kind, from, to});
         return sent;
     }
+    if (fate.is_delayed) delays_end = std::max(delays_end, fate.arrivals[0]);
     for (std::uint32_t copy = 0; copy < fate.copies; ++copy)
         queue_delivery(pack(copy), fate.arrivals[copy]);
     return sent;
@@ -99,7 +100,7 @@ void World::State::begin_sync(Host& host, std::uint8_t file, Ticket ticket) {
     const NodeId id = host.machine.id();
     const Duration slower_by = slow_down_sync(host);
     const Disk::Sync extent = host.disk.begin_sync(file, now, slower_by);
-    if (slower_by > Duration{}) slow_syncs_end = std::max(slow_syncs_end, extent.ends);
+    if (slower_by > Duration{}) delays_end = std::max(delays_end, extent.ends);
     const Seq begun = record(
         {.kind = Kind::sync_begun, .label = file, .node = id, .a = extent.bytes, .b = ticket});
     const std::uint32_t slot = syncs.take();

@@ -134,6 +134,7 @@ void Network::apply_faults(MessageInTransit& message) {
 // the original, with a latency of its own.
 void Network::arrange_arrivals(MessageInTransit& message) {
     Time arrival = message.now + latency(message.key) + message.delay;
+    fate_.is_delayed = message.delay > Duration{};
     if (!happens(message.key, Draw::reorder, settings_.reorder)) {
         arrival = std::max(arrival, message.link.last_arrival);
         message.link.last_arrival = arrival;

@@ -29,6 +29,7 @@ struct Fate {
     std::uint64_t holder = 0;               // held only: the ordinal of the fault that holds it
     std::size_t copies = 0;                 // delivered only: the original and its duplicates
     std::array<Time, max_copies> arrivals;  // when each copy arrives, the original first
+    bool is_delayed = false;                // delivered only: a fault added to its latency
     std::optional<Key> damage;              // chooses a bit that flips in all copies
 };
 

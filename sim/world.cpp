@@ -150,8 +150,8 @@ const LostDisks& World::lost_disks() const {
     return state_->lost_disks;
 }
 
-Time World::slow_syncs_end() const {
-    return std::max(state_->now, state_->slow_syncs_end);
+Time World::delays_end() const {
+    return std::max(state_->now, state_->delays_end);
 }
 
 // -- Queries for tests and checkers ---------------------------------------------------------------

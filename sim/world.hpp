@@ -133,8 +133,8 @@ class World {
     // pending crashes. Machines that are down stay down, and lost disks stay lost.
     void heal_everything();
     const LostDisks& lost_disks() const;
-    // Returns when the last sync that began on a slow disk ends, but at least now().
-    Time slow_syncs_end() const;
+    // Returns when the last sync or message that a fault has delayed is done, but at least now().
+    Time delays_end() const;
 
     // -- Queries for tests and checkers -----------------------------------------------------------
     bool is_connected(NodeId from, NodeId to) const;  // false during a partition or cut

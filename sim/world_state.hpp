@@ -175,7 +175,7 @@ struct World::State {
     std::vector<std::uint64_t> fired;  // how often each fault acted; index = ordinal - 1
     std::map<std::uint64_t, ActiveFault> active_faults;
     LostDisks lost_disks;
-    Time slow_syncs_end;
+    Time delays_end;
 };
 
 // Sets the cause of recorded events during its lifetime.

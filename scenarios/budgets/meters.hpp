@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <vector>
 
 #include "kv/trace_schema.hpp"
@@ -46,8 +45,9 @@ class Situation {
     void follow_faults(const sim::Record& event, std::string_view text);
     void note_disturbance(Time now);
 
-    std::vector<Server> servers_;     // by NodeId
-    std::set<std::uint64_t> faults_;  // the ordinals of those in force
+    std::vector<Server> servers_;               // by NodeId
+    std::map<std::uint64_t, Duration> faults_;  // in force, by ordinal: the delay that each adds
+    Time delays_end_;
     NodeSet down_;
     Time healthy_from_;
 };

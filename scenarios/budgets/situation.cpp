@@ -1,5 +1,6 @@
 // Follows the roles of the servers, and decides when the cluster is healthy.
 #include "scenarios/budgets/meters.hpp"
+#include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 
 namespace whitewater::scenarios::meters {
@@ -13,6 +14,13 @@ namespace {
 bool is_repair(std::string_view fault) {
     return fault.starts_with("heal") || fault.starts_with("release") ||
            fault.starts_with("restart") || fault.starts_with("resume") || fault.ends_with("mends");
+}
+
+// Returns the D of a fault that ends in "by D", or zero.
+Duration delay_of(std::string_view fault) {
+    const std::size_t by = fault.find(" by ");
+    if (by == std::string_view::npos) return {};
+    return read_duration(fault.substr(by + 4)).value.value_or(Duration{});
 }
 
 bool has_good_clocks(const Setup& setup) {
@@ -58,7 +66,11 @@ void Situation::follow(const sim::Record& event, std::string_view text) {
 
 void Situation::follow_faults(const sim::Record& event, std::string_view text) {
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
-    if (event.kind == Kind::fault_on && !is_repair(text)) faults_.insert(event.a);
+    // A message or a sync that began just now stays late, even if its faults end.
+    Time arrival = event.time;
+    for (const auto& fault : faults_) arrival = arrival + fault.second;
+    delays_end_ = std::max(delays_end_, arrival);
+    if (event.kind == Kind::fault_on && !is_repair(text)) faults_[event.a] = delay_of(text);
     if (event.kind == Kind::fault_off) faults_.erase(event.a);
     note_disturbance(event.time);
 }
@@ -67,7 +79,8 @@ void Situation::note_disturbance(Time now) {
     const bool has_good_settings = is_reliable(setup.network) && has_good_clocks(setup) &&
                                    setup.raft.heartbeat + longest_round < setup.raft.election.min;
     const bool can_recover = has_good_settings && faults_.empty() && down_.is_empty();
-    healthy_from_ = can_recover ? now + setup.raft.election.max * 3 : Time::never();
+    healthy_from_ =
+        can_recover ? std::max(now, delays_end_) + setup.raft.election.max * 3 : Time::never();
 }
 
 }  // namespace whitewater::scenarios::meters

@@ -15,7 +15,7 @@ namespace whitewater::scenarios {
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed)
     : cluster_(cluster),
       began_(cluster.world().now()),
-      deadline_(cluster.world().slow_syncs_end() + recovery_bound(setup)) {
+      deadline_(cluster.world().delays_end() + recovery_bound(setup)) {
     prepare(setup, seed);
     start_writes(seed);
 }

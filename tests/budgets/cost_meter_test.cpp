@@ -64,6 +64,15 @@ TEST(Budgets, NoticeThatCheckQuorumIsMissing) {
         off);
 }
 
+TEST(Budgets, WaitUntilADelayedSyncIsDone) {
+    const Cost cost = cost_of(
+        Waste::slow_writes,
+        "load c1 put 100% on 1 keys every 9ms for 5s\nwait 1s\ndisk all slow by 2s for 100ms\n",
+        [](raft::Settings&) {});
+    EXPECT_GT(cost.all, 0U);
+    EXPECT_EQ(cost.needless, 0U);
+}
+
 // No setting makes our Raft do the following, so the events are written by hand.
 class Events : public ::testing::Test {
   protected:

@@ -118,7 +118,8 @@ TEST(Selection, SomeOfASelectorAreChosenAtRandom) {
 TEST(Selection, FailsIfThereAreTooFewToChooseFrom) {
     const RunResult result = play("nodes 3\nwait 1s\ncrash n1 n2\npause 2 of followers\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);
-    EXPECT_EQ(complaint(result), "no 2 of followers at 1.000s");
+    EXPECT_EQ(complaint(result),
+              "no 2 of followers at 1.000s, with 'crash n1 n2' (line 3, since 1.000s) in force");
 }
 
 TEST(Selection, ABridgeConnectsTwoHalves) {

@@ -71,12 +71,6 @@ TEST(Vacuity, AHugeTermDoesNotWrapAround) {
     EXPECT_EQ(result.verdict, Verdict::expectation);
 }
 
-TEST(Vacuity, ASelectorWithoutANodeNamesTheFaults) {
-    const RunResult result = play("isolate all\nwait 1s\ncrash leader\n");
-    EXPECT_NE(complaint(result).find("no leader at 1.000s, with 'isolate all'"), std::string::npos)
-        << complaint(result);
-}
-
 TEST(Vacuity, AClauseOfChaosMustHaveATurn) {
     const std::string chaos = "nodes 3\nchaos for 2s\n    crash 1 nodes every 2s..9s for 100ms";
     expect_vacuous(chaos + "\n", "the chaos ends before its first turn");

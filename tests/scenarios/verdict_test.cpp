@@ -150,6 +150,11 @@ TEST(Run, AChaosClauseThatIsAPrecautionMayHaveNoEffect) {
     EXPECT_EQ(play(clause + " just in case\n").verdict, Verdict::passed);
 }
 
+TEST(Run, WaitsForDelayedMessagesBeforeItExpectsRecovery) {
+    const RunResult result = play("nodes 3\nslow all <-> all by 30s\nwait 1s\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+}
+
 TEST(Run, SaysWhyAStepHadNoEffect) {
     const auto expect_reason = [](const std::string& steps, const std::string& reason) {
         const RunResult result = play("nodes 3\nwait 1s\n" + steps + "wait 1s\n");

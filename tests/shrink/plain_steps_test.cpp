@@ -78,5 +78,15 @@ TEST(PlainSteps, WriteEachOperationOfALoad) {
     EXPECT_EQ(again.findings.front().signature, result.findings.front().signature);
 }
 
+TEST(PlainSteps, EndAFaultWhenItsChaosEnded) {
+    const Scenario scenario =
+        parse("chaos for 1s\n    crash n1 every 600ms\nwait 2s\nexpect n1 is down\n", "test")
+            .value();
+    const Finding failure = run_here(scenario, {}).findings.at(0);
+    const auto plain =
+        plain_steps(scenario, LocalExecutor().record(scenario), failure, Loads::kept);
+    EXPECT_NE(print(plain.value()).find(" for 400ms"), std::string::npos) << print(*plain);
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios
