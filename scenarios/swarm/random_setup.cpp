@@ -1,6 +1,7 @@
 // Draws a cluster and its settings. They may be extreme, but a correct Raft can work with them.
 #include <algorithm>
 
+#include "scenarios/language/quantity.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -26,8 +27,13 @@ class SetupDraw {
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
             !is_fixed(Setting::client_attempt) && !is_fixed(Setting::client_timeout))
             draw_times();
+        else
+            fit_timeouts_together();
         avoid_overload();
-        set(Setting::limit, setup_.limit, std::max(setup_.limit, setup_.raft.election.max * 200));
+        // The limit was chosen without the random steps.
+        const Duration random_steps = setup_.raft.election.min * 150 + seconds(150);
+        if (is_fixed(Setting::limit) || random_steps > setup_.limit)
+            setup_.limit = std::min(setup_.limit + random_steps, longest_duration);
         return setup_;
     }
 
@@ -107,6 +113,14 @@ class SetupDraw {
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);
         setup_.attempt = two_digits(std::max(trip * 4, election * draws_["attempt"].between(0, 2)));
         setup_.timeout = two_digits(setup_.attempt * 4 + election * 8);
+    }
+
+    // If only one of the two is given, the default of the other may not work with it.
+    void fit_timeouts_together() {
+        RaftSettings& raft = setup_.raft;
+        if (raft.heartbeat * 3 <= raft.election.min) return;
+        set(Setting::raft_election, raft.election, {raft.heartbeat * 3, raft.heartbeat * 6});
+        set(Setting::raft_heartbeat, raft.heartbeat, two_digits(raft.election.min / 3));
     }
 
     // Each retry is another entry. If clients retry faster than a small window lets the leader

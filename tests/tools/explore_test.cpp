@@ -110,7 +110,7 @@ TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
     };
     expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run of");
     expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0, "were vacuous");
-    expect_result(result("expect leaders = 9\n", {"--swarm"}), 7, "every run of");
+    expect_result(result("expect leaders = 9\n", {"--swarm"}), 5, "in 6 runs, first with seed 1");
 }
 
 TEST(Explore, ReportsAPlannedFailureAndGoesOn) {
@@ -126,7 +126,7 @@ TEST(Explore, NamesTheSeedOfACrash) {
     const std::string out = new_folder();
     expect_result(explore({"--swarm", "--seeds", "7..9", "--raft", HOSTILE_ADAPTER},
                           {"--no-shrink", "--out", out}),
-                  1, "first seed 7: the process crashed");
+                  1, "first with seed 7: the process crashed");
     ::unsetenv("HOSTILE");
     expect_result(explore({"--resume", out}), 2, "name it with --raft");
 }
@@ -143,6 +143,22 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
     };
     expect_result(result(1), 0, "passed");
     expect_result(result(2), 5, "budget: slow_reads");
+}
+
+TEST(Explore, DrawsScenariosThatFitTheGivenSettings) {
+    for (const char* setting : {"raft heartbeat=500ms", "raft election=40ms..80ms", "limit=1s"})
+        expect_result(explore({"--swarm", "--seeds", "1..30", "--set", setting},
+                              {"--no-shrink", "--out", new_folder()}),
+                      0, "passed");
+}
+
+TEST(Explore, NeverReplacesItsResultsWithAnotherOutput) {
+    const std::string out = new_folder();
+    EXPECT_EQ(explore(with_a_bug, {"--out", out, "--junit", out + "/junit.xml"}).code, 1);
+    EXPECT_EQ(explore({"--resume", out, "--junit", out + "/campaign.json"}).code, 2);
+    EXPECT_EQ(result_of(merge_command, {out, "--junit", out + "/results.jsonl"}).code, 2);
+    const std::string failure = fs::directory_iterator(out + "/failures")->path();
+    EXPECT_EQ(result_of(shrink_command, {failure, "-o", failure + "/failure.trace"}).code, 2);
 }
 
 TEST(Explore, RefusesBadOptions) {
@@ -205,6 +221,14 @@ TEST(Replay, SaysHowFarARunHasDrifted) {
     expect_result(result_of(replay_command, {folder + "/failure.trace"}), 1, "decisions: ");
     expect_result(result_of(replay_command, {folder, "--set", "network loss=20%"}), 1,
                   "is missing");
+}
+
+TEST(Replay, JudgesAFailedStepOnlyInItsOwnScenario) {
+    const std::string file = file_of("scenario", "raft election 2s..3s\nwait 1s\nexpect leader\n");
+    const std::string out = new_folder();
+    ASSERT_EQ(explore({file, "--seeds", "1", "--out", out}).code, 5);
+    const std::string folder = fs::directory_iterator(out + "/failures")->path();
+    EXPECT_EQ(result_of(replay_command, {folder, "--set", "raft election=200ms..400ms"}).code, 0);
 }
 
 TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {

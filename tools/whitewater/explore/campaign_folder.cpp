@@ -54,6 +54,10 @@ std::string CampaignFolder::file(const char* name) const {
     return fs::path(path_) / name;
 }
 
+Words CampaignFolder::own_files() const {
+    return {file(plan_name), file(log_name), report_file()};
+}
+
 // The name is the first word of the signature, and a hash of all of it.
 FailureFolder CampaignFolder::failure(const std::string& signature) const {
     const std::string word =

@@ -40,6 +40,8 @@ class CampaignFolder {
 
     const std::string& path() const { return path_; }
     std::string report_file() const { return file("report.txt"); }
+    // Returns the files that no other output may replace.
+    Words own_files() const;
     FailureFolder failure(const std::string& signature) const;
 
     bool has_plan() const;

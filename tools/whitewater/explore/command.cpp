@@ -82,11 +82,6 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
 std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
-    if (is_given(parsed, "junit")) {
-        const auto errors =
-            output_errors(paths_of(files.value()), {{"--junit", options.junit_file}});
-        if (!errors.empty()) return report_errors(errors);
-    }
     Result<std::vector<Scenario>> loaded = load_scenarios(files.value(), options.setup);
     if (!loaded) return report_errors(loaded.errors());
     if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
@@ -138,6 +133,15 @@ std::string folder_for(const Parsed& parsed) {
     return CampaignFolder::create_numbered();
 }
 
+// Creates and locks the folder. Returns the mistakes in the names of all outputs.
+std::vector<Diagnostic> prepare_outputs(const Parsed& parsed, CampaignFolder& folder) {
+    if (const auto error = folder.lock()) return {*error};
+    if (!is_given(parsed, "junit")) return {};
+    Words inputs = paths_of(find_scenarios(parsed.files).value());
+    for (const std::string& file : folder.own_files()) inputs.push_back(file);
+    return output_errors(inputs, {{"--junit", text_of(parsed, "junit")}});
+}
+
 }  // namespace
 
 int explore_command(const Words& words) {
@@ -165,11 +169,13 @@ int explore_command(const Words& words) {
     const Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return report_errors(runs.errors());
     if (is_given(parsed, "print")) {
-        print_lines(print(runs.value().scenario(plan.at(0))));
+        print_lines(print(runs.value().scenario({plan.at(0).seed, 0})));
         return 0;
     }
     catch_interrupts();
     CampaignFolder folder(folder_for(parsed));
+    if (const auto errors = prepare_outputs(parsed, folder); !errors.empty())
+        return report_errors(errors);
     return Explorer(plan, runs.value(), folder, options).run();
 }
 

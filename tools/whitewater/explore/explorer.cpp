@@ -22,7 +22,6 @@ Duration progress_interval() {
 }  // namespace
 
 int Explorer::run() {
-    if (const auto error = folder_.lock()) return report_errors({*error});
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](const RunRecord& one) { summary_.add(one, folder_); });
     if (!earlier) return report_errors(earlier.errors());

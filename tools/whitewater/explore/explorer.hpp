@@ -16,7 +16,7 @@ struct ExploreOptions : SimulationOptions {
 
 class Explorer {
   public:
-    // All arguments must outlive the explorer.
+    // All arguments must outlive the explorer. REQUIRES: the folder is locked.
     Explorer(const Plan& plan, const Runs& runs, CampaignFolder& folder,
              const ExploreOptions& options)
         : plan_(plan), runs_(runs), folder_(folder), options_(options) {}

@@ -66,9 +66,12 @@ int merge_command(const Words& words) {
                     "The campaign doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const std::string junit_file = text_of(parsed, "junit");
-    if (parsed.options.count("junit") != 0)
-        if (const auto errors = output_errors({}, {{"--junit", junit_file}}); !errors.empty())
-            return report_errors(errors);
+    for (const std::string& path : parsed.files) {
+        if (parsed.options.count("junit") == 0) break;
+        const auto errors =
+            output_errors(CampaignFolder(path).own_files(), {{"--junit", junit_file}});
+        if (!errors.empty()) return report_errors(errors);
+    }
 
     const Result<Plan> plan = CampaignFolder(parsed.files.front()).read_plan();
     if (!plan) return report_errors(plan.errors());

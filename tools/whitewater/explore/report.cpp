@@ -28,16 +28,17 @@ std::string list_line(std::string_view title, const Items& items) {
 }  // namespace
 
 std::string Summary::name_of(const RunId& run) const {
-    if (plan_.is_planned_failure(run)) return plan_.name_of_scenario(run);
-    if (plan_.scenarios.size() == 1) return fmt::format("seed {}", run.seed);
+    if (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run))
+        return fmt::format("seed {}", run.seed);
     return fmt::format("seed {} of {}", run.seed, plan_.name_of_scenario(run));
 }
 
 std::string Summary::details_of(const Problem& problem) const {
-    if (problem.runs == 0) return fmt::format("  {}\n", printable(problem.sentence));
-    return fmt::format("  {}, first {}: {}\n  {}\n", counted(problem.runs, "run"),
-                       printable(name_of(problem.first)), printable(problem.sentence),
-                       printable(problem.folder));
+    const char* verdict = scenarios::name_of(problem.verdict);
+    if (problem.runs == 0) return fmt::format("  {}: {}\n", verdict, printable(problem.sentence));
+    return fmt::format("  {} in {}, first with {}: {}\n  {}\n", verdict,
+                       counted(problem.runs, "run"), printable(name_of(problem.first)),
+                       printable(problem.sentence), printable(problem.folder));
 }
 
 // Says what the runs have tested, and what never happened.
@@ -45,7 +46,7 @@ std::string Summary::coverage() const {
     std::string text =
         faults_.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults_);
     text += fmt::format("operations that were answered: {}\n", answered_);
-    if (known_ > 0) text += fmt::format("runs with known findings: {}\n", known_);
+    if (!plan_.options.known.empty()) text += fmt::format("runs with known findings: {}\n", known_);
     std::vector<std::string_view> unjudged;
     for (std::size_t i = 0; i < budgets.size(); ++i)
         if (!is_judged(budgets_[i])) unjudged.push_back(budgets[i].name);
@@ -73,8 +74,7 @@ std::string Summary::figures() const {
 std::string Summary::report() const {
     std::string text = coverage();
     for (const Problem& problem : problems())
-        text += fmt::format("{}: {}\n{}", scenarios::name_of(problem.verdict),
-                            printable(problem.signature), details_of(problem));
+        text += fmt::format("{}\n{}", printable(problem.signature), details_of(problem));
     const Verdict worst = verdict();
     const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;
     return text + fmt::format("{}{}: {}\n", has_failed ? "FAILED  " : "", scenarios::name_of(worst),

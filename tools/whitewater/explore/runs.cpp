@@ -72,11 +72,17 @@ Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     return runs;
 }
 
+// Only the runs that leave a file as it is can judge what its steps expect.
+bool Runs::is_drawn(const RunId& run) const {
+    if (!plan_.is_swarm || plan_.is_planned_failure(run)) return false;
+    return swarms_[run.scenario].base.steps.empty() || run.seed % 5 != 1;
+}
+
 Scenario Runs::scenario(const RunId& run) const {
     Scenario scenario;
     if (plan_.is_planned_failure(run))
         scenario = scenarios::parse(planned_failure, "").value();
-    else if (plan_.is_swarm)
+    else if (is_drawn(run))
         scenario = random_scenario(run.seed, swarms_[run.scenario]);
     else
         scenario = swarms_[run.scenario].base;
@@ -134,8 +140,7 @@ RunRecord Runs::record_of(const RunId& run, const MeasuredResult& measured) cons
         record.sentence = result.findings.front().sentence;
     }
     // The author of a step didn't know the faults and timeouts that the swarm adds.
-    if (plan_.is_swarm && !plan_.is_planned_failure(run) &&
-        !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
+    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
         record.verdict = Verdict::vacuous;
     record.has_known_finding = !result.known.empty();
     record.simulated = result.figures.ended - Time{};

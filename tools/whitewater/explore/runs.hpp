@@ -53,6 +53,7 @@ class Runs {
 
   private:
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
+    bool is_drawn(const RunId& run) const;
 
     const Plan& plan_;
     const SimulationOptions& options_;

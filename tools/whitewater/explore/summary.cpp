@@ -66,7 +66,7 @@ void Summary::judge_budgets(std::vector<Problem>& problems) const {
         if (!is_judged(budget) || !exceeds(others, budgets[i])) continue;
         if (plan_.options.known.contains(signature)) continue;
         problems.push_back({Verdict::expectation, signature,
-                            fmt::format("{}. The worst run is {}.",
+                            fmt::format("{}. The worst run is {}; --print shows its scenario.",
                                         to_text(budget.total, budgets[i]), name_of(budget.worst))});
     }
 }

@@ -54,6 +54,11 @@ std::string FailureFolder::file(const char* name) const {
     return std::filesystem::path(path_) / name;
 }
 
+Words FailureFolder::originals() const {
+    return {path_, file(failure_files::scenario), file(failure_files::trace),
+            file(failure_files::verdict)};
+}
+
 bool FailureFolder::has(const char* name) const {
     std::error_code none;
     return std::filesystem::exists(file(name), none);
@@ -117,6 +122,7 @@ Result<SavedVerdict> FailureFolder::read_verdict() const {
         const Json& finding = json.at("findings").at(0);
         finding.at("signature").get_to(saved.signature);
         saved.event = count_in(finding.at("event"));
+        saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.raft = json.value("raft", "");
         saved.options = verdict_options_in(json.at("options"));
     });

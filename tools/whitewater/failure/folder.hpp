@@ -24,8 +24,9 @@ inline constexpr const char* page = "replay.html";  // of the shrunk scenario, o
 // The part of verdict.json that a replay needs.
 struct SavedVerdict {
     std::string signature;
-    sim::Seq event = 0;  // at which the run failed
-    std::string raft;    // empty: ours
+    sim::Seq event = 0;       // at which the run failed
+    bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
+    std::string raft;         // empty: ours
     VerdictOptions options;
 };
 
@@ -35,6 +36,8 @@ class FailureFolder {
 
     const std::string& path() const { return path_; }
     std::string file(const char* name) const;
+    // Returns the path and the files with the original run, which no output may replace.
+    Words originals() const;
     bool has(const char* name) const;
 
     // Creates the folder for a run that failed. Returns false if something could not be written.

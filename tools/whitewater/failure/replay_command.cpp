@@ -141,14 +141,17 @@ int replay_command(const Words& words) {
     options.explain = parsed.options.count("explain") != 0;
     if (errors.empty() && parsed.options.count("html") != 0) {
         options.html_file = text_of(parsed, "html");
-        errors = output_errors(parsed.files, {{"--html", options.html_file}});
+        errors = output_errors(FailureFolder(parsed.files.front()).originals(),
+                               {{"--html", options.html_file}});
     }
     if (!errors.empty()) return report_errors(errors);
     const std::string& word = parsed.files.front();
     const Result<FailureFile> failure = read_failure(word, options.setup, std::nullopt);
     if (!failure) return report_errors(failure.errors());
     options.scenarios = {failure.value().scenario};
-    errors = add_other_forms(FailureFolder(word), options.setup, options.scenarios);
+    // Without the steps before it, a step may fail with any Raft.
+    if (!failure.value().saved.is_of_step)
+        errors = add_other_forms(FailureFolder(word), options.setup, options.scenarios);
     if (!errors.empty()) return report_errors(errors);
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     if (const auto error = adopt_options(failure.value(), options)) return report_errors({*error});

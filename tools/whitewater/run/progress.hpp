@@ -16,17 +16,17 @@ class ProgressLine {
     static bool is_visible() { return isatty(STDERR_FILENO) != 0; }
 
     void show(const std::string& text) {
-        if (!is_visible()) return;
+        if (text == shown_ || !is_visible()) return;
         print_err_bytes("\r" + printable(text) + " \033[K");
-        is_shown_ = true;
+        shown_ = text;
     }
     void clear() {
-        if (is_shown_) print_err_bytes("\r\033[K");
-        is_shown_ = false;
+        if (!shown_.empty()) print_err_bytes("\r\033[K");
+        shown_.clear();
     }
 
   private:
-    bool is_shown_ = false;
+    std::string shown_;
 };
 
 }  // namespace whitewater::tools

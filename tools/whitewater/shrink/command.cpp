@@ -109,7 +109,8 @@ int shrink_command(const Words& words) {
     if (!errors.empty()) return report_errors(errors);
     const std::string output = text_of(parsed, "output");
     if (!output.empty())
-        if (const auto clashes = output_errors(parsed.files, {{"--output", output}});
+        if (const auto clashes = output_errors(FailureFolder(parsed.files.front()).originals(),
+                                               {{"--output", output}});
             !clashes.empty())
             return report_errors(clashes);
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
