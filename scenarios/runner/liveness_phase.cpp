@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "raft/configuration.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions.hpp"
@@ -12,10 +14,19 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+// A client loses a whole attempt whenever it asks a server that stays down, or a message is lost.
+Duration time_to_recover(const Setup& setup) {
+    return std::max(recovery_bound(setup), std::min(setup.attempt, setup.timeout) * 40);
+}
+
+}  // namespace
+
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed)
     : cluster_(cluster),
       began_(cluster.world().now()),
-      deadline_(cluster.world().delays_end() + recovery_bound(setup)) {
+      deadline_(cluster.world().delays_end() + time_to_recover(setup)) {
     prepare(setup, seed);
     start_writes(seed);
 }

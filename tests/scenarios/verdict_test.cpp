@@ -155,6 +155,12 @@ TEST(Run, WaitsForDelayedMessagesBeforeItExpectsRecovery) {
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
 }
 
+TEST(Run, GivesPatientClientsTimeToFindARunningServer) {
+    const RunResult result =
+        play("clients 9\nclient attempt 20s timeout 60s\nliveness core\nwait 1s\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+}
+
 TEST(Run, SaysWhyAStepHadNoEffect) {
     const auto expect_reason = [](const std::string& steps, const std::string& reason) {
         const RunResult result = play("nodes 3\nwait 1s\n" + steps + "wait 1s\n");
