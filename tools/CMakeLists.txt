@@ -25,9 +25,14 @@ target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT
 set_source_files_properties(whitewater/library.cpp PROPERTIES COMPILE_DEFINITIONS
   WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
 target_link_libraries(whitewater_tools
-  PUBLIC whitewater::shrink whitewater::swarm whitewater::budgets whitewater::trace
-    Boost::program_options
+  PUBLIC whitewater::scenarios whitewater::trace Boost::program_options
   PRIVATE whitewater::warnings)
+if(WHITEWATER_FUZZ)
+  target_compile_options(whitewater_tools PRIVATE -O0)
+else()
+  target_link_libraries(whitewater_tools
+    PUBLIC whitewater::shrink whitewater::swarm whitewater::budgets)
+endif()
 whitewater_precompile(whitewater_tools)
 # Runs spend their time in the layers below, so more optimization would only slow down the build.
 set_target_properties(whitewater_tools PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
