@@ -34,9 +34,6 @@ else()
     PUBLIC whitewater::shrink whitewater::swarm whitewater::budgets)
 endif()
 whitewater_precompile(whitewater_tools)
-# Runs spend their time in the layers below, so more optimization would only slow down the build.
-set_target_properties(whitewater_tools PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
-target_compile_options(whitewater_tools PRIVATE $<$<CONFIG:Release>:-O1>)
 # whitewater/workers/failed_assertion.cpp replaces this function of the C library, also for shared
 # objects that are loaded later.
 target_link_options(whitewater_tools INTERFACE

@@ -85,21 +85,25 @@ class PlainLine {
     }
 
     bool take_string(Datum& value) {
-        const std::size_t start = ++at_;
-        while (at_ < line_.size() && line_[at_] != '"') {
-            if (line_[at_] == '\\' || is_control(line_[at_])) return false;
-            ++at_;
-        }
+        const std::size_t start = at_ + 1;
+        std::size_t end = start;  // a local variable stays in a register
+        for (; end < line_.size() && line_[end] != '"'; ++end)
+            if (line_[end] == '\\' || is_control(line_[end])) return false;
+        at_ = end;
         value.kind = Datum::Kind::text;
-        value.text = line_.substr(start, at_ - start);
+        value.text = {line_.data() + start, end - start};
         return skip('"');
     }
 
     bool take_number(Datum& value) {
         constexpr std::size_t max_digits = 18;
         const std::size_t start = at_;
-        for (; is_digit(peek()) && at_ - start < max_digits; ++at_)
-            value.integer = 10 * value.integer + (peek() - '0');
+        std::size_t digits = 0;
+        std::int64_t number = 0;
+        for (; digits < max_digits && is_digit(peek(digits)); ++digits)
+            number = 10 * number + (peek(digits) - '0');
+        at_ += digits;
+        value.integer = number;
         value.kind = Datum::Kind::integer;
         const bool has_leading_zero = line_[start] == '0' && at_ - start > 1;
         const bool goes_on = peek() != ',' && peek() != '}' && peek() != ']';

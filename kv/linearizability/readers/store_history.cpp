@@ -12,7 +12,7 @@ namespace whitewater::linearizability {
 namespace {
 
 std::optional<Kind> kind_named(std::string_view f) {
-    constexpr std::array<std::pair<std::string_view, Kind>, 11> names = {{
+    static constexpr std::array<std::pair<std::string_view, Kind>, 11> names = {{
         {"read", Kind::get},
         {"get", Kind::get},
         {"r", Kind::get},
