@@ -20,18 +20,16 @@ void Progress::answered(LocalTime now, std::uint64_t round) {
     round_acked_ = std::max(round_acked_, round);
 }
 
+// Only progress ends the probing. Otherwise, each pair of a repeated conflict and a repeated
+// acknowledgement would make the leader send a whole window again, which brings more such pairs.
 bool Progress::accepted(Index match) {
     const bool has_advanced = match > match_;
-    if (has_advanced) match_ = match;
+    if (!has_advanced) return false;
+    match_ = match;
     inflight_.answered(match_);
-    if (state_ == State::probing) {
-        state_ = State::replicating;
-        probe_sent_ = false;
-        inflight_.clear();
-        next_ = raft::next(match_);
-    }
-    next_ = std::max(next_, raft::next(match_));
-    return has_advanced;
+    if (state_ == State::probing || next_ <= match_) next_ = raft::next(match_);
+    state_ = State::replicating;
+    return true;
 }
 
 bool Progress::rejected(Index rejected, Index hint) {

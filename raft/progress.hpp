@@ -49,7 +49,7 @@ class InflightWindow {
 // The state of one follower, as its leader sees it.
 //
 // While the leader is *probing*, it doesn't know where the two logs match. It sends one message at
-// a time and waits for the reply or the next heartbeat. Once a message was accepted, it is
+// a time and waits for the reply or the next heartbeat. Once new entries are accepted, it is
 // *replicating*: it sends without waiting for replies (§10.2.1), until one reports a conflict.
 //
 // Invariants: match < next, and match never decreases.

@@ -207,6 +207,10 @@ TEST(Transcript, ReadIndex) {
     cluster.deliver_between(NodeSet::of(s1, s2));
     cluster.lose_all();
 
+    cluster.title("A heartbeat repeats the probe that n3 never got");
+    cluster.time_out(s1);
+    cluster.deliver_all();
+
     cluster.title("New entries carry the next round");
     cluster.read(s1, 4);
     cluster.read(s1, 5);
