@@ -51,7 +51,17 @@ class Store {
         std::uint64_t key_hash = 0;
         std::uint64_t word = 0;  // the pair's part of the hash
     };
-    using Values = std::map<std::string, Held, std::less<>>;
+    // Most keys are so short that a call of memcmp takes longer than the comparison.
+    struct KeyOrder {
+        using is_transparent = void;
+        bool operator()(std::string_view a, std::string_view b) const {
+            if (a.size() != b.size()) return a.size() < b.size();
+            for (std::size_t i = 0; i < a.size(); ++i)
+                if (a[i] != b[i]) return std::char_traits<char>::lt(a[i], b[i]);
+            return false;
+        }
+    };
+    using Values = std::map<std::string, Held, KeyOrder>;
 
     void execute(const Command& command, Response& response);
     void set(Values::iterator found, std::string_view key, std::string_view value);

@@ -1,6 +1,7 @@
 // The voters of a cluster, and the one answer to "is this a majority?".
 #pragma once
 
+#include <array>
 #include <cstdint>
 
 #include "sim/base/ids.hpp"
@@ -24,24 +25,22 @@ class Configuration {
     // Returns true if a majority of the voters is in `nodes`. Others in `nodes` don't count.
     bool is_met_by(NodeSet nodes) const { return (nodes & voters_).size() >= majority_; }
 
-    // Returns the largest value that a majority of the voters has reached. `value_of(voter)` must
-    // be cheap and free of side effects: it is called several times for each voter.
+    // Returns the largest value that a majority of the voters has reached.
     template <class ValueOf>
     auto reached(ValueOf value_of) const {
         using Value = decltype(value_of(nobody));
-        NodeSet rest = voters_;
-        for (std::uint32_t nth = 1;; ++nth) {
-            NodeId first = rest.lowest();
-            Value largest = value_of(first);
-            for (NodeId voter : rest) {
-                const Value value = value_of(voter);
-                if (value <= largest) continue;
-                first = voter;
-                largest = value;
+        std::array<Value, max_nodes / 2 + 1> largest;  // in decreasing order
+        std::uint32_t count = 0;
+        for (const NodeId voter : voters_) {
+            Value value = value_of(voter);
+            for (std::uint32_t i = 0; i < count; ++i) {  // without a branch, which would be random
+                const Value other = largest[i];
+                largest[i] = value < other ? other : value;
+                value = value < other ? value : other;
             }
-            if (nth == majority_) return largest;
-            rest.erase(first);
+            if (count < majority_) largest[count++] = value;
         }
+        return largest[majority_ - 1];
     }
 
   private:

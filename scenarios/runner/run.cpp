@@ -135,9 +135,11 @@ class Run {
     }
 
     bool has_reached_limit() {
-        const auto limit = limits_.exceeded(cluster_.world());
-        if (limit) add(Verdict::undecided, limit->name, limit->sentence);
-        return limit.has_value();
+        if (!limits_.is_exceeded(cluster_.world())) [[likely]]
+            return false;
+        const RunLimits::Exceeded limit = limits_.exceeded(cluster_.world());
+        add(Verdict::undecided, limit.name, limit.sentence);
+        return true;
     }
 
     // Returns true if the run should stop early: a CHECK failed, the run reached a limit, a

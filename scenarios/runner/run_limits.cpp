@@ -17,7 +17,13 @@ constexpr std::size_t max_messages_in_flight = 250'000;
 
 }  // namespace
 
-std::optional<RunLimits::Exceeded> RunLimits::exceeded(sim::World& world) const {
+bool RunLimits::is_exceeded(sim::World& world) const {
+    return world.steps() - steps_before_ >= max_events_per_instant ||
+           world.messages_in_flight() >= max_messages_in_flight ||
+           world.recorder().last() >= max_events_;
+}
+
+RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
     if (world.steps() - steps_before_ >= max_events_per_instant)
         return Exceeded{
             "time", fmt::format("{} events at {} without time advancing: set a network latency, a "
@@ -28,13 +34,10 @@ std::optional<RunLimits::Exceeded> RunLimits::exceeded(sim::World& world) const 
                                              "hold or duplicate fewer messages, or let servers and "
                                              "clients send less",
                                              max_messages_in_flight, to_text(world.now()))};
-    const sim::Seq events = world.recorder().last();
-    if (events >= max_events_)
-        return Exceeded{"events",
-                        fmt::format("the run reached its limit of {} events at {}: allow more "
-                                    "with --max-events, or shorten the scenario",
-                                    max_events_, to_text(world.now()))};
-    return std::nullopt;
+    return Exceeded{"events",
+                    fmt::format("the run reached its limit of {} events at {}: allow more "
+                                "with --max-events, or shorten the scenario",
+                                max_events_, to_text(world.now()))};
 }
 
 }  // namespace whitewater::scenarios

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 
 #include "sim/base/time.hpp"
@@ -32,8 +31,9 @@ class RunLimits {
         std::string name;  // of the finding
         std::string sentence;
     };
-    // Returns the limit that the run has reached, if any.
-    std::optional<Exceeded> exceeded(sim::World& world) const;
+    bool is_exceeded(sim::World& world) const;
+    // Returns the limit that the run has reached. REQUIRES: is_exceeded().
+    Exceeded exceeded(sim::World& world) const;
 
   private:
     std::uint64_t max_events_;

@@ -34,7 +34,7 @@ Conditions StepRunner::conditions() const {
     return {cluster_, selection_, named_, loads_, messages_, faults_, chaos_runs_};
 }
 
-void StepRunner::advance() {
+void StepRunner::wake_up() {
     if (failure_.has_value()) return;
     check_watches();
     while (!failure_.has_value() && can_continue()) {
@@ -65,6 +65,19 @@ void StepRunner::advance() {
         check_watches();
     }
     checked_changes_ = cluster_.changes();
+    asleep_until_ = earliest_change();
+}
+
+// Returns a time before which no event concerns the steps.
+Time StepRunner::earliest_change() const {
+    if (!watches_.empty()) return {};
+    if (const auto* until = std::get_if<Until>(&cursor_)) return until->time;
+    const auto* awaiting = std::get_if<Awaiting>(&cursor_);
+    if (awaiting == nullptr || !std::holds_alternative<LoadDone>(awaiting->await->condition.test))
+        return {};
+    Time done;
+    for (const auto& load : loads_) done = std::max(done, load->earliest_end());
+    return std::min(done, awaiting->deadline);
 }
 
 void StepRunner::announce(const std::string& text, int line, sim::Seq cause) {

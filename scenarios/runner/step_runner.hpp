@@ -37,7 +37,9 @@ class StepRunner {
     StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint64_t seed);
 
     // Checks the active `always` and `never` conditions, and executes every step that can run now.
-    void advance();
+    void advance() {
+        if (cluster_.world().now() >= asleep_until_) wake_up();
+    }
 
     // Returns the time at which advance() must be called even if no event happens before.
     Time wakes_at() const;
@@ -106,6 +108,8 @@ class StepRunner {
     Time time_of(const At& at) const;
     // Adds a step to the trace. Later events have it as their cause.
     void announce(const std::string& text, int line, sim::Seq cause);
+    void wake_up();
+    Time earliest_change() const;
     bool can_continue();
     bool is_met(const Awaiting& awaiting);
     // Fails the run if the operation that `awaiting` is about ended in another way.
@@ -154,6 +158,7 @@ class StepRunner {
     std::vector<ActiveWatch> watches_;
     StepInputs inputs_;
     Cursor cursor_;
+    Time asleep_until_;
     const Step* last_step_ = nullptr;  // the latest one that has started
     sim::Seq last_step_event_ = 0;     // the trace event of the previous step
     // The value of cluster.changes() when the watches were last checked.

@@ -2,6 +2,7 @@
 #include "sim/base/prng.hpp"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 
 #include "sim/base/check.hpp"
@@ -16,21 +17,36 @@ std::uint64_t multiply_high(std::uint64_t a, std::uint64_t b) {
     return static_cast<std::uint64_t>((Wide{a} * b) >> 64);
 }
 
-// Returns -log2(u / 2^64) in 16.16 fixed point, by repeated squaring (Knuth, TAOCP 1.2.2,
-// exercise 25). REQUIRES: u > 0.
-std::uint64_t negative_log2(std::uint64_t u) {
-    const int zeros = std::countl_zero(u);
-    std::uint64_t mantissa = (u << zeros) >> 32;  // in [2^31, 2^32): the value in [1, 2) times 2^31
-    std::uint64_t fraction = 0;
-    for (int i = 0; i < 16; ++i) {
-        mantissa = (mantissa * mantissa) >> 31;
-        // This is arithmetic because half of all branches would be mispredicted.
-        const std::uint64_t bit = mantissa >> 32;
-        mantissa >>= bit;
+// Returns log2(x / 2^31) * 2^28, by repeated squaring (Knuth, TAOCP 1.2.2, exercise 25).
+// REQUIRES: 2^31 <= x < 2^32.
+constexpr std::uint32_t slow_log2(std::uint64_t x) {
+    std::uint32_t fraction = 0;
+    for (int i = 0; i < 28; ++i) {
+        x = (x * x) >> 31;
+        const auto bit = static_cast<std::uint32_t>(x >> 32);
+        x >>= bit;
         fraction = fraction << 1 | bit;
     }
-    // log2(u / 2^64) = -(zeros + 1) + fraction / 2^16
-    return (static_cast<std::uint64_t>(zeros + 1) << 16) - fraction;
+    return fraction;
+}
+
+// The logarithms from 1 to 2. A straight line between two of them is off by less than 2^-20.
+constexpr auto logarithms = [] {
+    std::array<std::uint32_t, 513> table{};
+    for (std::uint32_t i = 0; i < 512; ++i) table[i] = slow_log2((512 + i) << 22);
+    table[512] = 1 << 28;
+    return table;
+}();
+
+// Returns -log2(u / 2^64) in 16.16 fixed point. REQUIRES: u > 0.
+std::uint64_t negative_log2(std::uint64_t u) {
+    const int zeros = std::countl_zero(u);
+    const auto mantissa = static_cast<std::uint32_t>((u << zeros) >> 32);  // 1 to 2, times 2^31
+    const std::uint32_t row = (mantissa >> 22) - 512;
+    const std::uint64_t rise = logarithms[row + 1] - logarithms[row];
+    const std::uint64_t fraction = logarithms[row] + ((rise * (mantissa % (1U << 22))) >> 22);
+    // log2(u / 2^64) = -(zeros + 1) + fraction / 2^28
+    return (static_cast<std::uint64_t>(zeros + 1) << 16) - (fraction >> 12);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include "tools/whitewater/workers/worker.hpp"
 
 #include <fcntl.h>
+#include <malloc.h>
 #include <stdio_ext.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -39,6 +40,12 @@ void write_all(int to, ByteView bytes) {
         if (written <= 0) ::_exit(1);
         bytes = bytes.subspan(static_cast<std::size_t>(written));
     }
+}
+
+// Otherwise each run returns its memory to the kernel, and the next one waits for new pages.
+void keep_memory_between_runs() {
+    ::mallopt(M_TRIM_THRESHOLD, 32 << 20);
+    ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
 }
 
 // An exception must not unwind the copy of the main process's stack, which would kill other
@@ -103,6 +110,7 @@ void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
     // output is full, its buffer still holds text of the main process.
     ::__fpurge(stdout);
     ::dup2(STDERR_FILENO, STDOUT_FILENO);
+    keep_memory_between_runs();
     share_activity(page_->activity);
     Assignment assignment{seeds.scenario, seeds.first,
                           [this] { return page_->should_stop.load(); }};
