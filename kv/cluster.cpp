@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "raft/audit/audited_server.hpp"
 #include "raft/server.hpp"
 
 namespace whitewater::kv {
@@ -24,6 +25,8 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
 }  // namespace
 
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
+    if (settings.audit == raft::Switch::on)
+        return std::make_unique<raft::audit::AuditedServer>(settings);
     return std::make_unique<raft::Server>(settings);
 }
 

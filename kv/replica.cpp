@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "raft/storage/saved_files.hpp"
+
 namespace whitewater::kv {
 
 using raft::Promise;
@@ -19,13 +21,9 @@ Replica::~Replica() {
 }
 
 void Replica::start() {
-    Bytes files[raft::file_count];
-    raft::DiskImage image;
-    for (std::size_t i = 0; i < raft::file_count; ++i) {
-        files[i] = machine_.read(static_cast<std::uint8_t>(i));
-        image.files[i] = files[i];
-    }
-    consensus_->start(machine_.now(), image, effects_);
+    raft::SavedFiles files;
+    for (std::uint8_t i = 0; i < raft::file_count; ++i) files[i] = machine_.read(i);
+    consensus_->start(machine_.now(), raft::image_of(files), effects_);
     execute_effects();
 }
 

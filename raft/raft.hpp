@@ -99,6 +99,7 @@ class Raft {
     Index commit() const { return commit_; }
     Token durable() const { return durability_.durable(); }
     const Log& log() const { return log_; }
+    std::uint64_t read_round() const;  // 0 unless this server leads
     // Returns what this leader knows about a follower; null if this server isn't the leader.
     const Progress* progress(NodeId follower) const;
 

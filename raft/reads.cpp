@@ -31,6 +31,11 @@ void Raft::read_request(ReadId id) {
     confirm_reads(*leading);
 }
 
+std::uint64_t Raft::read_round() const {
+    const auto* leading = std::get_if<Leader>(&role_);
+    return leading != nullptr ? leading->round : 0;
+}
+
 void Raft::start_round(Leader& leading) {
     ++leading.round;
     for (NodeId peer : peers_) append_entries(leading, peer, {});

@@ -81,6 +81,7 @@ struct Settings {
     ReadMode reads = ReadMode::index;
     std::uint32_t batch = 64;      // the most entries in one AppendEntries message
     std::uint32_t inflight = 256;  // the most AppendEntries messages in flight to one follower
+    Switch audit = Switch::off;    // see audit/audited_server.hpp
 };
 
 }  // namespace whitewater::raft

@@ -4,8 +4,21 @@
 #include <algorithm>
 
 #include "raft/storage/storage.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::raft {
+
+DiskImage image_of(const SavedFiles& files) {
+    DiskImage image;
+    std::copy(files.begin(), files.end(), image.files);
+    return image;
+}
+
+void apply(const FileWrite& write, ByteView bytes, SavedFiles& files) {
+    Bytes& file = files[static_cast<std::size_t>(write.file)];
+    file.resize(std::max<std::size_t>(file.size(), write.offset + bytes.size()));
+    std::copy(bytes.begin(), bytes.end(), file.begin() + static_cast<std::ptrdiff_t>(write.offset));
+}
 
 SavedFiles files_with(Term term, const std::vector<Term>& log) {
     Log entries;
@@ -21,13 +34,12 @@ SavedFiles files_with(Term term, const std::vector<Term>& log) {
     storage.persist(write, log.empty() ? ByteView() : entries.gather({1}, write.last, gathered),
                     effects);
     SavedFiles files;
-    for (const FileWrite& each : effects.writes) {
-        Bytes& file = files[static_cast<std::size_t>(each.file)];
-        const ByteView bytes = effects.view(each.bytes);
-        file.resize(std::max<std::size_t>(file.size(), each.offset + bytes.size()));
-        std::copy(bytes.begin(), bytes.end(),
-                  file.begin() + static_cast<std::ptrdiff_t>(each.offset));
-    }
+    for (const FileWrite& each : effects.writes) apply(each, effects.view(each.bytes), files);
+    // With empty disks, a scenario would pass without testing anything.
+    const auto result = recover(image_of(files));
+    const auto* found = std::get_if<Recovered>(&result);
+    CHECK(found != nullptr && found->hard_state.term == term && found->log.size() == log.size(),
+          "the files lack the log of the setup");
     return files;
 }
 

@@ -1,4 +1,4 @@
-// The files of a server that has a log before it starts for the first time.
+// A server's files in memory, such as those that it finds when it starts for the first time.
 #pragma once
 
 #include <array>
@@ -11,6 +11,12 @@
 namespace whitewater::raft {
 
 using SavedFiles = std::array<Bytes, file_count>;  // by FileId
+
+// The result points into `files`.
+DiskImage image_of(const SavedFiles& files);
+
+// Writes `bytes` where `write` says. The file grows if necessary.
+void apply(const FileWrite& write, ByteView bytes, SavedFiles& files);
 
 // Returns the files of a server that has saved `term` without a vote, and a log whose entries have
 // the terms `log`. The entries are no-ops, so an index and a term always stand for the same entry.

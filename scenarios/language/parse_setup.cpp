@@ -144,6 +144,8 @@ class SetupParser {
             raft.pre_vote = on_or_off();
         } else if (part("check-quorum", Setting::raft_check_quorum)) {
             raft.check_quorum = on_or_off();
+        } else if (part("audit", Setting::raft_audit)) {
+            raft.audit = on_or_off();
         } else if (part("reads", Setting::raft_reads)) {
             raft.reads = line_.word<ReadMode>();
         } else if (part("drift-bound", Setting::raft_drift_bound)) {
@@ -169,9 +171,10 @@ class SetupParser {
         } else if (part("inflight", Setting::raft_inflight)) {
             raft.inflight = line_.count("the number of messages in flight", {1, max_in_flight});
         } else {
-            line_.fail_choice("a Raft setting", {"election", "heartbeat", "pre-vote",
-                                                 "check-quorum", "reads", "snapshot-every", "keep",
-                                                 "chunk", "batch", "inflight", "drift-bound"});
+            line_.fail_choice(
+                "a Raft setting",
+                {"election", "heartbeat", "pre-vote", "check-quorum", "audit", "reads",
+                 "snapshot-every", "keep", "chunk", "batch", "inflight", "drift-bound"});
         }
     }
 

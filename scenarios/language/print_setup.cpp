@@ -36,7 +36,6 @@ std::string print_snapshot_interval(std::uint64_t entries) {
 // Prints one setting without the first word of its line.
 std::string print_setting(const Setup& setup, Setting setting) {
     const RaftSettings& raft = setup.raft;
-    const NetworkSettings& network = setup.network;
     switch (setting) {
         case Setting::nodes:
             return std::to_string(setup.nodes);
@@ -62,6 +61,8 @@ std::string print_setting(const Setup& setup, Setting setting) {
             return fmt::format("pre-vote {}", on_or_off(raft.pre_vote));
         case Setting::raft_check_quorum:
             return fmt::format("check-quorum {}", on_or_off(raft.check_quorum));
+        case Setting::raft_audit:
+            return fmt::format("audit {}", on_or_off(raft.audit));
         case Setting::raft_reads:
             return fmt::format("reads {}", word_for(raft.reads));
         case Setting::raft_snapshot_every:
@@ -77,13 +78,13 @@ std::string print_setting(const Setup& setup, Setting setting) {
         case Setting::raft_drift_bound:
             return "drift-bound " + to_text(raft.drift_bound);
         case Setting::network_latency:
-            return print_latency(network);
+            return print_latency(setup.network);
         case Setting::network_loss:
-            return "loss " + to_text(network.loss);
+            return "loss " + to_text(setup.network.loss);
         case Setting::network_duplicate:
-            return "duplicate " + to_text(network.duplicate);
+            return "duplicate " + to_text(setup.network.duplicate);
         case Setting::network_reorder:
-            return "reorder " + to_text(network.reorder);
+            return "reorder " + to_text(setup.network.reorder);
         case Setting::disk_sync:
             return "sync " + to_text(setup.disk.sync);
         case Setting::disk_crash:
@@ -106,10 +107,10 @@ std::string print_setting(const Setup& setup, Setting setting) {
 
 // The first word of each setting's line, in the order of the enumeration.
 constexpr auto statements = std::to_array<std::string_view>(
-    {"nodes", "learners", "spares", "clients",  "client",   "client",  "limit",   "seed",
-     "raft",  "raft",     "raft",   "raft",     "raft",     "raft",    "raft",    "raft",
-     "raft",  "raft",     "raft",   "network",  "network",  "network", "network", "disk",
-     "disk",  "clock",    "clock",  "liveness", "mutation", "must",    "log"});
+    {"nodes", "learners", "spares", "clients", "client",   "client",   "limit",   "seed",
+     "raft",  "raft",     "raft",   "raft",    "raft",     "raft",     "raft",    "raft",
+     "raft",  "raft",     "raft",   "raft",    "network",  "network",  "network", "network",
+     "disk",  "disk",     "clock",  "clock",   "liveness", "mutation", "must",    "log"});
 static_assert(statements.size() == static_cast<std::size_t>(Setting::log) + 1);
 
 }  // namespace

@@ -46,6 +46,7 @@ struct RaftSettings {
     std::uint64_t batch = 64;             // maximum entries per message
     std::uint64_t inflight = 256;         // maximum unacknowledged append messages per follower
     Ratio drift_bound = Ratio::percent(1);
+    bool audit = false;  // check each step of our own Raft
 
     friend bool operator==(const RaftSettings&, const RaftSettings&) = default;
 };
@@ -130,6 +131,7 @@ enum class Setting {
     raft_heartbeat,
     raft_pre_vote,
     raft_check_quorum,
+    raft_audit,
     raft_reads,
     raft_snapshot_every,
     raft_keep,

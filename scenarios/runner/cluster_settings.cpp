@@ -32,6 +32,7 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.heartbeat = setup.raft.heartbeat;
     raft.pre_vote = as_switch(setup.raft.pre_vote);
     raft.check_quorum = as_switch(setup.raft.check_quorum);
+    raft.audit = as_switch(setup.raft.audit);
     raft.reads = read_mode(setup.raft.reads);
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);

@@ -34,6 +34,7 @@ kv::ConsensusFactory GuestRaft::factory() {
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     if (scenario.setup.mutation) return "a bug is planted in our own Raft";
+    if (scenario.setup.raft.audit) return "only our own Raft can be audited";
     if (!scenario.setup.logs.empty())
         return "only our own Raft can start with the logs of the setup";
     if (writes(scenario, Setting::raft_pre_vote) && !adapter_.supports(WW_SUPPORTS_PRE_VOTE))
@@ -45,7 +46,7 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
-    std::set<Setting> fixed{Setting::log};
+    std::set<Setting> fixed{Setting::log, Setting::raft_audit};
     if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
     if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
     return fixed;

@@ -36,6 +36,7 @@ constexpr Copier copiers[] = {
     {Setting::raft_keep, [](const Setup& from, Setup& to) { to.raft.keep = from.raft.keep; }},
     {Setting::raft_chunk, [](const Setup& from, Setup& to) { to.raft.chunk = from.raft.chunk; }},
     {Setting::raft_batch, [](const Setup& from, Setup& to) { to.raft.batch = from.raft.batch; }},
+    {Setting::raft_audit, [](const Setup& from, Setup& to) { to.raft.audit = from.raft.audit; }},
     {Setting::raft_inflight,
      [](const Setup& from, Setup& to) { to.raft.inflight = from.raft.inflight; }},
     {Setting::raft_drift_bound,

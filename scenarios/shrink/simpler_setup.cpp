@@ -76,6 +76,7 @@ class DefaultSettings {
         reset(&Setup::clock, &ClockSettings::drift);
         reset(&Setup::raft, &RaftSettings::pre_vote);
         reset(&Setup::raft, &RaftSettings::check_quorum);
+        reset(&Setup::raft, &RaftSettings::audit);
         reset(&Setup::raft, &RaftSettings::reads);
         reset(&Setup::raft, &RaftSettings::batch);
         reset(&Setup::raft, &RaftSettings::inflight);

@@ -59,6 +59,8 @@ class SetupDraw {
         RaftSettings& raft = setup_.raft;
         set(Setting::raft_pre_vote, raft.pre_vote, draws_["pre-vote"].one_in(2));
         set(Setting::raft_check_quorum, raft.check_quorum, draws_["check-quorum"].one_in(2));
+        // The audit is slow, and it ends a run before a mistake can show its consequences.
+        set(Setting::raft_audit, raft.audit, draws_["audit"].one_in(4));
         if (draws_["reads"].one_in(4)) set(Setting::raft_reads, raft.reads, ReadMode::log);
         if (const Draws batch = draws_["batch"]; batch.one_in(3))
             set(Setting::raft_batch, raft.batch, batch.any_of<std::uint64_t>({1, 1, 2, 5}));

@@ -61,6 +61,7 @@ void Generator::raft(RaftSettings& r) {
     r.election.max = r.election.max + microseconds(1);
     r.heartbeat = duration() + microseconds(1);
     r.pre_vote = maybe();
+    r.audit = maybe();
     r.reads = any_word<ReadMode>();
     r.check_quorum = r.reads == ReadMode::lease || maybe();
     r.snapshot_every = below(100);

@@ -25,11 +25,12 @@ class Change:
     before: str  # context
     removed: str
     added: str
+    ordinal: int = 1  # among the changes that would have the same name
 
     def key(self):
         """Names the change without its line, so that the name survives other edits."""
         text = f"{self.file} {self.function}: {self.removed} => {self.added or 'nothing'}"
-        return " ".join(text.split())
+        return " ".join(text.split()) + (f" #{self.ordinal}" if self.ordinal > 1 else "")
 
     def bug_file(self):
         parts = (" ", self.before), ("-", self.removed), ("+", self.added)
@@ -53,13 +54,17 @@ class Source:
                 self.partner[self.partner[i]] = i
 
     def changes(self):
-        i = 0
+        i, names = 0, set()
         while i < len(self.words):
             # The compiler evaluates the first, and the second is no part of the algorithm.
             if self.words[i] in ("constexpr", "CHECK"):
                 i = self.end_of_declaration(i)
             else:
-                yield from self.changes_at(i)
+                for change in self.changes_at(i):
+                    while change.key() in names:
+                        change.ordinal += 1
+                    names.add(change.key())
+                    yield change
             i += 1
 
     def changes_at(self, i):

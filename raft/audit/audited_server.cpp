@@ -1,0 +1,90 @@
+// Describes each step of the server, and passes it to the auditors.
+#include "raft/audit/audited_server.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "raft/codec.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::audit {
+
+void AuditedServer::start(LocalTime now, const DiskImage& disk, Effects& effects) {
+    server_.start(now, disk, effects);
+    CHECK(effects.halted == server_.corruption().has_value(), "only corruption prevents a start");
+    if (effects.halted) return stays_halted(now);
+    files_.emplace(disk);
+    state_ = State::of(server_.raft());
+    now_ = now;
+    check(now, nullptr, effects);
+}
+
+void AuditedServer::step(LocalTime now, const Input& input, Effects& effects) {
+    server_.step(now, input, effects);
+    if (effects.halted) return stays_halted(now);
+    check(now, &input, effects);
+}
+
+void AuditedServer::check(LocalTime now, const Input* input, const Effects& effects) {
+    Step step{settings_, server_.raft(), effects, input, state_, State::of(server_.raft()), now};
+    state_ = step.after;
+    decode_messages(step);
+    reports_.check(step);
+    files_->check(step);
+    // The core hears neither of a damaged message nor of a sync that waits for an earlier one.
+    if (step.is<Packet>() && !step.message) return;
+    if (step.is<Synced>() && step.after.durable == step.before.durable) return;
+    keep_time(step);
+    elections_.check(step);
+    replication_.check(step);
+    reads_.check(step);
+    if (step.message && std::has_single_bit(++messages_)) drops_forgeries(step);
+}
+
+void AuditedServer::decode_messages(Step& step) {
+    if (const auto* packet = std::get_if<Packet>(step.input)) {
+        step.from = packet->from;
+        step.message = decode(packet->bytes);
+    }
+    sent_.clear();
+    for (const Outgoing& outgoing : step.effects.messages) {
+        const std::optional<Message> message = decode(step.effects.view(outgoing.bytes));
+        if (!message) Rule{step, "messages"}.fail("sent a message that nobody can read");
+        sent_.push_back(*message);
+    }
+    step.sent = sent_;
+}
+
+// If the clock was set back, the time since the last step is unknown. A leader must assume that its
+// heartbeat is due, and any other server that no time has passed.
+void AuditedServer::keep_time(Step& step) {
+    LocalTime reached = step.now;
+    if (step.now < now_) {
+        const bool has_timer = step.before.deadline != LocalTime::never();
+        reached = step.before.leads() && has_timer ? std::max(now_, step.before.deadline) : now_;
+        if (has_timer) step.before.deadline = step.before.deadline - (reached - step.now);
+    }
+    step.uptime = uptime_ = uptime_ + (reached - now_);
+    now_ = step.now;
+}
+
+// A dropped message changes nothing, so the run stays the same.
+void AuditedServer::drops_forgeries(const Step& step) {
+    Effects effects;
+    for (const Bytes& forged : forgeries(step)) {
+        server_.step(step.now, Packet{step.from, forged}, effects);
+        const auto& said = effects.observations;
+        Rule{step, "drops_forgeries"}.require(
+            said.size() == 1 && said.front().kind == ObservationKind::dropped &&
+                static_cast<DropReason>(said.front().detail) == DropReason::malformed,
+            "then accepted a variant of that message that no server can send");
+    }
+}
+
+void AuditedServer::stays_halted(LocalTime now) {
+    Effects effects;
+    server_.step(now, DeadlinePassed{}, effects);
+    CHECK(effects.halted, "{} went on after it had halted", name_of(settings_.self));
+}
+
+}  // namespace whitewater::raft::audit

@@ -1,0 +1,117 @@
+// The parts of the audit. Each checks some rules, and remembers what they need of earlier steps.
+#pragma once
+
+#include <array>
+#include <map>
+
+#include "raft/audit/step.hpp"
+#include "raft/storage/saved_files.hpp"
+#include "sim/base/fifo.hpp"
+
+namespace whitewater::raft::audit {
+
+// Checkers and traces know only what a server reports, so that must be complete and true.
+class Reports {
+  public:
+    void check(const Step& step);
+
+  private:
+    void follow(const Rule& rule, const Observation& said);
+    void follow_entry(const Rule& rule, const Observation& said);
+
+    State told_;
+    NodeSet votes_;
+    std::array<Index, max_nodes + 1> matches_{};
+};
+
+// Terms, votes, and the timers that start elections and heartbeats.
+class Elections {
+  public:
+    void check(const Step& step);
+
+  private:
+    bool must_ignore(const Step& step, const RequestVote& request) const;
+    void check_quorum(const Step& step) const;
+    void timer(const Step& step);
+    void randomized_timeouts(const Step& step, Duration timeout);
+
+    // The uptime at the last message from its leader, or from each follower.
+    std::array<Duration, max_nodes + 1> heard_{};
+
+    Duration timeout_;  // with which the election timer last started
+    Term timeout_term_;
+    std::uint64_t draws_ = 0;
+    std::uint64_t equal_draws_ = 0;
+};
+
+// The answers of followers, and the entries that a leader sends next.
+class Replication {
+  public:
+    void check(const Step& step);
+
+  private:
+    struct Peer {
+        Index match;
+        Index next;
+        bool is_probing = true;
+        bool needs_probe = true;
+        Fifo<Index> inflight;  // the last index of each message
+    };
+
+    void consistency_check(const Step& step, const AppendEntries& request) const;
+    void follow(const Step& step, const AppendEntriesReply& reply);
+    void flow_control(const Step& step);
+
+    std::map<NodeId, Peer> peers_;  // while the server leads
+    Token hard_state_written_;
+};
+
+// ReadIndex: each read gets one answer, neither too early nor too late.
+class Reads {
+  public:
+    void check(const Step& step);
+
+  private:
+    struct Waiting {
+        ReadId id;
+        Index commit;         // when it arrived
+        std::uint64_t round;  // the first one after that
+    };
+
+    void read_rounds(const Step& step) const;
+    void read_index(const Step& step);
+    bool is_confirmed(const Step& step, std::uint64_t round) const;
+
+    Fifo<Waiting> waiting_;
+    std::array<std::uint64_t, max_nodes + 1> answered_{};  // the last round of each follower
+};
+
+// Asks what recovery would make of the files, also after damage that no run could go on with.
+class Files {
+  public:
+    explicit Files(const DiskImage& disk);
+    void check(const Step& step);
+
+  private:
+    struct History {  // of one file since the server started
+        bool was_synced = false;
+        bool was_extended = false;    // it was written again after that
+        bool is_vouched_for = false;  // the other file was written after that
+    };
+
+    void write(const Step& step, const FileWrite& write);
+    void lost_files(const Step& step) const;
+    History& history(FileId file) { return histories_[static_cast<std::size_t>(file)]; }
+
+    SavedFiles files_;
+    std::array<History, file_count> histories_{};
+    std::uint32_t incarnation_ = 0;
+    std::size_t running_syncs_ = 0;
+    std::uint64_t pauses_ = 0;  // how often everything became durable
+    std::uint64_t next_check_ = 2;
+};
+
+// Returns variants of the step's input that have a valid checksum, but that no server can send.
+std::vector<Bytes> forgeries(const Step& step);
+
+}  // namespace whitewater::raft::audit

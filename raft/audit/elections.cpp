@@ -1,0 +1,131 @@
+// The rules for terms, votes, and timers.
+#include <algorithm>
+
+#include "raft/audit/auditors.hpp"
+
+namespace whitewater::raft::audit {
+
+namespace {
+
+// §3.3. A pre-vote and its grant name a term that nobody has entered yet.
+void adopts_higher_terms(const Step& step, const Message& message) {
+    const auto* request = step.got<RequestVote>();
+    const auto* reply = step.got<RequestVoteReply>();
+    if (request != nullptr && request->kind == VoteKind::pre_vote) return;
+    if (reply != nullptr && reply->kind == VoteKind::pre_vote &&
+        reply->answer == VoteAnswer::granted)
+        return;
+    const Term term = std::visit([](const auto& m) { return m.term; }, message);
+    Rule{step, "adopts_higher_terms"}.require(step.after.term == std::max(step.before.term, term),
+                                              "did not end in the higher of the two terms");
+}
+
+// §3.4 and §9.6.
+void starts_elections(const Step& step) {
+    const bool has_pre_vote = step.settings.pre_vote == Switch::on;
+    const MessageKind kind = has_pre_vote ? MessageKind::pre_vote : MessageKind::request_vote;
+    Rule{step, "starts_elections"}.require(
+        step.receivers_of(kind) == step.peers(),
+        has_pre_vote ? "did not ask everybody for a pre-vote" : "did not ask everybody for a vote");
+}
+
+// Figure 3.1, RequestVote.
+void answers_candidates(const Step& step, const RequestVote& request) {
+    const Rule rule{step, "answers_candidates"};
+    const auto* reply = step.reply<RequestVoteReply>();
+    if (reply == nullptr || reply->kind != request.kind) rule.fail("did not answer");
+    const State& voter = step.before;
+    const bool is_free = voter.vote == nobody || voter.vote == step.from;
+    const bool has_vote = request.term > voter.term || (request.term == voter.term && is_free);
+    const bool is_deserved = has_vote && request.last >= voter.last;
+    rule.require((reply->answer == VoteAnswer::granted) == is_deserved,
+                 is_deserved ? "refused a good candidate" : "granted a vote that it must refuse");
+    rule.require(!step.has_granted_vote() || step.after.role == Role::follower,
+                 "granted its vote, but went on with its own election");
+    rule.require(request.kind == VoteKind::vote || step.effects.messages.front().after == Token{},
+                 "let the answer to a pre-vote wait for its disk");
+}
+
+}  // namespace
+
+void Elections::check(const Step& step) {
+    const auto* request = step.got<RequestVote>();
+    if (request != nullptr && must_ignore(step, *request)) {
+        Rule{step, "ignores_disruptions"}.require(
+            step.sent.empty() && step.after.term == step.before.term,
+            "did not ignore the request, although it had a current leader");
+    } else if (step.message) {
+        if (request != nullptr) answers_candidates(step, *request);
+        adopts_higher_terms(step, *step.message);
+    }
+    if (step.has_timed_out() && !step.before.leads()) starts_elections(step);
+    if (step.has_timed_out() && step.before.leads()) check_quorum(step);
+    timer(step);
+
+    if (step.was_elected()) heard_.fill(step.uptime);
+    if (step.has_heard_leader() || step.answer_of_follower() != nullptr)
+        heard_[step.from.value] = step.uptime;
+}
+
+// §4.2.3. Without CheckQuorum, this holds only for pre-votes.
+bool Elections::must_ignore(const Step& step, const RequestVote& request) const {
+    const NodeId leader = step.before.leader;
+    const bool has_leader =
+        step.before.leads() || (leader != nobody && leader != step.from &&
+                                step.uptime - heard_[leader.value] < step.settings.election_min);
+    return has_leader && request.term > step.before.term &&
+           (request.kind == VoteKind::pre_vote || step.settings.check_quorum == Switch::on);
+}
+
+// §6.2.
+void Elections::check_quorum(const Step& step) const {
+    NodeSet in_contact = NodeSet::of(step.settings.self);
+    for (const NodeId peer : step.peers())
+        if (step.uptime - heard_[peer.value] < step.settings.election_max) in_contact.insert(peer);
+    const bool may_stay = step.settings.check_quorum == Switch::off || step.is_majority(in_contact);
+    Rule{step, "check_quorum"}.require(
+        step.after.leads() == may_stay,
+        may_stay ? "stepped down without a reason" : "went on without a quorum");
+}
+
+// §3.4. A timer that restarts too often delays elections, and one that restarts too rarely causes
+// them.
+void Elections::timer(const Step& step) {
+    const Rule rule{step, "timer"};
+    if (step.after.leads() && step.peers().is_empty()) return;
+    rule.require(step.after.deadline != LocalTime::never(), "had no timer");
+    const bool has_new_job =
+        step.before.leads() != step.after.leads() ||
+        (step.after.role == Role::candidate && step.after.term > step.before.term);
+    const bool restarts = step.input == nullptr || has_new_job || step.has_timed_out() ||
+                          step.has_heard_leader() || step.has_granted_vote();
+    const Duration left = step.after.deadline - step.now;
+    if (!restarts) {
+        rule.require(step.after.deadline == step.before.deadline, "moved its timer");
+    } else if (step.after.leads()) {
+        rule.require(left == step.settings.heartbeat, "did not wait for one heartbeat interval");
+        rule.require(step.receivers_of(MessageKind::append_entries) == step.peers(),
+                     "did not send everybody a heartbeat");
+    } else {
+        rule.require(left >= step.settings.election_min && left <= step.settings.election_max,
+                     "did not wait for one election timeout");
+        randomized_timeouts(step, left);
+    }
+}
+
+// §3.4. Each term and each attempt needs a new draw. In a range of 50 ms, one in 50,000 is equal to
+// the one before it.
+void Elections::randomized_timeouts(const Step& step, Duration timeout) {
+    const bool is_wide =
+        step.settings.election_max - step.settings.election_min >= milliseconds(50);
+    if (is_wide && (step.after.term != timeout_term_ || step.after.role != Role::follower)) {
+        ++draws_;
+        if (timeout == timeout_) ++equal_draws_;
+    }
+    timeout_ = timeout;
+    timeout_term_ = step.after.term;
+    Rule{step, "randomized_timeouts"}.require(equal_draws_ < 4 + draws_ / 10,
+                                              "used the same election timeout again and again");
+}
+
+}  // namespace whitewater::raft::audit

@@ -1,0 +1,157 @@
+// Keeps a copy of a server's files, damages it in several ways, and recovers from it.
+#include <algorithm>
+#include <utility>
+
+#include "raft/audit/auditors.hpp"
+#include "raft/storage/storage.hpp"
+
+namespace whitewater::raft::audit {
+
+namespace {
+
+constexpr auto meta = static_cast<std::size_t>(FileId::meta);
+constexpr auto log = static_cast<std::size_t>(FileId::log);
+
+// Returns nullopt if a server would refuse to start with these files.
+std::optional<Recovered> recovered_from(const SavedFiles& files) {
+    auto result = recover(image_of(files));
+    if (std::holds_alternative<Corruption>(result)) return std::nullopt;
+    return std::move(std::get<Recovered>(result));
+}
+
+bool is_state_of(const Raft& raft, const std::optional<Recovered>& found) {
+    const EntryId last = raft.log().last();
+    return found && found->hard_state == raft.hard_state() && found->log.last() == last &&
+           found->log.hash_at(last.index) == raft.log().hash_at(last.index);
+}
+
+SavedFiles with(SavedFiles files, const FileWrite& write, ByteView bytes) {
+    apply(write, bytes, files);
+    return files;
+}
+
+// A crash may leave anything in the sectors that were being written.
+void torn_vote(const Step& step, const SavedFiles& files, const FileWrite& write) {
+    SavedFiles torn;
+    torn[meta] = files[meta];
+    apply(write, Bytes(write.bytes.end - write.bytes.begin, UINT8_MAX), torn);
+    const auto version_in = [](ByteView file) {
+        const auto result = MetaFile::read(file);
+        const auto* contents = std::get_if<MetaFile::Contents>(&result);
+        return contents == nullptr ? std::nullopt : std::optional(contents->version);
+    };
+    Rule{step, "torn_vote"}.require(version_in(torn[meta]) == version_in(files[meta]),
+                                    "began a write during which a crash loses its last vote");
+}
+
+// A crash keeps the second of two records, and the server writes the first one again. The second
+// must stay dead, or it could remove entries that were acknowledged in the meantime.
+void torn_log(const Step& step, SavedFiles files, const Recovered& found) {
+    Bytes entry;
+    encode(Entry{found.hard_state.term, EntryKind::noop, {}}, entry);
+    const Index index = next(found.log.last().index);
+    const LogFile::Record adds{found.hard_state, index, entry};
+    const LogFile::Record removes{found.hard_state, index, {}};
+    Effects out;
+    LogFile before_crash(found.log_end);
+    before_crash.append(adds, out.bytes);
+    const FileWrite kept = before_crash.append(removes, out.bytes);
+    apply(kept, out.view(kept.bytes), files);
+
+    const Rule rule{step, "torn_log"};
+    const std::optional<Recovered> restarted = recovered_from(files);
+    if (!restarted) rule.fail("would take a torn write for corruption");
+    const FileWrite again = LogFile(restarted->log_end).append(adds, out.bytes);
+    const auto result = recovered_from(with(std::move(files), again, out.view(again.bytes)));
+    rule.require(result && result->log.last().index == index, "would revive a torn write");
+}
+
+// Rot is aimed at these offsets. Without any, that fault would test nothing.
+void rot(const Step& step, SavedFiles files, std::size_t file) {
+    const Rule rule{step, "rot"};
+    const auto ranges = file == meta ? MetaFile::protected_offsets(files[meta])
+                                     : LogFile::protected_offsets(files[log]);
+    rule.require(ranges.size() == (file == meta ? 2U : 1U), "did not protect its files from rot");
+    files[file].at(static_cast<std::size_t>(ranges.back().max)) ^= 1U;
+    const std::optional<Recovered> found = recovered_from(files);
+    if (file == log) return rule.require(!found, "would start with a rotten log");
+    rule.require(is_state_of(step.raft, found), "would lose its vote with one rotten sector");
+    rule.require(MetaFile::protected_offsets(files[meta]).empty(),
+                 "would count a rotten sector as a copy of its vote");
+}
+
+// These records have a valid checksum, but no server can write them.
+void forged_records(const Step& step, const SavedFiles& files, const Recovered& found) {
+    const Rule rule{step, "forged_records"};
+    const HardState state = found.hard_state;
+    const HardState impossible{{number_limit}, nobody};
+    const Index end = next(found.log.last().index);
+    Bytes too_new;
+    encode(Entry{next(state.term), EntryKind::noop, {}}, too_new);
+    using Record = LogFile::Record;
+    for (const Record& record : {Record{impossible, end, {}}, Record{state, Index{}, {}},
+                                 Record{state, next(end), {}}, Record{state, end, too_new}}) {
+        Bytes bytes;
+        const FileWrite write = LogFile(found.log_end).append(record, bytes);
+        rule.require(!recovered_from(with(files, write, bytes)), "would read an impossible log");
+    }
+    Bytes bytes;
+    const FileWrite write = MetaFile(found.meta_version).write(impossible, 0, bytes);
+    rule.require(is_state_of(step.raft, recovered_from(with(files, write, bytes))),
+                 "would read an impossible term");
+}
+
+}  // namespace
+
+Files::Files(const DiskImage& disk) {
+    for (std::size_t i = 0; i < file_count; ++i)
+        files_[i].assign(disk.files[i].begin(), disk.files[i].end());
+    if (const auto found = recovered_from(files_)) incarnation_ = found->log_end.incarnation;
+}
+
+// Each recovery reads everything, so the checks get rarer while the files grow.
+void Files::check(const Step& step) {
+    const auto* sync = std::get_if<Synced>(step.input);
+    if (sync != nullptr) history(sync->file).was_synced = true;
+    for (const FileWrite& each : step.effects.writes) write(step, each);
+    running_syncs_ += step.effects.syncs.size();
+    if (sync == nullptr || --running_syncs_ > 0 || ++pauses_ < next_check_) return;
+    next_check_ *= 8;
+
+    const Rule rule{step, "recovery"};
+    const std::optional<Recovered> found = recovered_from(files_);
+    if (!found || !is_state_of(step.raft, found)) rule.fail("would restart with another state");
+    rule.require(!histories_[log].was_synced || found->log_end.incarnation > incarnation_,
+                 "would restart with an incarnation that it has used");
+    if (histories_[meta].was_synced) rot(step, files_, meta);
+    if (histories_[log].was_extended) rot(step, files_, log);
+    lost_files(step);
+    torn_log(step, files_, *found);
+    forged_records(step, files_, *found);
+}
+
+void Files::write(const Step& step, const FileWrite& write) {
+    if (write.file == FileId::meta) torn_vote(step, files_, write);
+    apply(write, step.effects.view(write.bytes), files_);
+    History& own = history(write.file);
+    History& other = history(write.file == FileId::meta ? FileId::log : FileId::meta);
+    own.was_extended = own.was_synced;
+    other.is_vouched_for = other.was_synced;
+}
+
+// §3.8: a server that has lost durable state can't safely rejoin the cluster.
+void Files::lost_files(const Step& step) const {
+    const Rule rule{step, "lost_files"};
+    for (const std::size_t file : {meta, log}) {
+        if (!histories_[file].is_vouched_for) continue;
+        SavedFiles rest = files_;
+        rest[file].clear();
+        rule.require(!recovered_from(rest), "would start without one of its files");
+    }
+    if (!histories_[meta].was_extended) return;
+    SavedFiles garbled = files_;
+    std::fill(garbled[meta].begin(), garbled[meta].end(), UINT8_MAX);
+    rule.require(!recovered_from(garbled), "would start without any copy of its vote");
+}
+
+}  // namespace whitewater::raft::audit

@@ -1,0 +1,117 @@
+// The rules for AppendEntries, on both sides.
+#include <algorithm>
+
+#include "raft/audit/auditors.hpp"
+
+namespace whitewater::raft::audit {
+
+namespace {
+
+// §3.5: a follower names the first entry of the conflicting term, or the end of its log.
+EntryId hint_for(const Log& log, Index conflict) {
+    if (conflict > log.last().index) return {{}, next(log.last().index)};
+    EntryId first = log.id_at(conflict);
+    while (first.index > next(log.base().index) && log.term_at(previous(first.index)) == first.term)
+        first.index = previous(first.index);
+    return first;
+}
+
+// The leader goes on after the entries that both have of that term.
+Index first_to_resend(const Log& log, EntryId hint) {
+    while (log.matches(hint)) hint.index = next(hint.index);
+    return hint.index;
+}
+
+}  // namespace
+
+void Replication::check(const Step& step) {
+    if (step.after.term != step.before.term || step.after.vote != step.before.vote)
+        for (const Observation& said : step.effects.observations)
+            if (said.kind == ObservationKind::persisting) hard_state_written_ = said.token;
+    if (const auto* request = step.got<AppendEntries>()) consistency_check(step, *request);
+
+    if (!step.after.leads()) return peers_.clear();
+    if (step.was_elected())
+        for (const NodeId id : step.peers()) peers_[id].next = next(step.before.last.index);
+    if (step.has_timed_out())
+        for (auto& [id, peer] : peers_) peer.needs_probe = peer.is_probing;
+    if (const AppendEntriesReply* reply = step.answer_of_follower()) follow(step, *reply);
+    flow_control(step);
+}
+
+// Figure 3.1, AppendEntries. The step can't have changed the log up to `prev`.
+void Replication::consistency_check(const Step& step, const AppendEntries& request) const {
+    const Rule rule{step, "consistency_check"};
+    const auto* reply = step.reply<AppendEntriesReply>();
+    if (reply == nullptr) rule.fail("did not answer");
+    if (!step.has_heard_leader())
+        return rule.require(reply->outcome == AppendOutcome::stale_term,
+                            "did not tell the sender that its term is over");
+    rule.require(step.after.leader == step.from, "did not follow the sender");
+    rule.require(reply->read_round == request.read_round, "did not return the read round");
+
+    const Log& log = step.raft.log();
+    if (!log.matches(request.prev)) {
+        rule.require(reply->outcome == AppendOutcome::conflict, "did not report the conflict");
+        return rule.require(reply->conflict == hint_for(log, request.prev.index),
+                            "did not say where the conflict begins");
+    }
+    rule.require(reply->outcome == AppendOutcome::accepted, "refused entries that fit its log");
+    const Index last = index_of(request);
+    rule.require(step.after.commit == std::max(step.before.commit, std::min(request.commit, last)),
+                 "did not commit exactly what the message allows");
+    if (request.entries.count > 0)
+        rule.require(reply->match == last, "did not acknowledge exactly the entries that it got");
+    else
+        rule.require(step.effects.messages.front().after <= hard_state_written_,
+                     "let the answer to a heartbeat wait for its log");
+}
+
+void Replication::follow(const Step& step, const AppendEntriesReply& reply) {
+    Peer& peer = peers_[step.from];
+    if (reply.outcome == AppendOutcome::accepted) {
+        if (reply.match <= peer.match) return;
+        peer.match = reply.match;
+        if (peer.is_probing || peer.next <= peer.match) peer.next = next(peer.match);
+        peer.is_probing = false;
+        while (!peer.inflight.empty() && peer.inflight.front() <= peer.match)
+            peer.inflight.pop_front();
+        return;
+    }
+    const bool is_stale = reply.rejected <= peer.match || reply.rejected >= peer.next ||
+                          (peer.is_probing && next(reply.rejected) != peer.next);
+    if (is_stale) return;
+    peer.next = std::clamp(first_to_resend(step.raft.log(), reply.conflict), next(peer.match),
+                           reply.rejected);
+    peer.is_probing = peer.needs_probe = true;
+    peer.inflight.clear();
+}
+
+// §10.2.2. A leader sends one probe at a time. After that, it sends each entry once, as soon as the
+// window has room.
+void Replication::flow_control(const Step& step) {
+    const Rule rule{step, "flow_control"};
+    for (std::size_t i = 0; i < step.sent.size(); ++i) {
+        const auto* m = std::get_if<AppendEntries>(&step.sent[i]);
+        if (m == nullptr) continue;
+        Peer& peer = peers_[step.effects.messages[i].to];
+        rule.require(next(m->prev.index) == peer.next, "skipped or repeated entries");
+        rule.require(m->entries.count <= step.settings.batch, "sent too large a batch");
+        if (m->entries.count == 0) continue;
+        if (peer.is_probing) {
+            rule.require(peer.needs_probe, "did not wait for the answer to its probe");
+            peer.needs_probe = false;
+        } else {
+            peer.next = next(index_of(*m));
+            peer.inflight.push_back(index_of(*m));
+            rule.require(peer.inflight.size() <= step.settings.inflight, "exceeded its window");
+        }
+    }
+    for (const auto& [id, peer] : peers_) {
+        const bool has_room = !peer.is_probing && peer.inflight.size() < step.settings.inflight;
+        rule.require(!peer.needs_probe && !(has_room && peer.next <= step.after.last.index),
+                     "held back entries that a follower needs");
+    }
+}
+
+}  // namespace whitewater::raft::audit

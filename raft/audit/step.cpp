@@ -1,0 +1,67 @@
+// Questions about a step, and the sentence for a broken rule.
+#include "raft/audit/step.hpp"
+
+#include <fmt/format.h>
+
+namespace whitewater::raft::audit {
+
+namespace {
+
+std::string occasion_of(const Step& step) {
+    if (step.input == nullptr) return "it started";
+    if (step.is<DeadlinePassed>()) return "its timer fired";
+    if (step.is<Synced>()) return "a sync ended";
+    if (step.is<Propose>()) return "it got a command";
+    if (step.is<ReadRequest>()) return "it got a read";
+    if (!step.message) return "it got a damaged message from " + name_of(step.from);
+    const auto describe = [&step](const auto& m) {
+        return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
+                           name_of(step.from));
+    };
+    return std::visit(describe, *step.message);
+}
+
+}  // namespace
+
+State State::of(const Raft& raft) {
+    return {raft.role(),    raft.term(),       raft.hard_state().vote,
+            raft.leader(),  raft.log().last(), raft.commit(),
+            raft.durable(), raft.read_round(), raft.deadline()};
+}
+
+const AppendEntriesReply* Step::answer_of_follower() const {
+    const auto* m = got<AppendEntriesReply>();
+    const bool counts = m != nullptr && after.leads() && m->term == after.term &&
+                        m->outcome != AppendOutcome::stale_term;
+    return counts ? m : nullptr;
+}
+
+NodeSet Step::receivers_of(MessageKind kind) const {
+    NodeSet receivers;
+    for (const Outgoing& outgoing : effects.messages)
+        if (outgoing.kind == kind) receivers.insert(outgoing.to);
+    return receivers;
+}
+
+bool Step::has_timed_out() const {
+    return is<DeadlinePassed>() && now >= before.deadline;
+}
+
+bool Step::has_heard_leader() const {
+    const auto* m = got<AppendEntries>();
+    return m != nullptr && m->term >= before.term;
+}
+
+bool Step::has_granted_vote() const {
+    const auto* m = reply<RequestVoteReply>();
+    return m != nullptr && m->kind == VoteKind::vote && m->answer == VoteAnswer::granted;
+}
+
+void Rule::fail(std::string_view what) const {
+    throw ConsensusFailure{
+        fmt::format("audit:{}", name),
+        fmt::format("{} was a {} in term {} when {}. It {}.", name_of(step.settings.self),
+                    name_of(step.before.role), step.before.term.value, occasion_of(step), what)};
+}
+
+}  // namespace whitewater::raft::audit

@@ -1,0 +1,85 @@
+// One step of a server as the audit sees it, and the rules that judge it.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/raft.hpp"
+
+namespace whitewater::raft::audit {
+
+struct State {
+    static State of(const Raft& raft);
+    bool leads() const { return role == Role::leader; }
+
+    Role role{};
+    Term term;
+    NodeId vote;
+    NodeId leader;
+    EntryId last;
+    Index commit;
+    Token durable;
+    std::uint64_t read_round = 0;
+    LocalTime deadline;
+};
+
+struct Step {
+    const Settings& settings;
+    const Raft& raft;  // after the step
+    const Effects& effects;
+    const Input* input;  // null: the server has just started
+    State before;
+    State after;
+    LocalTime now;
+    Duration uptime{};                 // never goes back, even if the clock does
+    NodeId from{};                     // the sender of a packet
+    std::optional<Message> message{};  // its content, unless it is damaged
+    std::span<const Message> sent{};   // the content of effects.messages
+
+    template <class I>
+    bool is() const {
+        return std::get_if<I>(input) != nullptr;
+    }
+    // Returns null unless the input is an intact message of this type.
+    template <class M>
+    const M* got() const {
+        return message ? std::get_if<M>(&*message) : nullptr;
+    }
+    // Returns null unless the step sends one message, of this type, and back to the sender.
+    template <class M>
+    const M* reply() const {
+        const bool is_reply = sent.size() == 1 && effects.messages.front().to == from;
+        return is_reply ? std::get_if<M>(&sent.front()) : nullptr;
+    }
+    // Returns null unless the server leads, and the input is a follower's answer in its term.
+    const AppendEntriesReply* answer_of_follower() const;
+    NodeSet receivers_of(MessageKind kind) const;
+
+    NodeSet peers() const { return settings.voters - NodeSet::of(settings.self); }
+    // Doesn't ask the core's Configuration, so that a mistake there can't hide itself.
+    bool is_majority(NodeSet nodes) const { return nodes.size() * 2 > settings.voters.size(); }
+
+    bool has_timed_out() const;
+    bool was_elected() const { return after.leads() && !before.leads(); }
+    bool has_heard_leader() const;
+    bool has_granted_vote() const;
+};
+
+//     const Rule rule{step, "pre_vote"};
+//     rule.require(step.after.term == step.before.term, "changed its term");
+struct Rule {
+    const Step& step;
+    std::string_view name;
+
+    // Throws a ConsensusFailure unless the condition holds. `otherwise` says what the server did.
+    template <class Condition>
+    void require(const Condition& holds, std::string_view otherwise) const {
+        if (!holds) [[unlikely]]
+            fail(otherwise);
+    }
+    [[noreturn]] void fail(std::string_view what) const;
+};
+
+}  // namespace whitewater::raft::audit

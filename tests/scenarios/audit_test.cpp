@@ -1,0 +1,63 @@
+// The audit changes no run, and it notices mistakes that do no harm.
+#include <gtest/gtest.h>
+
+#include "raft/audit/audited_server.hpp"
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+constexpr const char* rough = R"(clients 4
+raft batch 2 inflight 2
+load c1..c4 put 50% get 50% on 2 keys every 5ms..20ms for 5s
+chaos for 5s
+    partition isolate leader every 1500ms for 700ms
+    crash 1 nodes every 1s for 200ms
+    clock offset -1s..1s every 700ms for 300ms
+)";
+
+RunResult run_with(const std::string& setup, const RunOptions& options = {}) {
+    return run(parse(setup + rough, "test").value(), options);
+}
+
+std::string first_finding(const RunResult& result) {
+    return result.findings.empty() ? "" : result.findings.front().signature;
+}
+
+// Runs servers that don't keep to their settings.
+template <class T>
+std::string finding_with(T raft::Settings::*setting, T value) {
+    RunOptions options;
+    options.consensus = [=](const raft::Settings& assumed) {
+        raft::Settings real = assumed;
+        real.*setting = value;
+        return std::make_unique<raft::audit::AuditedServer>(assumed, real);
+    };
+    return first_finding(run_with("", options));
+}
+
+TEST(Audit, LeavesTheRunAsItIs) {
+    const RunResult audited = run_with("raft audit on\n");
+    EXPECT_EQ(first_finding(audited), "");
+    EXPECT_EQ(audited.fingerprint, run_with("").fingerprint);
+}
+
+TEST(Audit, NoticesServersThatIgnoreASetting) {
+    using raft::Settings;
+    EXPECT_EQ(finding_with(&Settings::pre_vote, raft::Switch::off), "audit:starts_elections");
+    EXPECT_EQ(finding_with(&Settings::check_quorum, raft::Switch::off), "audit:check_quorum");
+    EXPECT_EQ(finding_with(&Settings::heartbeat, milliseconds(51)), "audit:timer");
+    EXPECT_EQ(finding_with(&Settings::inflight, 3U), "audit:flow_control");
+    EXPECT_EQ(finding_with(&Settings::inflight, 1U), "audit:flow_control");
+    EXPECT_EQ(finding_with(&Settings::batch, 3U), "audit:flow_control");
+    EXPECT_EQ(finding_with(&Settings::reads, raft::ReadMode::local), "audit:read_rounds");
+}
+
+TEST(Audit, NoticesABugOfRecoveryThatTheRunNeverTriggers) {
+    EXPECT_EQ(first_finding(run_with("mutation rotten_log_truncated\n")), "");
+    EXPECT_TRUE(first_finding(run_with("mutation rotten_log_truncated\nraft audit on\n"))
+                    .starts_with("audit:"));
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
