@@ -17,8 +17,11 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     // Rot elsewhere would make a server forget a promise unnoticed. No Raft survives that.
     world.rot_targets[DiskRots::Area::log] = {static_cast<std::uint8_t>(raft::FileId::log),
                                               raft::LogFile::protected_offsets};
-    world.rot_targets[DiskRots::Area::meta] = {static_cast<std::uint8_t>(raft::FileId::meta),
-                                               raft::MetaFile::protected_offsets};
+    world.rot_targets[DiskRots::Area::meta] = {
+        static_cast<std::uint8_t>(raft::FileId::meta),
+        [](ByteView file, std::uint64_t) { return raft::MetaFile::protected_offsets(file); }};
+    world.rot_targets[DiskRots::Area::snapshot] = {static_cast<std::uint8_t>(raft::FileId::log),
+                                                   raft::LogFile::snapshot_offsets};
     return world;
 }
 
@@ -33,7 +36,6 @@ std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
 Cluster::Cluster(const ClusterSettings& settings)
     : settings_(settings),
       servers_(NodeSet::first(settings.nodes)),
-      views_(max_addresses),
       replicas_(max_addresses, nullptr),
       client_of_(max_addresses, nullptr),
       safety_(servers_),
@@ -90,18 +92,22 @@ void Cluster::step() {
     note_failures([this] { world_.step(); });
 }
 
+void Cluster::take_snapshot(NodeId node) {
+    world_.call_process(node, [&] { replicas_[node.value]->take_snapshot(); });
+}
+
 // -- Reports of servers ---------------------------------------------------------------------------
 
 void Cluster::on_observation(const raft::Observation& said) {
     ++changes_;
     const sim::Seq event = emitter_.emit(said);
-    ServerView& view = views_[said.node.value];
+    ServerView& view = views_[said.node];
     if (world_.recorder().is_tracing()) {
         const ServerState before = view;
-        view.follow(said);
+        views_.follow(said);
         emitter_.emit_change(said.node, before, view);
     } else {
-        view.follow(said);
+        views_.follow(said);
     }
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader)
         ++elections_;
@@ -125,7 +131,7 @@ void Cluster::on_sent(const raft::SentMessage& message, sim::Seq sent) {
 void Cluster::on_proposed(NodeId node, raft::EntryId entry, const Command& command) {
     emitter_.emit_proposed(node, command.op, entry);
     operations_.proposed(entry, command.op);
-    operations_.served(command.op, node, views_[node.value].role, views_[node.value].term);
+    operations_.served(command.op, node, views_[node].role, views_[node].term);
 }
 
 void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& command,
@@ -145,7 +151,7 @@ void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& comman
 
 void Cluster::on_read_served(NodeId node, OperationId op, raft::Index applied) {
     emitter_.emit_read(node, op, applied);
-    operations_.served(op, node, views_[node.value].role, views_[node.value].term);
+    operations_.served(op, node, views_[node].role, views_[node].term);
 }
 
 // Only the trace needs the deadline. It changes with almost every message from the leader.
@@ -153,11 +159,15 @@ void Cluster::on_election_due(NodeId node, LocalTime due) {
     if (!world_.recorder().is_tracing()) return;
     Time deadline = world_.true_time(node, due);
     if (deadline == Time::never()) deadline = {};
-    ServerView& view = views_[node.value];
+    ServerView& view = views_[node];
     if (deadline == view.deadline) return;
     const ServerState before = view;
     view.deadline = deadline;
     emitter_.emit_change(node, before, view);
+}
+
+void Cluster::on_snapshot(std::uint64_t size) {
+    largest_snapshot_ = std::max(largest_snapshot_, size);
 }
 
 // At the end of the run, processes end without a crash, and nothing is recorded any more.
@@ -165,7 +175,7 @@ void Cluster::on_stopped(NodeId node) {
     if (is_ending_) return;
     ++changes_;
     replicas_[node.value] = nullptr;
-    ServerView& view = views_[node.value];
+    ServerView& view = views_[node];
     const ServerState before = view;
     view.went_down();
     emitter_.emit_change(node, before, view);

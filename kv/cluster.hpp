@@ -76,6 +76,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // messages and fired faults can change without it.
     std::uint64_t changes() const { return changes_; }
 
+    // REQUIRES: the server is up, and it isn't paused.
+    void take_snapshot(NodeId node);
+
     // -- Clients ----------------------------------------------------------------------------------
     // `ordinal` is 1 for c1.
     void submit(std::uint32_t ordinal, Task task);
@@ -90,7 +93,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     NodeSet servers() const { return servers_; }
     NodeSet clients() const { return clients_; }
     NodeSet up() const;
-    const ServerView& view(NodeId node) const { return views_[node.value]; }
+    const ServerView& view(NodeId node) const { return views_[node]; }
     bool is_leader(NodeId node) const;
     // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
     // is up and believes that it leads.
@@ -113,6 +116,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     const raft::Violation* first_property() const { return safety_.findings().first_property(); }
     // Runs the final durability check. REQUIRES: is_converged().
     void check_converged();
+    std::uint64_t largest_snapshot() const { return largest_snapshot_; }  // in bytes, so far
     std::uint64_t elections() const { return elections_; }
 
     void on_observation(const raft::Observation& observation) override;
@@ -122,6 +126,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
                     Store::Taken taken) override;
     void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
     void on_election_due(NodeId node, LocalTime due) override;
+    void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
@@ -134,12 +139,13 @@ class Cluster final : public ReplicaListener, public ClientListener {
     ClusterSettings settings_;
     NodeSet servers_;
     NodeSet clients_;
-    std::vector<ServerView> views_;   // by NodeId
+    ServerViews views_;
     std::vector<Replica*> replicas_;  // by NodeId; null while down
     std::vector<Client*> client_of_;  // by NodeId
     OperationTracker operations_;
     raft::SafetyChecker safety_;
     std::uint64_t changes_ = 0;
+    std::uint64_t largest_snapshot_ = 0;
     std::uint64_t elections_ = 0;
     std::size_t violations_reported_ = 0;
     std::optional<CheckFailure> failed_check_;

@@ -19,15 +19,16 @@ using raft::ObservationKind;
 
 struct ObservationDecoder::State {
     const sim::Trace& trace;
-    std::vector<ServerView> views = std::vector<ServerView>(max_addresses);
+    ServerViews views{};
 
-    // Returns the hash of the log that a server recovers, which its last `appended` event contains.
+    // Returns the hash of the log that a server recovers, which the event for its last entry
+    // contains.
     std::uint64_t recovered_hash(const sim::Record& event) const {
         for (std::size_t i = event.seq; event.a > 0 && i < trace.records.size(); ++i) {
             const sim::Record& later = trace.records[i];
-            const bool is_entry = later.kind == static_cast<sim::Kind>(TraceKind::appended) &&
-                                  later.node == event.node;
-            if (is_entry && later.a == event.a) return later.b;
+            const bool is_entry = later.kind == static_cast<sim::Kind>(TraceKind::appended) ||
+                                  later.kind == static_cast<sim::Kind>(TraceKind::snapshot_loaded);
+            if (is_entry && later.node == event.node && later.a == event.a) return later.b;
         }
         return 0;
     }
@@ -39,16 +40,14 @@ ObservationDecoder::~ObservationDecoder() = default;
 std::optional<Observation> ObservationDecoder::observation(const sim::Record& event) {
     const std::optional<ObservationKind> kind = observation_kind(event.kind);
     if (!kind.has_value() || !is_node(event.node)) return std::nullopt;
-    ServerView& view = state_->views[event.node.value];
+    const ServerView& view = state_->views[event.node];
     Observation said;
     said.node = event.node;
     said.peer = event.peer;
     said.term = raft::Term{event.term};
     said.entry.index = raft::Index{event.a};
     said.kind = *kind;
-    const bool is_of_entry =
-        said.kind == ObservationKind::appended || said.kind == ObservationKind::applied;
-    if (is_of_entry) {
+    if (is_about_entry(said.kind)) {
         said.entry.term = said.term;
         said.term = view.term;
     } else {
@@ -62,7 +61,7 @@ std::optional<Observation> ObservationDecoder::observation(const sim::Record& ev
     said.token = raft::Token{event.b};
     said.role = static_cast<raft::Role>(event.label);
     said.detail = event.label;
-    view.follow(said);
+    state_->views.follow(said);
     return said;
 }
 
@@ -135,7 +134,9 @@ class OfflineJudge {
         CHECK(event.a <= trace_.records.size(),
               "event {} is about index {}, in a trace of {} events", event.seq, event.a,
               trace_.records.size());
-        const bool changes_log = is(event, TraceKind::appended) || is(event, TraceKind::truncated);
+        const bool changes_log = is(event, TraceKind::appended) ||
+                                 is(event, TraceKind::truncated) ||
+                                 is(event, TraceKind::snapshot_loaded);
         CHECK(event.a > 0 || !changes_log, "event {} changes a log at index 0", event.seq);
     }
 

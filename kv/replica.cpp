@@ -4,10 +4,23 @@
 #include <utility>
 
 #include "raft/storage/saved_files.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::kv {
 
 using raft::Promise;
+
+namespace {
+
+constexpr auto log_file = static_cast<std::uint8_t>(raft::FileId::log);
+
+Store store_in(ByteView snapshot) {
+    std::optional<Store> store = Store::restore(snapshot);
+    CHECK(store.has_value(), "a snapshot holds no store");
+    return std::move(*store);
+}
+
+}  // namespace
 
 Replica::Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consensus,
                  ReplicaListener& listener, ReplicaSettings settings)
@@ -23,6 +36,7 @@ Replica::~Replica() {
 void Replica::start() {
     raft::SavedFiles files;
     for (std::uint8_t i = 0; i < raft::file_count; ++i) files[i] = machine_.read(i);
+    files.log_begin = machine_.discarded(log_file);
     consensus_->start(machine_.now(), raft::image_of(files), effects_);
     execute_effects();
 }
@@ -65,13 +79,36 @@ void Replica::execute_effects() {
     }
     for (const raft::FileSync& sync : effects_.syncs)
         machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
+    if (effects_.log_begin > 0) machine_.discard(log_file, effects_.log_begin);
     transmit();
     report_placed();
+    if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
+    const raft::Index applied_before = applied_;
     apply_committed();
     refuse_unplaced();
     take_read_answers();
     serve_reads();
     machine_.set_timer(effects_.deadline);
+    if (effects_.wants_snapshot && applied_ > applied_before && !machine_.is_dying())
+        take_snapshot();
+}
+
+// The hash comes from the bytes, so the checkers notice a wrong snapshot even if nobody loads it.
+void Replica::take_snapshot() {
+    const Bytes state = store_.snapshot();
+    listener_.on_snapshot(state.size());
+    step(raft::Compact{applied_, state, store_in(state).hash()});
+}
+
+// A snapshot doesn't say which entries it covers. So clients that wait for them must retry.
+void Replica::restore(const raft::Restore& snapshot) {
+    store_ = store_in(snapshot.state);
+    applied_ = snapshot.last.index;
+    pending_.clear();
+    raft::Observation seen = observation(raft::ObservationKind::restored);
+    seen.entry = snapshot.last;
+    seen.hash = store_.hash();
+    listener_.on_observation(seen);
 }
 
 // Sends the held messages whose token is durable now, then the new ones. Messages that must still

@@ -33,6 +33,8 @@ class ReplicaListener {
     // The replica starts an election at `due` on its clock if it hears nothing until then. Called
     // after the observations of each step. never(): no election timer is running, or it is unknown.
     virtual void on_election_due(NodeId node, LocalTime due) = 0;
+    // The replica has written its store as this many bytes.
+    virtual void on_snapshot(std::uint64_t) {}
     // The process has ended, because of a crash or at the end of the run.
     virtual void on_stopped(NodeId node) = 0;
 };
@@ -55,6 +57,9 @@ class Replica : public sim::Process {
     void timer_fired() override;
     void synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) override;
     bool verifies_messages_from(NodeId from) const override;
+
+    // Lets consensus replace the log that was applied so far by a snapshot of the store.
+    void take_snapshot();
 
     const Store& store() const { return store_; }
     raft::Index applied() const { return applied_; }
@@ -87,6 +92,7 @@ class Replica : public sim::Process {
 
     void step(const raft::Input& input);
     void execute_effects();
+    void restore(const raft::Restore& snapshot);
     void transmit();
     void transmit_one(const raft::Outgoing& message, ByteView bytes);
     void serve(NodeId client, const Command& command, ByteView bytes);

@@ -24,7 +24,23 @@ void ServerView::went_down() {
     writes_.clear();
 }
 
-void ServerView::follow(const Observation& said) {
+void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& applied_log) {
+    const Index end = said.entry.index;
+    if (said.peer != nobody)
+        truncate(std::min(raft::TermRuns::first_difference(log_, applied_log), next(end)));
+    log_.restart({});
+    log_.extend_from(applied_log, std::min(previous(end), applied_log.last().index));
+    log_.extend(said.entry.term, end);
+    last = committed = end;
+}
+
+void ServerViews::follow(const Observation& said) {
+    if (said.kind == ObservationKind::applied && said.entry.index > applied_.last().index)
+        applied_.extend(said.entry.term, said.entry.index);
+    views_[said.node.value].follow(said, applied_);
+}
+
+void ServerView::follow(const Observation& said, const raft::TermRuns& applied_log) {
     switch (said.kind) {
         case ObservationKind::recovered:
             *this = ServerView();
@@ -58,6 +74,10 @@ void ServerView::follow(const Observation& said) {
         case ObservationKind::commit_advanced:
             committed = said.entry.index;
             break;
+        case ObservationKind::snapshot_loaded:
+            load_snapshot(said, applied_log);
+            break;
+        case ObservationKind::restored:
         case ObservationKind::applied:
             applied = said.entry.index;
             hash = said.hash;
@@ -77,6 +97,7 @@ void ServerView::follow(const Observation& said) {
         case ObservationKind::vote_sent:
         case ObservationKind::ack_sent:
         case ObservationKind::read_confirmed:
+        case ObservationKind::snapshot_taken:
         case ObservationKind::dropped:
         case ObservationKind::unreported:
             break;

@@ -30,10 +30,12 @@ struct ServerState {
 // After the restart, it holds what the server recovered.
 class ServerView : public ServerState {
   public:
-    void follow(const raft::Observation& said);
+    // A snapshot stands for the first entries of `applied_log`.
+    void follow(const raft::Observation& said, const raft::TermRuns& applied_log = {});
     void went_down();
 
-    // Returns the term of the log entry at `index`; 0 if there is none.
+    // Returns the term of the log entry at `index`, even if a snapshot has replaced it; 0 if there
+    // is none.
     raft::Term term_at(raft::Index index) const { return log_.term_at(index); }
 
   private:
@@ -43,9 +45,22 @@ class ServerView : public ServerState {
     };
 
     void truncate(raft::Index from);
+    void load_snapshot(const raft::Observation& said, const raft::TermRuns& applied_log);
 
     raft::TermRuns log_;
     std::vector<Write> writes_;  // by increasing token
+};
+
+// The views of all servers of a cluster.
+class ServerViews {
+  public:
+    ServerView& operator[](NodeId id) { return views_[id.value]; }
+    const ServerView& operator[](NodeId id) const { return views_[id.value]; }
+    void follow(const raft::Observation& said);
+
+  private:
+    std::vector<ServerView> views_{max_addresses};
+    raft::TermRuns applied_;  // for each index, the first entry that any server applied
 };
 
 }  // namespace whitewater::kv

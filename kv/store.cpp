@@ -13,8 +13,8 @@ std::uint64_t pair_word(std::uint64_t key_hash, std::string_view value) {
     return mix(hash_text(value, key_hash));
 }
 
-std::uint64_t session_word(const Command& command, const Store::Result& result) {
-    std::uint64_t word = combine(command.client.value, command.sequence);
+std::uint64_t session_word(NodeId client, std::uint64_t sequence, const Store::Result& result) {
+    std::uint64_t word = combine(client.value, sequence);
     word = combine(combine(word, result.index), result.term);
     word = combine(word, static_cast<std::uint64_t>(result.response.outcome));
     const linearizability::Value& value = result.response.value;
@@ -41,10 +41,14 @@ const Store::Result& Store::apply(const Command& command, std::uint64_t index, s
     session.result.index = index;
     session.result.term = term;
     execute(command, session.result.response);
-    const std::uint64_t word = session_word(command, session.result);
+    update_hash(command.client, session);
+    return session.result;
+}
+
+void Store::update_hash(NodeId client, Session& session) {
+    const std::uint64_t word = session_word(client, session.sequence, session.result);
     hash_ ^= session.word ^ word;
     session.word = word;
-    return session.result;
 }
 
 // Overwrites `response`.
@@ -90,6 +94,46 @@ void Store::set(Values::iterator found, std::string_view key, std::string_view v
 void Store::remove(Values::iterator found) {
     hash_ ^= found->second.word;
     values_.erase(found);
+}
+
+// The pairs come first. The sessions must follow, or a server that loads the snapshot would execute
+// a retry again (§6.3).
+Bytes Store::snapshot() const {
+    Bytes bytes;
+    Writer to(bytes);
+    to.u64(values_.size());
+    for (const auto& [key, held] : values_) {
+        to.blob(as_bytes(key));
+        to.blob(as_bytes(held.value));
+    }
+    for (const Session& session : session_by_client_) {
+        const Result& result = session.result;
+        for (const std::uint64_t word : {session.sequence, result.index, result.term}) to.u64(word);
+        to.u8(static_cast<std::uint8_t>(result.response.outcome));
+        to.u8(result.response.value ? 1 : 0);
+        if (result.response.value) to.blob(as_bytes(*result.response.value));
+    }
+    return bytes;
+}
+
+std::optional<Store> Store::restore(ByteView snapshot) {
+    Store store;
+    Reader from(snapshot);
+    for (std::uint64_t left = from.u64(); left > 0 && from.ok(); --left) {
+        const std::string_view key = as_text(from.blob());
+        store.set(store.values_.end(), key, as_text(from.blob()));
+    }
+    for (std::uint32_t ordinal = 1; from.ok() && !from.at_end(); ++ordinal) {
+        Session& session = store.session_by_client_.emplace_back();
+        session.sequence = from.u64();
+        session.result.index = from.u64();
+        session.result.term = from.u64();
+        session.result.response.outcome = static_cast<Outcome>(from.u8());
+        if (from.u8() != 0) session.result.response.value = std::string(as_text(from.blob()));
+        if (session.sequence > 0) store.update_hash(client(ordinal), session);
+    }
+    if (!from.ok()) return std::nullopt;
+    return store;
 }
 
 std::map<std::string, std::string> Store::contents() const {

@@ -35,6 +35,11 @@ class Store {
     // Returns the value of a key; nullopt if the key does not exist.
     std::optional<std::string> read(std::string_view key) const;
 
+    // Returns all keys, values, and sessions as bytes. Equal stores give equal bytes.
+    Bytes snapshot() const;
+    // Returns the store that gave these bytes; nullopt if they are malformed.
+    static std::optional<Store> restore(ByteView snapshot);
+
     // Returns a hash of all keys, values, and sessions, in O(1).
     std::uint64_t hash() const { return hash_; }
     std::map<std::string, std::string> contents() const;
@@ -66,6 +71,7 @@ class Store {
     void execute(const Command& command, Response& response);
     void set(Values::iterator found, std::string_view key, std::string_view value);
     void remove(Values::iterator found);
+    void update_hash(NodeId client, Session& session);
     Session& session_of(NodeId client);
 
     Values values_;

@@ -33,10 +33,8 @@ std::uint64_t field_b(const Observation& said) {
 
 sim::Seq TraceEmitter::emit(const Observation& said) {
     sim::Record event = record(trace_kind(said.kind), said.node);
-    const bool is_of_entry =
-        said.kind == ObservationKind::appended || said.kind == ObservationKind::applied;
     event.peer = said.peer;
-    event.term = is_of_entry ? said.entry.term.value : said.term.value;
+    event.term = is_about_entry(said.kind) ? said.entry.term.value : said.term.value;
     event.a = said.entry.index.value;
     event.b = field_b(said);
     event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)

@@ -61,6 +61,9 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(row(TraceKind::violation, "violation"));
     kinds.push_back(row(TraceKind::proposed, "proposed", "index"));
     kinds.push_back(labeled(row(TraceKind::unreported, "unreported"), "evidence"));
+    kinds.push_back(row(TraceKind::snapshot_taken, "snapshot_taken", "index", "state_hash"));
+    kinds.push_back(row(TraceKind::snapshot_loaded, "snapshot_loaded", "index", "log_hash"));
+    kinds.push_back(row(TraceKind::restored, "restored", "index", "state_hash"));
 }
 
 // Sets the words of a label list, and adds the list if it doesn't exist.

@@ -10,8 +10,8 @@
 namespace whitewater::kv {
 
 // The kinds of events, from 64 on. The kinds of observations come first, in the order of
-// raft::ObservationKind, except for `unreported`. `term` is the server's term unless noted
-// otherwise.
+// raft::ObservationKind, except for those from `unreported` on. `term` is the server's term unless
+// noted otherwise.
 enum class TraceKind : std::uint8_t {
     recovered = 64,  // node, term, peer = its vote, a = last index, b = its term
     role_changed,    // node, label = role, term, peer = the leader it follows
@@ -40,22 +40,29 @@ enum class TraceKind : std::uint8_t {
     violation,       // text = "election_safety: ..."
     proposed,    // a leader, op, term, a = index of the entry that it appended for the operation
     unreported,  // an observation, too: node, label = raft::Evidence
+    // In these three, term and a are those of the snapshot's last entry.
+    snapshot_taken,   // node, b = hash of the state
+    snapshot_loaded,  // node, peer = sender (0: from disk), b = hash of the log
+    restored,         // node, b = hash of the state
 };
 
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the
 // event doesn't record an observation.
 constexpr TraceKind trace_kind(raft::ObservationKind kind) {
-    if (kind == raft::ObservationKind::unreported) return TraceKind::unreported;
+    const int late = static_cast<int>(kind) - static_cast<int>(raft::ObservationKind::unreported);
+    if (late >= 0) return static_cast<TraceKind>(static_cast<int>(TraceKind::unreported) + late);
     return static_cast<TraceKind>(static_cast<int>(TraceKind::recovered) + static_cast<int>(kind));
 }
 constexpr std::optional<raft::ObservationKind> observation_kind(sim::Kind kind) {
-    if (kind == static_cast<sim::Kind>(TraceKind::unreported))
-        return raft::ObservationKind::unreported;
-    const int number = static_cast<int>(kind) - static_cast<int>(TraceKind::recovered);
-    const bool is_observation = number >= 0 && kind < static_cast<sim::Kind>(TraceKind::invoke);
-    if (!is_observation) return std::nullopt;
+    const auto own = static_cast<TraceKind>(kind);
+    int number = static_cast<int>(kind) - static_cast<int>(TraceKind::recovered);
+    if (own >= TraceKind::unreported && own <= TraceKind::restored)
+        number -= static_cast<int>(TraceKind::unreported) - static_cast<int>(TraceKind::invoke);
+    else if (number < 0 || own >= TraceKind::invoke)
+        return std::nullopt;
     return static_cast<raft::ObservationKind>(number);
 }
+static_assert(trace_kind(raft::ObservationKind::restored) == TraceKind::restored);
 static_assert(trace_kind(raft::ObservationKind::dropped) == TraceKind::ignored);
 static_assert(trace_kind(raft::ObservationKind::applied) == TraceKind::applied);
 

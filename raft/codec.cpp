@@ -19,11 +19,13 @@ enum class Tag : std::uint32_t {
     append_accepted,
     append_conflict,
     append_stale_term,
+    install_snapshot,
+    install_snapshot_reply,
 };
 
 constexpr std::size_t envelope_size = 4 + 4;  // checksum, tag
 
-// Returns how many 8-byte words follow the tag. AppendEntries has the entries after them.
+// Returns how many 8-byte words follow the tag. Entries or a chunk come after them.
 constexpr std::size_t words_of(Tag tag) {
     switch (tag) {
         case Tag::request_vote:
@@ -38,7 +40,10 @@ constexpr std::size_t words_of(Tag tag) {
             return 1;
         case Tag::append_entries:
         case Tag::append_conflict:
+        case Tag::install_snapshot_reply:
             return 5;
+        case Tag::install_snapshot:
+            return 7;
     }
     return 0;
 }
@@ -76,10 +81,7 @@ class Envelope {
     void words(Words... values) {
         (to_.u64(values), ...);
     }
-    void entries(EntryBatch batch) {
-        to_.u64(batch.count);
-        to_.raw(batch.bytes);
-    }
+    void raw(ByteView bytes) { to_.raw(bytes); }
 
   private:
     Bytes& out_;
@@ -97,6 +99,7 @@ class WordReader {
         all_ |= value;
         return value;
     }
+    std::uint64_t hash() { return from_.u64(); }
     Term term() { return {word()}; }
     Index index() { return {word()}; }
     EntryId entry_id() {
@@ -189,6 +192,18 @@ bool append_entries(WordReader& from, ByteView tail, std::optional<Message>& mes
     return are_well_formed(m);
 }
 
+bool install_snapshot(WordReader& from, ByteView tail, std::optional<Message>& message) {
+    const InstallSnapshot m{
+        from.term(), from.entry_id(), from.word(), from.word(), {from.hash(), from.word(), tail}};
+    message = m;
+    return from.ok() && m.last.term <= m.term;
+}
+
+bool install_snapshot_reply(WordReader& from, std::optional<Message>& message) {
+    message = InstallSnapshotReply{from.term(), from.word(), from.hash(), from.word(), from.word()};
+    return from.ok();
+}
+
 // Reads the fields that follow the envelope.
 bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
     WordReader from(fields.data());
@@ -213,6 +228,10 @@ bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
             return conflict(from, message);
         case Tag::append_stale_term:
             return stale_term(from, message);
+        case Tag::install_snapshot:
+            return install_snapshot(from, fields.subspan(8 * words_of(tag)), message);
+        case Tag::install_snapshot_reply:
+            return install_snapshot_reply(from, message);
     }
     return false;  // an unknown tag
 }
@@ -231,8 +250,8 @@ void encode(const RequestVoteReply& m, Bytes& out) {
 void encode(const AppendEntries& m, Bytes& out) {
     Envelope envelope(out, Tag::append_entries, 8 + m.entries.bytes.size());
     envelope.words(m.term.value, m.prev.term.value, m.prev.index.value, m.commit.value,
-                   m.read_round);
-    envelope.entries(m.entries);
+                   m.read_round, m.entries.count);
+    envelope.raw(m.entries.bytes);
 }
 
 void encode(const AppendEntriesReply& m, Bytes& out) {
@@ -249,6 +268,18 @@ void encode(const AppendEntriesReply& m, Bytes& out) {
     }
 }
 
+void encode(const InstallSnapshot& m, Bytes& out) {
+    Envelope envelope(out, Tag::install_snapshot, m.chunk.bytes.size());
+    envelope.words(m.term.value, m.last.term.value, m.last.index.value, m.size, m.read_round,
+                   m.chunk.snapshot, m.chunk.offset);
+    envelope.raw(m.chunk.bytes);
+}
+
+void encode(const InstallSnapshotReply& m, Bytes& out) {
+    Envelope(out, Tag::install_snapshot_reply)
+        .words(m.term.value, m.read_round, m.snapshot, m.offset, m.received);
+}
+
 std::optional<Message> decode(ByteView bytes) {
     std::optional<Message> message;
     if (bytes.size() < envelope_size) return message;
@@ -258,7 +289,8 @@ std::optional<Message> decode(ByteView bytes) {
     const ByteView fields = bytes.subspan(envelope_size);
     if (expected != checksum_of(tag, fields)) return message;
     const std::size_t size = 8 * words_of(tag);
-    if (tag == Tag::append_entries ? fields.size() < size : fields.size() != size) return message;
+    const bool has_tail = tag == Tag::append_entries || tag == Tag::install_snapshot;
+    if (has_tail ? fields.size() < size : fields.size() != size) return message;
     if (!read(tag, fields, message)) message.reset();
     return message;
 }

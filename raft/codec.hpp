@@ -12,12 +12,15 @@ namespace whitewater::raft {
 // fields in the order of raft/message.hpp. Terms, indexes, and rounds are u64. The tag stands for
 // the type and its enumerators (vote or pre-vote, granted or refused, the outcome). AppendEntries
 // ends with the number of entries as u64 and the entries in the format of raft/entry.hpp.
+// InstallSnapshot ends with the bytes of its chunk.
 
 // Appends the message to `out`.
 void encode(const RequestVote& m, Bytes& out);
 void encode(const RequestVoteReply& m, Bytes& out);
 void encode(const AppendEntries& m, Bytes& out);
 void encode(const AppendEntriesReply& m, Bytes& out);
+void encode(const InstallSnapshot& m, Bytes& out);
+void encode(const InstallSnapshotReply& m, Bytes& out);
 
 // Returns nullopt unless `bytes` are exactly one well-formed message. Checks the checksum, the
 // size, all tags and kinds, that terms never decrease within the entries or exceed the message's

@@ -38,7 +38,9 @@ void Effects::clear() {
     observations.clear();
     writes.clear();
     syncs.clear();
+    log_begin = 0;
     messages.clear();
+    restore.reset();
     proposed.reset();
     reads.clear();
     placed.clear();
@@ -48,6 +50,7 @@ void Effects::clear() {
     durable = {};
     deadline = LocalTime::never();
     election_due = LocalTime::never();
+    wants_snapshot = false;
     halted = false;
 }
 

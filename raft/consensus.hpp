@@ -61,7 +61,12 @@ struct Propose {  // append this command to the log; its bytes are valid during 
 struct ReadRequest {  // find out at which index this read may be served
     ReadId id;
 };
-using Input = std::variant<DeadlinePassed, Packet, Synced, Propose, ReadRequest>;
+struct Compact {  // replace the log up to `applied` by this state, which is valid during the step
+    Index applied;
+    ByteView state;
+    std::uint64_t state_hash = 0;  // for the checkers
+};
+using Input = std::variant<DeadlinePassed, Packet, Synced, Propose, ReadRequest, Compact>;
 
 // -- Outputs --------------------------------------------------------------------------------------
 
@@ -139,16 +144,25 @@ struct Applied {  // apply this entry now
     ByteRange command;
 };
 
+// Replace the state machine by this state, which is valid until the next step.
+struct Restore {
+    EntryId last;
+    ByteView state;
+};
+
 // Everything that a step asks its caller to do, in this order: report the observations, write,
-// sync, send the messages (each once its token is durable), apply the entries up to `committed` or
-// those in `applied`, and answer the reads. The object is reused for each step, and clear() keeps
-// its memory.
+// sync, send the messages (each once its token is durable), restore a snapshot, apply the entries
+// up to `committed` or those in `applied`, answer the reads, and take a snapshot. The object is
+// reused for each step, and clear() keeps its memory.
 struct Effects {
     Bytes bytes;  // the byte ranges below refer to these
     std::vector<Observation> observations;
     std::vector<FileWrite> writes;
     std::vector<FileSync> syncs;
+    std::uint64_t log_begin =
+        0;  // if not 0, discard the bytes of the file `log` before this offset
     std::vector<Outgoing> messages;
+    std::optional<Restore> restore;
     std::optional<Proposed> proposed;
     std::vector<ReadAnswer> reads;
     std::vector<Placed> placed;
@@ -160,7 +174,8 @@ struct Effects {
     // When the server starts an election if it hears nothing until then, for traces. never(): it
     // has no election timer, such as a leader, or it doesn't tell.
     LocalTime election_due = LocalTime::never();
-    bool halted = false;  // the disk has failed, and the server must stop
+    bool wants_snapshot = false;  // step with Compact
+    bool halted = false;          // the disk has failed, and the server must stop
 
     void clear();
     ByteView view(ByteRange range) const {
@@ -171,6 +186,7 @@ struct Effects {
 // The contents of a server's files when it starts. They may be empty or torn.
 struct DiskImage {
     ByteView files[file_count];
+    std::uint64_t log_begin = 0;  // the offset of the first byte that is left of `log`
     ByteView operator[](FileId file) const { return files[static_cast<std::size_t>(file)]; }
 };
 
@@ -184,8 +200,9 @@ struct Committed {
 // An implementation throws this from start() or step() if it can't go on, or if it did something
 // that no Raft may do. It ends the run with a finding about that implementation.
 struct ConsensusFailure {
-    std::string name;      // of the finding: "invariant"
-    std::string sentence;  // who did what
+    std::string name;        // of the finding: "invariant"
+    std::string sentence;    // who did what
+    std::string relation{};  // if any, it follows the name in the signature
 };
 
 class Consensus {

@@ -11,7 +11,7 @@ namespace whitewater::raft {
 // Returns the offset at which the entry ends in its page.
 std::size_t Log::end_of(std::size_t at) const {
     const std::uint32_t page = records_[at].page;
-    const bool is_last = at + 1 == size() || records_[at + 1].page != page;
+    const bool is_last = at + 1 == compacted_ + size() || records_[at + 1].page != page;
     return is_last ? pages_[page].size() : records_[at + 1].begin;
 }
 
@@ -36,7 +36,7 @@ EntryBatch Log::slice(Index first, std::uint32_t count) const {
     if (first > last_.index || count == 0) return {};
     const std::size_t from = position(first);
     const Record& begin = records_[from];
-    std::size_t to = std::min(size(), from + count);
+    std::size_t to = std::min(compacted_ + size(), from + count);
     while (records_[to - 1].page != begin.page) --to;
     const ByteView bytes = ByteView(pages_[begin.page]);
     return {static_cast<std::uint32_t>(to - from),
@@ -95,10 +95,22 @@ void Log::truncate_from(Index first) {
     last_hash_ = records_.empty() ? base_hash_ : records_.back().hash;
 }
 
+// Frees the memory only when half of it is unused, so that the cost per entry stays constant.
+void Log::compact_up_to(Index last) {
+    if (last <= base_.index) return;
+    Log rest(id_at(last), hash_at(last));
+    compacted_ = position(next(last));
+    base_ = rest.base_;
+    base_hash_ = rest.base_hash_;
+    if (compacted_ < size()) return;
+    while (rest.last_ != last_) rest.append(at(next(rest.last_.index)));
+    *this = std::move(rest);
+}
+
 Index Log::first_with_term_at_least(Term term) const {
     const std::size_t earlier =
         records_.count_before([term](const Record& record) { return record.term < term; });
-    return {base_.index.value + 1 + earlier};
+    return {base_.index.value + 1 + std::max(earlier, compacted_) - compacted_};
 }
 
 Index Log::last_with_term(Term term) const {

@@ -50,6 +50,11 @@ class Log {
         return records_[position(index)].hash;
     }
 
+    // Like id_at(), but the term is 0 if the index is below the base.
+    EntryId id_if_known(Index index) const {
+        return index < base_.index ? EntryId{{}, index} : id_at(index);
+    }
+
     // Returns true if the log contains this entry, or if it is the base. By Log Matching (§3.5),
     // all earlier entries are then the same, too.
     bool matches(EntryId id) const {
@@ -77,6 +82,10 @@ class Log {
     // last().index.
     void truncate_from(Index first);
 
+    // Removes the entries up to `last`, which becomes the base if it is later than that.
+    // REQUIRES: last <= last().index.
+    void compact_up_to(Index last);
+
     // Returns the index of the first entry after the base with this term or a later one;
     // last().index + 1 if there is none.
     Index first_with_term_at_least(Term term) const;
@@ -96,7 +105,7 @@ class Log {
     };
 
     std::size_t position(Index index) const {
-        return static_cast<std::size_t>(index.value - base_.index.value - 1);
+        return static_cast<std::size_t>(index.value - base_.index.value - 1) + compacted_;
     }
     std::size_t end_of(std::size_t at) const;
     [[noreturn, gnu::cold]] static void no_entry_at(Index index);
@@ -107,6 +116,7 @@ class Log {
     EntryId last_;  // cached with its hash, because the core asks for them all the time
     std::uint64_t last_hash_ = 0;
     Paged<Record> records_;
+    std::size_t compacted_ = 0;  // this many of them are no longer part of the log
     std::vector<Page> pages_;
 };
 

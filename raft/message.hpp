@@ -6,6 +6,7 @@
 
 #include "raft/consensus.hpp"
 #include "raft/entry.hpp"
+#include "raft/snapshot.hpp"
 #include "raft/types.hpp"
 
 namespace whitewater::raft {
@@ -61,7 +62,27 @@ struct AppendEntriesReply {
     friend bool operator==(const AppendEntriesReply&, const AppendEntriesReply&) = default;
 };
 
-using Message = std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply>;
+// §5.1, Figure 5.3. With an empty chunk, it only asks for an answer. A follower that has the whole
+// snapshot answers with an AppendEntriesReply, and so does one in a later term.
+struct InstallSnapshot {
+    Term term;
+    EntryId last;            // the last entry that the snapshot replaces
+    std::uint64_t size = 0;  // of the whole snapshot
+    std::uint64_t read_round = 0;
+    Chunk chunk;  // points into the sender's snapshot or into the received packet
+};
+
+struct InstallSnapshotReply {
+    Term term;
+    std::uint64_t read_round = 0;  // this and the next two are copied from the request
+    std::uint64_t snapshot = 0;
+    std::uint64_t offset = 0;
+    std::uint64_t received = 0;  // how many bytes of the snapshot the follower has
+    friend bool operator==(const InstallSnapshotReply&, const InstallSnapshotReply&) = default;
+};
+
+using Message = std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply,
+                             InstallSnapshot, InstallSnapshotReply>;
 
 constexpr MessageKind kind_of(const RequestVote& m) {
     return m.kind == VoteKind::vote ? MessageKind::request_vote : MessageKind::pre_vote;
@@ -74,6 +95,12 @@ constexpr MessageKind kind_of(const AppendEntries&) {
 }
 constexpr MessageKind kind_of(const AppendEntriesReply&) {
     return MessageKind::append_entries_reply;
+}
+constexpr MessageKind kind_of(const InstallSnapshot&) {
+    return MessageKind::install_snapshot;
+}
+constexpr MessageKind kind_of(const InstallSnapshotReply&) {
+    return MessageKind::install_snapshot_reply;
 }
 
 // Returns the last index that the message carries or is about; 0 if there is none.
@@ -88,6 +115,12 @@ constexpr Index index_of(const AppendEntries& m) {
 }
 constexpr Index index_of(const AppendEntriesReply& m) {
     return m.outcome == AppendOutcome::accepted ? m.match : m.rejected;
+}
+constexpr Index index_of(const InstallSnapshot& m) {
+    return m.last.index;
+}
+constexpr Index index_of(const InstallSnapshotReply&) {
+    return {};
 }
 
 }  // namespace whitewater::raft

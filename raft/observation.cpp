@@ -37,6 +37,12 @@ const char* name_of(ObservationKind kind) {
             return "read_confirmed";
         case ObservationKind::dropped:
             return "dropped";
+        case ObservationKind::snapshot_taken:
+            return "snapshot_taken";
+        case ObservationKind::snapshot_loaded:
+            return "snapshot_loaded";
+        case ObservationKind::restored:
+            return "restored";
         case ObservationKind::unreported:
             return "unreported";
     }

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 // names the fields that it uses. `node` is always the server that reports.
 enum class ObservationKind : std::uint8_t {
     recovered,     // the server started: term, peer = its vote, entry = last in log, hash = of log;
-                   //   one `appended` follows for each entry on disk
+                   //   `snapshot_loaded` may follow, then one `appended` for each later entry
     role_changed,  // role, term, peer = leader it follows (nobody if unknown)
     term_changed,  // term
     voted,         // term, peer = candidate (nobody: a new term cleared the vote)
@@ -30,6 +30,10 @@ enum class ObservationKind : std::uint8_t {
     read_confirmed,   // a leader may serve reads at entry.index; term
     dropped,          // the server ignored a message: peer = sender, detail = DropReason
     unreported,       // nobody can observe this about the server: detail = Evidence
+    snapshot_taken,   // entry = the last that it covers, hash = of the state in it
+    snapshot_loaded,  // a snapshot is now the whole log, and committed: entry = its last, hash = of
+                      //   the log up to it, peer = the leader that sent it (nobody: from disk)
+    restored,         // the state machine was replaced by a snapshot: entry, hash = of the state
 };
 
 // The information about a server that checks need. Our own Raft reports everything. Of other
@@ -70,6 +74,12 @@ struct Observation {
     std::uint64_t hash = 0;  // of the log up to an entry, or of the state machine
     Token token;
 };
+
+// Returns true if the observation is about the term of its entry, and not that of the server.
+constexpr bool is_about_entry(ObservationKind kind) {
+    return kind == ObservationKind::appended || kind == ObservationKind::applied ||
+           kind >= ObservationKind::snapshot_taken;
+}
 
 const char* name_of(ObservationKind kind);
 

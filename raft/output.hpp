@@ -23,11 +23,13 @@ constexpr bool is_possible(const HardState& state) {
 
 // A request to make the hard state and the entries from `first` to `last` durable, all or nothing.
 // The entries replace everything that the disk holds from `first` on. first = 0: no entries.
+// With a snapshot, which ends before `first`, they replace the whole log.
 struct Persist {
     Token token;
     HardState hard_state;
     Index first;
     Index last;
+    ByteView snapshot{};
 };
 
 // A message that must not leave before `after` is durable.
@@ -44,6 +46,8 @@ struct Send {
 struct Output {
     std::vector<Observation> observations;
     std::optional<Persist> persist;
+    std::optional<Chunk> chunk;  // to save, but nothing waits for that
+    std::optional<Restore> restore;
     std::vector<Send> messages;
     std::optional<Proposed> proposed;
     std::vector<ReadAnswer> reads;
@@ -51,6 +55,8 @@ struct Output {
     void clear() {
         observations.clear();
         persist.reset();
+        chunk.reset();
+        restore.reset();
         messages.clear();
         proposed.reset();
         reads.clear();

@@ -6,7 +6,7 @@
 namespace whitewater::raft {
 
 void Progress::sent(Index last) {
-    if (state_ == State::probing) {
+    if (state_ != State::replicating) {
         probe_sent_ = true;
         return;  // next_ moves with the reply
     }
@@ -27,12 +27,14 @@ bool Progress::accepted(Index match) {
     if (!has_advanced) return false;
     match_ = match;
     inflight_.answered(match_);
-    if (state_ == State::probing || next_ <= match_) next_ = raft::next(match_);
+    if (state_ != State::replicating || next_ <= match_) next_ = raft::next(match_);
     state_ = State::replicating;
+    snapshot_ = {};
     return true;
 }
 
 bool Progress::rejected(Index rejected, Index hint) {
+    if (state_ == State::snapshot) return false;
     const bool is_current =
         state_ == State::probing ? rejected == previous(next_) : rejected < next_;
     if (!is_current || rejected <= match_) return false;
@@ -42,6 +44,23 @@ bool Progress::rejected(Index rejected, Index hint) {
     probe_sent_ = false;
     inflight_.clear();
     return true;
+}
+
+void Progress::begin_transfer(const Snapshot& snapshot) {
+    state_ = State::snapshot;
+    has_needed_snapshot_ = true;
+    snapshot_ = snapshot;
+    offset_ = 0;
+    inflight_.clear();
+    allow_probe();
+}
+
+// Only the first answer to the current chunk counts, so copies don't multiply.
+void Progress::received(const InstallSnapshotReply& reply) {
+    if (reply.snapshot != snapshot_.id() || reply.offset != offset_) return;
+    if (reply.received == offset_ || reply.received >= snapshot_.bytes().size()) return;
+    offset_ = reply.received;
+    allow_probe();
 }
 
 }  // namespace whitewater::raft

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "raft/message.hpp"
 #include "raft/types.hpp"
 #include "sim/base/time.hpp"
 
@@ -51,11 +52,13 @@ class InflightWindow {
 // While the leader is *probing*, it doesn't know where the two logs match. It sends one message at
 // a time and waits for the reply or the next heartbeat. Once new entries are accepted, it is
 // *replicating*: it sends without waiting for replies (§10.2.1), until one reports a conflict.
+// If the leader no longer has the next entry, it sends a *snapshot*. Its chunks go one at a time,
+// like probes.
 //
 // Invariants: match < next, and match never decreases.
 class Progress {
   public:
-    enum class State : std::uint8_t { probing, replicating };
+    enum class State : std::uint8_t { probing, replicating, snapshot };
 
     Progress() = default;
     // Starts with a new leader that was elected at `elected` and whose log ends before `next`.
@@ -69,7 +72,9 @@ class Progress {
     std::uint64_t round_acked() const { return round_acked_; }  // the last read round it answered
     std::size_t inflight() const { return inflight_.size(); }
 
-    bool may_send() const { return state_ == State::probing ? !probe_sent_ : !inflight_.is_full(); }
+    bool may_send() const {
+        return state_ == State::replicating ? !inflight_.is_full() : !probe_sent_;
+    }
     // Allows another probe, because a heartbeat is due and the last probe has no reply.
     void allow_probe() { probe_sent_ = false; }
 
@@ -87,6 +92,17 @@ class Progress {
     // near as the invariants allow. Returns false, and changes nothing, if the reply is stale.
     bool rejected(Index rejected, Index hint);
 
+    // Returns true if a log that begins after `base` doesn't reach back to what the follower has or
+    // is receiving.
+    bool needs_snapshot(Index base) const { return next_ <= base && snapshot_.last().index < base; }
+    void begin_transfer(const Snapshot& snapshot);
+    bool has_needed_snapshot() const { return has_needed_snapshot_; }
+    const Snapshot& snapshot() const { return snapshot_; }
+    std::uint64_t offset() const { return offset_; }  // of the next chunk
+    // Goes on where the follower has stopped. That may be further back if it has restarted, or
+    // further ahead if another leader began the transfer.
+    void received(const InstallSnapshotReply& reply);
+
     // Moves the remembered times back, because the clock was set back by `by`.
     void rewind(Duration by) { heard_ = heard_ - by; }
 
@@ -95,9 +111,12 @@ class Progress {
     Index next_{1};
     State state_ = State::probing;
     bool probe_sent_ = false;
+    bool has_needed_snapshot_ = false;
     LocalTime heard_;
     std::uint64_t round_acked_ = 0;
     InflightWindow inflight_;
+    Snapshot snapshot_;  // empty in the other states
+    std::uint64_t offset_ = 0;
 };
 
 }  // namespace whitewater::raft

@@ -22,6 +22,11 @@ Raft::Raft(const Settings& settings, HardState hard_state, Log log)
     CHECK(settings.batch > 0 && settings.inflight > 0, "batch and inflight must be at least 1");
 }
 
+void Raft::recover_snapshots(Snapshot snapshot, PartialSnapshot partial) {
+    snapshot_ = std::move(snapshot);
+    partial_ = std::move(partial);
+}
+
 void Raft::start(LocalTime now, Output& out) {
     out.clear();
     out_ = &out;
@@ -30,6 +35,7 @@ void Raft::start(LocalTime now, Output& out) {
     recovered.peer = hard_state_.vote;
     recovered.entry = log_.last();
     recovered.hash = log_.hash_at(log_.last().index);
+    if (snapshot_.last().index > Index{}) load_snapshot();
     for (Index i = next(log_.base().index); i <= log_.last().index; i = next(i)) {
         Observation& appended = observe(ObservationKind::appended);
         appended.entry = log_.id_at(i);
@@ -50,6 +56,7 @@ void Raft::step(LocalTime now, const Event& event, Output& out) {
                    [this](const Persisted& p) { persisted(p.token); },
                    [this](const Propose& p) { client_request(p.command); },
                    [this](const ReadRequest& r) { read_request(r.id); },
+                   [this](const Compact& c) { take_snapshot(c); },
                },
                event);
     persist();
@@ -62,6 +69,8 @@ void Raft::receive(NodeId from, const Message& message) {
                    [&](const RequestVoteReply& m) { handle_request_vote_reply(from, m); },
                    [&](const AppendEntries& m) { handle_append_entries_request(from, m); },
                    [&](const AppendEntriesReply& m) { handle_append_entries_reply(from, m); },
+                   [&](const InstallSnapshot& m) { handle_install_snapshot_request(from, m); },
+                   [&](const InstallSnapshotReply& m) { handle_install_snapshot_reply(from, m); },
                },
                message);
 }
@@ -152,17 +161,19 @@ void Raft::commit_up_to(Index index) {
 }
 
 // Turns everything that changed in this step into one write, so a crash keeps all of it or none:
-// the term with the vote, and a truncation with the entries that replace the removed ones.
+// the term with the vote, a truncation with the entries that replace the removed ones, and a
+// snapshot with the entries after it.
 void Raft::persist() {
-    if (!hard_state_changed_ && appended_from_ == Index{}) return;
+    if (!hard_state_changed_ && !snapshot_changed_ && appended_from_ == Index{}) return;
     Persist write;
     write.hard_state = hard_state_;
-    if (appended_from_ != Index{}) {
-        write.first = appended_from_;
-        write.last = log_.last().index;
-        write.token = durability_.begin(write.first, write.last);
-    } else {
-        write.token = durability_.begin();
+    write.first = appended_from_;
+    write.last = log_.last().index;
+    write.token =
+        write.first != Index{} ? durability_.begin(write.first, write.last) : durability_.begin();
+    if (std::exchange(snapshot_changed_, false)) {
+        write.snapshot = snapshot_.bytes();
+        write.first = next(snapshot_.last().index);
     }
     if (hard_state_changed_) hard_state_written_ = write.token;
     hard_state_changed_ = false;
@@ -204,7 +215,7 @@ void Raft::set_clock(LocalTime now) {
 //     become_candidate                 it gives the others time to answer its election
 //     become_follower                  a leader stepped down, and leaders have no election timer
 //     handle_request_vote_request      it granted its vote; being asked is not enough
-//     handle_append_entries_request    the current leader is alive
+//     accept_leader                    the current leader is alive
 //
 // A new term brings a new timeout but doesn't restart the timer. A server that is not a voter never
 // starts an election (§4.2.1).

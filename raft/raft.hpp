@@ -23,7 +23,7 @@ struct Received {
 struct Persisted {
     Token token;
 };
-using Event = std::variant<DeadlinePassed, Received, Persisted, Propose, ReadRequest>;
+using Event = std::variant<DeadlinePassed, Received, Persisted, Propose, ReadRequest, Compact>;
 
 // -- Roles: each holds only the data that it needs ------------------------------------------------
 
@@ -75,13 +75,16 @@ struct Leader {
 // write that makes this durable, and leaves only after that write. AppendEntries requests promise
 // nothing. They leave at once, while the leader writes to its own disk (§10.2.1).
 //
-// Not supported yet: membership changes, snapshots, and lease reads. With ReadMode::lease, the core
+// Not supported yet: membership changes and lease reads. With ReadMode::lease, the core
 // uses ReadIndex.
 class Raft {
   public:
     // Starts from what the disk held. REQUIRES: settings.batch > 0, settings.inflight > 0,
     // settings.election_min <= settings.election_max.
     Raft(const Settings& settings, HardState hard_state, Log log);
+    // Adds the rest of what the disk held, before start(). REQUIRES: the log begins after
+    // `snapshot`.
+    void recover_snapshots(Snapshot snapshot, PartialSnapshot partial);
 
     // Call start() once, before the first step().
     void start(LocalTime now, Output& out);
@@ -99,6 +102,9 @@ class Raft {
     Index commit() const { return commit_; }
     Token durable() const { return durability_.durable(); }
     const Log& log() const { return log_; }
+    const Snapshot& snapshot() const { return snapshot_; }
+    const PartialSnapshot& partial_snapshot() const { return partial_; }
+    bool wants_snapshot() const;       // true: step() wants a Compact event
     std::uint64_t read_round() const;  // 0 unless this server leads
     // Returns what this leader knows about a follower; null if this server isn't the leader.
     const Progress* progress(NodeId follower) const;
@@ -156,6 +162,8 @@ class Raft {
     bool hears_from_quorum(const Leader& leading) const;
     void advance_commit_index(const Leader& leading);
     void handle_append_entries_request(NodeId from, const AppendEntries& m);
+    bool accept_leader(NodeId from, Term term);
+    void acknowledge(NodeId to, Index match, std::uint64_t read_round);
     void reject_stale_leader(NodeId from);
     void reject_conflict(NodeId from, const AppendEntries& m);
     bool conflicts_with_commit(const AppendEntries& m) const;
@@ -173,12 +181,24 @@ class Raft {
     void refuse_reads(Leader& leading);
     void answer_read(ReadId id, Index index);
 
+    // compaction.cpp: §5
+    void take_snapshot(const Compact& request);
+    Index last_unneeded() const;
+    void send_chunk(Leader& leading, NodeId to, std::uint64_t size);
+    void handle_install_snapshot_reply(NodeId from, const InstallSnapshotReply& m);
+    void handle_install_snapshot_request(NodeId from, const InstallSnapshot& m);
+    bool receive_chunk(const InstallSnapshot& m);
+    void install(const Snapshot& snapshot);
+    void load_snapshot();
+
     Settings settings_;
     Configuration configuration_;
     NodeSet peers_;  // the other voters
 
     HardState hard_state_;
     Log log_;
+    Snapshot snapshot_;  // reaches at least to the base of the log
+    PartialSnapshot partial_;
     Durability durability_;
     Index commit_;
     std::variant<Follower, PreCandidate, Candidate, Leader> role_;
@@ -190,6 +210,7 @@ class Raft {
 
     // The changes of this step; persist() turns it into one write.
     bool hard_state_changed_ = false;
+    bool snapshot_changed_ = false;
     Index appended_from_;       // 0: no entries
     Token hard_state_written_;  // the write that holds the current hard state
     Output* out_ = nullptr;

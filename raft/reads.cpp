@@ -38,7 +38,12 @@ std::uint64_t Raft::read_round() const {
 
 void Raft::start_round(Leader& leading) {
     ++leading.round;
-    for (NodeId peer : peers_) append_entries(leading, peer, {});
+    for (NodeId peer : peers_) {
+        if (leading.followers[peer.value].state() == Progress::State::snapshot)
+            send_chunk(leading, peer, 0);
+        else
+            append_entries(leading, peer, {});
+    }
 }
 
 // Returns the newest round that a majority has answered.
@@ -75,7 +80,7 @@ void Raft::refuse_reads(Leader& leading) {
 
 void Raft::answer_read(ReadId id, Index index) {
     out_->reads.push_back({id, ReadAnswer::Answer::at_index, index, settings_.self});
-    observe(ObservationKind::read_confirmed).entry = log_.id_at(index);
+    observe(ObservationKind::read_confirmed).entry = log_.id_if_known(index);
 }
 
 }  // namespace whitewater::raft

@@ -24,10 +24,13 @@ void Raft::client_request(ByteView command) {
     for (NodeId peer : peers_) replicate(*leading, peer);
 }
 
-// Sends entries as long as the follower's window has room.
+// Sends entries as long as the follower's window has room, or else a chunk of a snapshot.
 void Raft::replicate(Leader& leading, NodeId to) {
     Progress& follower = leading.followers[to.value];
+    if (follower.needs_snapshot(log_.base().index)) follower.begin_transfer(snapshot_);
     while (follower.may_send()) {
+        if (follower.state() == Progress::State::snapshot)
+            return send_chunk(leading, to, settings_.chunk);
         const bool has_all = follower.next() > log_.last().index;
         if (has_all && follower.state() == Progress::State::replicating) return;
         append_entries(leading, to, log_.slice(follower.next(), settings_.batch));
@@ -58,7 +61,7 @@ void Raft::heartbeat(Leader& leading) {
     if (!leading.reads.empty()) ++leading.round;  // the last round may have been lost
     for (NodeId peer : peers_) {
         Progress& follower = leading.followers[peer.value];
-        if (follower.state() == Progress::State::probing) {
+        if (follower.state() != Progress::State::replicating) {
             follower.allow_probe();
             replicate(leading, peer);
         } else {
@@ -126,7 +129,7 @@ void Raft::match_advanced(const Leader& leading, NodeId follower) {
     const Index match = leading.followers[follower.value].match();
     Observation& advanced = observe(ObservationKind::match_advanced);
     advanced.peer = follower;
-    advanced.entry = log_.id_at(match);
+    advanced.entry = log_.id_if_known(match);
     if (match > commit_) advance_commit_index(leading);
 }
 
@@ -142,13 +145,24 @@ Index Raft::next_index_after(const AppendEntriesReply& m) const {
 
 // -- The follower's side --------------------------------------------------------------------------
 
-void Raft::handle_append_entries_request(NodeId from, const AppendEntries& m) {
-    update_term(m.term);
-    if (m.term < hard_state_.term) return reject_stale_leader(from);
-    if (std::holds_alternative<Leader>(role_)) return drop(from, DropReason::rival_leader);
+// Follows the sender of a request and returns true, unless it can't be the current leader.
+bool Raft::accept_leader(NodeId from, Term term) {
+    update_term(term);
+    if (term < hard_state_.term) {
+        reject_stale_leader(from);
+        return false;
+    }
+    if (std::holds_alternative<Leader>(role_)) {
+        drop(from, DropReason::rival_leader);
+        return false;
+    }
     become_follower(from);
     restart_election_timer();
+    return true;
+}
 
+void Raft::handle_append_entries_request(NodeId from, const AppendEntries& m) {
+    if (!accept_leader(from, m.term)) return;
     // The consistency check of §3.5. Entries below the log's base are committed, so they match.
     if (m.prev.index >= log_.base().index && !log_.matches(m.prev)) return reject_conflict(from, m);
     if (conflicts_with_commit(m)) return drop(from, DropReason::contradicts_commit);
@@ -159,10 +173,14 @@ void Raft::handle_append_entries_request(NodeId from, const AppendEntries& m) {
     // New entries are acknowledged once they are durable. A heartbeat is answered at once, for what
     // is durable already, so that reads and CheckQuorum don't wait for a slow disk.
     if (m.entries.count == 0) match = std::min(match, durability_.log());
-    auto& reply = send<AppendEntriesReply>(from, ack_token(match));
+    acknowledge(from, match, m.read_round);
+}
+
+void Raft::acknowledge(NodeId to, Index match, std::uint64_t read_round) {
+    auto& reply = send<AppendEntriesReply>(to, ack_token(match));
     reply.term = hard_state_.term;
     reply.outcome = AppendOutcome::accepted;
-    reply.read_round = m.read_round;
+    reply.read_round = read_round;
     reply.match = match;
     promise(Promise::Kind::ack, match);
 }

@@ -1,6 +1,7 @@
 // Passes inputs to the core, and its output on as bytes and files.
 #include "raft/server.hpp"
 
+#include <tuple>
 #include <utility>
 
 #include "raft/codec.hpp"
@@ -17,9 +18,10 @@ bool are_the_same(const Message& a, const Message& b) {
     const auto* one = std::get_if<AppendEntries>(&a);
     const auto* other = std::get_if<AppendEntries>(&b);
     if (one == nullptr || other == nullptr) return false;
-    return one->term == other->term && one->prev == other->prev && one->commit == other->commit &&
-           one->read_round == other->read_round && one->entries.count == other->entries.count &&
-           one->entries.bytes.data() == other->entries.bytes.data();
+    const auto fields = [](const AppendEntries& m) {
+        return std::tuple(m.term, m.prev, m.commit, m.read_round, m.entries.count);
+    };
+    return fields(*one) == fields(*other);
 }
 
 template <class M>
@@ -43,6 +45,7 @@ void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     auto& recovered = std::get<Recovered>(found);
     storage_ = Storage(recovered);
     raft_.emplace(settings_, recovered.hard_state, std::move(recovered.log));
+    raft_->recover_snapshots(std::move(recovered.snapshot), std::move(recovered.chunks.partial));
     raft_->start(now, output_);
     publish(effects);
     conclude(effects);
@@ -58,6 +61,7 @@ void Server::step(LocalTime now, const Input& input, Effects& effects) {
                    [&](const Synced& sync) { synced(now, sync, effects); },
                    [&](const DeadlinePassed& event) { core_step(now, event, effects); },
                    [&](const Propose& event) { core_step(now, event, effects); },
+                   [&](const Compact& event) { core_step(now, event, effects); },
                    [&](const ReadRequest& event) { core_step(now, event, effects); },
                },
                input);
@@ -102,9 +106,11 @@ void Server::core_step(LocalTime now, const Event& event, Effects& effects) {
 // Turns the core's output into bytes and file operations.
 void Server::publish(Effects& effects) {
     effects.proposed = output_.proposed;
+    effects.restore = output_.restore;
+    if (output_.chunk) storage_.save(*output_.chunk, effects);
     if (output_.persist) {
         const Persist& write = *output_.persist;
-        const ByteView entries = write.first == Index{}
+        const ByteView entries = write.first == Index{} || write.first > write.last
                                      ? ByteView{}
                                      : raft_->log().gather(write.first, write.last, gathered_);
         storage_.persist(write, entries, effects);
@@ -138,6 +144,7 @@ void Server::publish(Effects& effects) {
 void Server::conclude(Effects& effects) const {
     effects.committed = raft_->commit();
     effects.durable = raft_->durable();
+    effects.wants_snapshot = raft_->wants_snapshot();
     effects.deadline = raft_->deadline();
     if (raft_->role() != Role::leader) effects.election_due = effects.deadline;
 }

@@ -79,8 +79,11 @@ struct Settings {
     Switch pre_vote = Switch::on;      // §9.6
     Switch check_quorum = Switch::on;  // §6.2: a leader that hears from no majority steps down
     ReadMode reads = ReadMode::index;
-    std::uint32_t batch = 64;      // the most entries in one AppendEntries message
-    std::uint32_t inflight = 256;  // the most AppendEntries messages in flight to one follower
+    std::uint32_t batch = 64;          // the most entries in one AppendEntries message
+    std::uint32_t inflight = 256;      // the most AppendEntries messages in flight to one follower
+    std::uint64_t snapshot_every = 0;  // committed entries between two snapshots; 0: never
+    std::uint64_t keep = 100;      // entries that stay in memory although a snapshot covers them
+    std::uint64_t chunk = 65'536;  // the most bytes of a snapshot in one message
     Switch audit = Switch::off;    // see audit/audited_server.hpp
 };
 

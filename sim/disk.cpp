@@ -58,8 +58,8 @@ void Disk::rot(std::uint8_t number, const std::vector<Range<std::uint64_t>>& off
     const Range<std::uint64_t> range = offsets[uniform(key.with("range"), 0, offsets.size() - 1)];
     const std::uint64_t offset = uniform(key.with("byte"), range.min, range.max);
     FileImage& image = at(number).durable;
-    const auto flipped =
-        static_cast<std::uint8_t>(image.bytes()[offset] ^ (1U << uniform(key.with("bit"), 0, 7)));
+    const auto flipped = static_cast<std::uint8_t>(image.bytes()[offset - image.begin()] ^
+                                                   (1U << uniform(key.with("bit"), 0, 7)));
     image.write(offset, ByteView(&flipped, 1));
 }
 
@@ -108,8 +108,10 @@ std::uint64_t Disk::survive(File& file, Key key, CrashStyle style) {
 Bytes Disk::read(std::uint8_t number) const {
     if (number >= files_.size()) return {};
     const File& file = files_[number];
+    if (file.pending.empty()) return file.durable.bytes();
     FileImage image;
-    image.write(0, file.durable.bytes());
+    image.discard_before(file.durable.begin());
+    image.write(image.begin(), file.durable.bytes());
     std::size_t at = 0;
     for (const Write& write : file.pending) {
         image.write(write.offset, file.pending_bytes.subspan(at, write.size));

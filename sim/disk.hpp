@@ -48,6 +48,14 @@ class Disk {
 
     // Flips a random bit at one of these offsets. REQUIRES: there are some, and all are durable.
     void rot(std::uint8_t file, const std::vector<Range<std::uint64_t>>& offsets);
+    // See Machine::discard().
+    void discard(std::uint8_t file, std::uint64_t before) {
+        at(file).durable.discard_before(before);
+    }
+    // Returns the offset of the first byte of read() and durable().
+    std::uint64_t begin(std::uint8_t file) const {
+        return file < files_.size() ? files_[file].durable.begin() : 0;
+    }
     // Removes all files.
     void wipe() { files_.clear(); }
 
@@ -63,7 +71,7 @@ class Disk {
 
     Bytes read(std::uint8_t file) const;          // includes unsynced writes
     Bytes durable(std::uint8_t file) const;       // excludes them
-    std::uint64_t size(std::uint8_t file) const;  // of read()
+    std::uint64_t size(std::uint8_t file) const;  // includes discarded bytes
     std::uint64_t unsynced_bytes() const;
 
   private:

@@ -73,7 +73,8 @@ std::vector<Range<std::uint64_t>> World::State::rot_offsets(const Host& host,
                                                             DiskRots::Area area) const {
     const auto target = settings.rot_targets.find(area);
     if (target == settings.rot_targets.end()) return {};
-    return target->second.offsets(host.disk.durable(target->second.file));
+    const std::uint8_t file = target->second.file;
+    return target->second.offsets(host.disk.durable(file), host.disk.begin(file));
 }
 
 // No earlier fault may restart the machine when it ends.

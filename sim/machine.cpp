@@ -162,6 +162,16 @@ void Machine::sync(std::uint8_t file, Ticket ticket) {
     s.perform(host, CrashAt::IoAction::sync, [&] { s.begin_sync(host, file, ticket); });
 }
 
+void Machine::discard(std::uint8_t file, std::uint64_t before) {
+    World::State& s = *world_.state_;
+    Host& host = s.host(id_);
+    s.perform(host, CrashAt::IoAction::write, [&] { host.disk.discard(file, before); });
+}
+
+std::uint64_t Machine::discarded(std::uint8_t file) const {
+    return world_.state_->host(id_).disk.begin(file);
+}
+
 Bytes Machine::read(std::uint8_t file) const {
     return world_.state_->host(id_).disk.read(file);
 }

@@ -69,7 +69,11 @@ class Machine {
     WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes);
     // Starts to make all earlier writes to the file durable. Process::synced reports the end.
     void sync(std::uint8_t file, Ticket ticket);
-    // Returns the whole file, including unsynced writes. Slow, so call it only at startup.
+    // Frees the beginning of a file, as deleting old segments of a log does. Offsets stay the same.
+    // This is durable at once, so it can overtake unsynced writes.
+    void discard(std::uint8_t file, std::uint64_t before);
+    std::uint64_t discarded(std::uint8_t file) const;
+    // Returns the rest of the file, including unsynced writes. Slow, so call it only at startup.
     Bytes read(std::uint8_t file) const;
 
     // Stops the machine like a crash, because the program can't use its disk. If a write or sync

@@ -54,6 +54,14 @@ Process* World::process(NodeId id) {
     return is_up(id) ? state_->host(id).process.get() : nullptr;
 }
 
+void World::call_process(NodeId id, const std::function<void()>& act) {
+    {
+        const InCall call(state_->running, state_->host(id));
+        act();
+    }
+    state_->destroy_crashed();
+}
+
 NodeSet World::machines() const {
     return state_->machines;
 }

@@ -48,7 +48,8 @@ struct ClockSettings {
 struct RotTarget {
     std::uint8_t file = 0;
     // Returns ranges of offsets within the durable bytes of the file; none if it can't rot now.
-    std::function<std::vector<Range<std::uint64_t>>(ByteView)> offsets{};
+    // Its arguments are those bytes and the offset of the first one.
+    std::function<std::vector<Range<std::uint64_t>>(ByteView, std::uint64_t)> offsets{};
 };
 
 struct WorldSettings {
@@ -88,7 +89,9 @@ class World {
     bool is_up(NodeId id) const;  // running or paused, not crashed
     bool is_paused(NodeId id) const;
     Process* process(NodeId id);  // null while the machine is down
-    NodeSet machines() const;     // including those that are down
+    // Runs `act` as a call of the machine's process, which may crash in it. REQUIRES: is_up(id).
+    void call_process(NodeId id, const std::function<void()>& act);
+    NodeSet machines() const;  // including those that are down
 
     // -- The event loop ---------------------------------------------------------------------------
     // Returns the time of the next event, or Time::never() if there is none.

@@ -37,6 +37,7 @@ void AuditedServer::check(LocalTime now, const Input* input, const Effects& effe
     keep_time(step);
     elections_.check(step);
     replication_.check(step);
+    snapshots_.check(step);
     reads_.check(step);
     if (step.message && std::has_single_bit(++messages_)) drops_forgeries(step);
 }

@@ -42,6 +42,7 @@ class AuditedServer final : public Consensus {
     Reports reports_;
     Elections elections_;
     Replication replication_;
+    Snapshots snapshots_;
     Reads reads_;
     std::optional<Files> files_;
 };

@@ -55,6 +55,7 @@ class Replication {
         Index next;
         bool is_probing = true;
         bool needs_probe = true;
+        bool needs_snapshot = false;
         Fifo<Index> inflight;  // the last index of each message
     };
 
@@ -64,6 +65,30 @@ class Replication {
 
     std::map<NodeId, Peer> peers_;  // while the server leads
     Token hard_state_written_;
+};
+
+// When a server compacts its log, and how a snapshot gets from the leader to a follower.
+class Snapshots {
+  public:
+    void check(const Step& step);
+
+  private:
+    struct Transfer {
+        Snapshot snapshot;
+        Index match;  // when it began
+        std::uint64_t offset = 0;
+        bool needs_chunk = true;
+    };
+
+    void compaction(const Step& step) const;
+    void receives_chunks(const Step& step, const InstallSnapshot& request) const;
+    void follow_transfers(const Step& step);
+    void sends_chunks(const Step& step);
+
+    std::map<NodeId, Transfer> transfers_;  // while the server leads
+    NodeSet receivers_;                     // of these and of earlier transfers
+    std::uint64_t partial_id_ = 0;          // before the step
+    std::uint64_t partial_size_ = 0;
 };
 
 // ReadIndex: each read gets one answer, neither too early nor too late.
@@ -94,19 +119,32 @@ class Files {
 
   private:
     struct History {  // of one file since the server started
+        void begin_sync() {
+            is_syncing = true;
+            is_dirty = false;
+        }
+        void end_sync() {
+            is_syncing = false;
+            was_synced = true;
+        }
+
+        bool is_dirty = false;
+        bool is_syncing = false;
         bool was_synced = false;
         bool was_extended = false;    // it was written again after that
         bool is_vouched_for = false;  // the other file was written after that
     };
 
     void write(const Step& step, const FileWrite& write);
+    void discard(const Step& step);
     void lost_files(const Step& step) const;
     History& history(FileId file) { return histories_[static_cast<std::size_t>(file)]; }
 
     SavedFiles files_;
     std::array<History, file_count> histories_{};
+    std::uint64_t snapshot_at_ = 0;  // the offset of the last one that the server has written
     std::uint32_t incarnation_ = 0;
-    std::size_t running_syncs_ = 0;
+    std::uint64_t chunks_ = 0;
     std::uint64_t pauses_ = 0;  // how often everything became durable
     std::uint64_t next_check_ = 2;
 };

@@ -63,8 +63,7 @@ void Elections::check(const Step& step) {
     timer(step);
 
     if (step.was_elected()) heard_.fill(step.uptime);
-    if (step.has_heard_leader() || step.answer_of_follower() != nullptr)
-        heard_[step.from.value] = step.uptime;
+    if (step.has_heard_leader() || step.round_of_follower()) heard_[step.from.value] = step.uptime;
 }
 
 // §4.2.3. Without CheckQuorum, this holds only for pre-votes.
@@ -104,8 +103,7 @@ void Elections::timer(const Step& step) {
         rule.require(step.after.deadline == step.before.deadline, "moved its timer");
     } else if (step.after.leads()) {
         rule.require(left == step.settings.heartbeat, "did not wait for one heartbeat interval");
-        rule.require(step.receivers_of(MessageKind::append_entries) == step.peers(),
-                     "did not send everybody a heartbeat");
+        rule.require(step.has_asked_all_followers(), "did not send everybody a heartbeat");
     } else {
         rule.require(left >= step.settings.election_min && left <= step.settings.election_max,
                      "did not wait for one election timeout");

@@ -1,5 +1,6 @@
 // Keeps a copy of a server's files, damages it in several ways, and recovers from it.
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "raft/audit/auditors.hpp"
@@ -22,6 +23,7 @@ std::optional<Recovered> recovered_from(const SavedFiles& files) {
 bool is_state_of(const Raft& raft, const std::optional<Recovered>& found) {
     const EntryId last = raft.log().last();
     return found && found->hard_state == raft.hard_state() && found->log.last() == last &&
+           found->snapshot.id() == raft.snapshot().id() &&
            found->log.hash_at(last.index) == raft.log().hash_at(last.index);
 }
 
@@ -66,18 +68,39 @@ void torn_log(const Step& step, SavedFiles files, const Recovered& found) {
     rule.require(result && result->log.last().index == index, "would revive a torn write");
 }
 
-// Rot is aimed at these offsets. Without any, that fault would test nothing.
-void rot(const Step& step, SavedFiles files, std::size_t file) {
+// Rot is aimed at the offsets that these two check. Without any, that fault would test nothing.
+void rot_in_meta(const Step& step, SavedFiles files) {
     const Rule rule{step, "rot"};
-    const auto ranges = file == meta ? MetaFile::protected_offsets(files[meta])
-                                     : LogFile::protected_offsets(files[log]);
-    rule.require(ranges.size() == (file == meta ? 2U : 1U), "did not protect its files from rot");
-    files[file].at(static_cast<std::size_t>(ranges.back().max)) ^= 1U;
-    const std::optional<Recovered> found = recovered_from(files);
-    if (file == log) return rule.require(!found, "would start with a rotten log");
-    rule.require(is_state_of(step.raft, found), "would lose its vote with one rotten sector");
+    const auto copies = MetaFile::protected_offsets(files[meta]);
+    rule.require(copies.size() == 2, "did not keep two copies of its vote");
+    files[meta].at(static_cast<std::size_t>(copies.back().max)) ^= 1U;
+    rule.require(is_state_of(step.raft, recovered_from(files)),
+                 "would lose its vote with one rotten sector");
     rule.require(MetaFile::protected_offsets(files[meta]).empty(),
                  "would count a rotten sector as a copy of its vote");
+}
+
+void rot_in_log(const Step& step, const SavedFiles& files) {
+    const Rule rule{step, "rot"};
+    auto ranges = LogFile::snapshot_offsets(files[log], files.log_begin);
+    rule.require(files.log_begin == 0 || !ranges.empty(), "did not protect its snapshot from rot");
+    for (const auto& range : LogFile::protected_offsets(files[log], files.log_begin))
+        ranges.push_back(range);
+    rule.require(!ranges.empty(), "did not protect its log from rot");
+    for (const auto& range : ranges) {
+        SavedFiles rotten = files;
+        rotten[log].at(static_cast<std::size_t>(range.max - files.log_begin)) ^= 1U;
+        rule.require(!recovered_from(rotten), "would start with a rotten log");
+    }
+}
+
+void saves_chunks(const Step& step, ByteView file) {
+    const PartialSnapshot& partial = step.raft.partial_snapshot();
+    const PartialSnapshot saved = ChunkFile::read(file).partial;
+    const bool agrees = step.input == nullptr
+                            ? saved.bytes == partial.bytes
+                            : saved.size_of(partial.snapshot) >= partial.bytes.size();
+    Rule{step, "saves_chunks"}.require(agrees, "would not resume a transfer after a restart");
 }
 
 // These records have a valid checksum, but no server can write them.
@@ -90,6 +113,7 @@ void forged_records(const Step& step, const SavedFiles& files, const Recovered& 
     encode(Entry{next(state.term), EntryKind::noop, {}}, too_new);
     using Record = LogFile::Record;
     for (const Record& record : {Record{impossible, end, {}}, Record{state, Index{}, {}},
+                                 Record{state, found.log.base().index, {}},
                                  Record{state, next(end), {}}, Record{state, end, too_new}}) {
         Bytes bytes;
         const FileWrite write = LogFile(found.log_end).append(record, bytes);
@@ -106,16 +130,27 @@ void forged_records(const Step& step, const SavedFiles& files, const Recovered& 
 Files::Files(const DiskImage& disk) {
     for (std::size_t i = 0; i < file_count; ++i)
         files_[i].assign(disk.files[i].begin(), disk.files[i].end());
+    files_.log_begin = disk.log_begin;
     if (const auto found = recovered_from(files_)) incarnation_ = found->log_end.incarnation;
 }
 
 // Each recovery reads everything, so the checks get rarer while the files grow.
 void Files::check(const Step& step) {
+    if (step.input == nullptr) saves_chunks(step, image_of(files_)[FileId::snapshot]);
     const auto* sync = std::get_if<Synced>(step.input);
-    if (sync != nullptr) history(sync->file).was_synced = true;
+    if (sync != nullptr) history(sync->file).end_sync();
     for (const FileWrite& each : step.effects.writes) write(step, each);
-    running_syncs_ += step.effects.syncs.size();
-    if (sync == nullptr || --running_syncs_ > 0 || ++pauses_ < next_check_) return;
+    for (const FileSync& each : step.effects.syncs) history(each.file).begin_sync();
+    bool is_durable = true;
+    for (const History& file : histories_) {
+        Rule{step, "syncs"}.require(file.is_syncing || !file.is_dirty, "did not sync a write");
+        is_durable = is_durable && !file.is_syncing;
+    }
+    if (step.effects.log_begin > 0) discard(step);
+    if (sync == nullptr || !is_durable) return;
+    Rule{step, "compaction"}.require(files_.log_begin >= snapshot_at_,
+                                     "kept what a durable snapshot replaces");
+    if (++pauses_ < next_check_) return;
     next_check_ *= 8;
 
     const Rule rule{step, "recovery"};
@@ -123,17 +158,32 @@ void Files::check(const Step& step) {
     if (!found || !is_state_of(step.raft, found)) rule.fail("would restart with another state");
     rule.require(!histories_[log].was_synced || found->log_end.incarnation > incarnation_,
                  "would restart with an incarnation that it has used");
-    if (histories_[meta].was_synced) rot(step, files_, meta);
-    if (histories_[log].was_extended) rot(step, files_, log);
+    if (histories_[meta].was_synced) rot_in_meta(step, files_);
+    if (histories_[log].was_extended) rot_in_log(step, files_);
     lost_files(step);
     torn_log(step, files_, *found);
     forged_records(step, files_, *found);
+}
+
+void Files::discard(const Step& step) {
+    const std::uint64_t count = step.effects.log_begin - files_.log_begin;
+    Rule{step, "compaction"}.require(count > 0 && count < files_[log].size(),
+                                     "discarded nothing or all of its log");
+    files_[log].erase(files_[log].begin(),
+                      files_[log].begin() + static_cast<std::ptrdiff_t>(count));
+    files_.log_begin = step.effects.log_begin;
 }
 
 void Files::write(const Step& step, const FileWrite& write) {
     if (write.file == FileId::meta) torn_vote(step, files_, write);
     apply(write, step.effects.view(write.bytes), files_);
     History& own = history(write.file);
+    own.is_dirty = true;
+    if (write.file == FileId::snapshot) {
+        if (std::has_single_bit(++chunks_)) saves_chunks(step, image_of(files_)[write.file]);
+        return;
+    }
+    if (step.after.snapshot != step.before.snapshot) snapshot_at_ = write.offset;
     History& other = history(write.file == FileId::meta ? FileId::log : FileId::meta);
     own.was_extended = own.was_synced;
     other.is_vouched_for = other.was_synced;

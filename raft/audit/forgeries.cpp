@@ -49,6 +49,11 @@ std::vector<Bytes> forgeries(const Step& step) {
     std::vector<Bytes> forged{std::visit(with_huge_term, *step.message)};
     if (const auto* request = step.got<AppendEntries>()) forge_entries(*request, forged);
     if (const auto* reply = step.answer_of_follower()) forge_promises(step, *reply, forged);
+    if (const auto* request = step.got<InstallSnapshot>()) {
+        InstallSnapshot too_new = *request;
+        too_new.last.term = next(request->term);
+        forged.push_back(encoded(too_new));
+    }
     return forged;
 }
 

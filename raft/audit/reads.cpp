@@ -8,8 +8,8 @@ namespace whitewater::raft::audit {
 void Reads::check(const Step& step) {
     if (step.settings.reads == ReadMode::local) return;  // it promises nothing
     if (step.was_elected()) answered_ = {};
-    if (const AppendEntriesReply* reply = step.answer_of_follower())
-        answered_[step.from.value] = std::max(answered_[step.from.value], reply->read_round);
+    if (const auto round = step.round_of_follower())
+        answered_[step.from.value] = std::max(answered_[step.from.value], *round);
     if (const auto* read = std::get_if<ReadRequest>(step.input))
         waiting_.push_back({read->id, step.before.commit, step.before.read_round + 1});
     if (step.after.leads()) read_rounds(step);
@@ -34,7 +34,7 @@ void Reads::read_rounds(const Step& step) const {
     if (step.after.read_round == round) return rule.require(!is_due, "let reads wait for a round");
     const bool is_retry = !waiting_.empty() && step.has_timed_out();
     rule.require(is_due || is_retry, "started a needless round");
-    rule.require(is_free || step.receivers_of(MessageKind::append_entries) == step.peers(),
+    rule.require(is_free || step.has_asked_all_followers(),
                  "did not send the new round to everybody");
 }
 

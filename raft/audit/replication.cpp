@@ -18,6 +18,7 @@ EntryId hint_for(const Log& log, Index conflict) {
 
 // The leader goes on after the entries that both have of that term.
 Index first_to_resend(const Log& log, EntryId hint) {
+    if (hint.term == log.base().term) hint.index = std::max(hint.index, log.base().index);
     while (log.matches(hint)) hint.index = next(hint.index);
     return hint.index;
 }
@@ -36,6 +37,13 @@ void Replication::check(const Step& step) {
     if (step.has_timed_out())
         for (auto& [id, peer] : peers_) peer.needs_probe = peer.is_probing;
     if (const AppendEntriesReply* reply = step.answer_of_follower()) follow(step, *reply);
+    for (auto& [id, peer] : peers_) {
+        peer.needs_snapshot = peer.next <= step.after.base;
+        if (!peer.needs_snapshot) continue;
+        peer.is_probing = true;
+        peer.needs_probe = false;
+        peer.inflight.clear();
+    }
     flow_control(step);
 }
 
@@ -51,7 +59,7 @@ void Replication::consistency_check(const Step& step, const AppendEntries& reque
     rule.require(reply->read_round == request.read_round, "did not return the read round");
 
     const Log& log = step.raft.log();
-    if (!log.matches(request.prev)) {
+    if (request.prev.index >= step.after.base && !log.matches(request.prev)) {
         rule.require(reply->outcome == AppendOutcome::conflict, "did not report the conflict");
         return rule.require(reply->conflict == hint_for(log, request.prev.index),
                             "did not say where the conflict begins");
@@ -80,7 +88,7 @@ void Replication::follow(const Step& step, const AppendEntriesReply& reply) {
     }
     const bool is_stale = reply.rejected <= peer.match || reply.rejected >= peer.next ||
                           (peer.is_probing && next(reply.rejected) != peer.next);
-    if (is_stale) return;
+    if (is_stale || peer.needs_snapshot) return;
     peer.next = std::clamp(first_to_resend(step.raft.log(), reply.conflict), next(peer.match),
                            reply.rejected);
     peer.is_probing = peer.needs_probe = true;
@@ -108,6 +116,9 @@ void Replication::flow_control(const Step& step) {
         }
     }
     for (const auto& [id, peer] : peers_) {
+        rule.require(
+            (step.raft.progress(id)->state() == Progress::State::snapshot) == peer.needs_snapshot,
+            "was wrong about whether a follower needs a snapshot");
         const bool has_room = !peer.is_probing && peer.inflight.size() < step.settings.inflight;
         rule.require(!peer.needs_probe && !(has_room && peer.next <= step.after.last.index),
                      "held back entries that a follower needs");

@@ -12,6 +12,8 @@ std::optional<DropReason> reason_to_drop(const Step& step) {
     if (step.is<Packet>() && !step.message) return DropReason::malformed;
     const auto* vote = step.got<RequestVoteReply>();
     if (vote != nullptr && vote->term < step.before.term) return DropReason::stale_reply;
+    if (step.got<InstallSnapshotReply>() != nullptr && !step.round_of_follower())
+        return DropReason::stale_reply;
     const auto* ack = step.got<AppendEntriesReply>();
     if (ack == nullptr || ack->outcome == AppendOutcome::stale_term) return std::nullopt;
     if (step.answer_of_follower() == nullptr) return DropReason::stale_reply;
@@ -55,6 +57,8 @@ void other_effects(const Step& step) {
                  "did not answer each command once");
     rule.require(effects.bytes.empty() == (effects.writes.empty() && effects.messages.empty()),
                  "kept the bytes of an earlier step");
+    const bool has_loaded = step.input == nullptr || step.after.snapshot != step.before.snapshot;
+    rule.require(has_loaded || !effects.restore, "restored a snapshot twice");
     const LocalTime election_due = step.after.leads() ? LocalTime::never() : step.after.deadline;
     rule.require(effects.deadline == step.after.deadline && effects.election_due == election_due,
                  "reported another deadline than its own");
@@ -77,8 +81,9 @@ void Reports::check(const Step& step) {
                  "did not report its role or its leader");
     rule.require(told_.term == real.term && told_.vote == real.vote,
                  "did not report its term or its vote");
-    rule.require(told_.last.index == real.last.index && told_.commit == real.commit,
-                 "did not report its log or its commit index");
+    rule.require(told_.last.index == real.last.index && told_.commit == real.commit &&
+                     told_.snapshot == real.snapshot,
+                 "did not report its log, its snapshot, or its commit index");
     if (step.is<Packet>()) {
         const Progress* sender = step.raft.progress(step.from);
         rule.require(real.leads()
@@ -97,6 +102,12 @@ void Reports::follow(const Rule& rule, const Observation& said) {
     if (said.kind == recovered || said.kind == voted) told_.vote = said.peer;
     if (said.kind == vote_received) votes_.insert(said.peer);
     if (said.kind == appended) follow_entry(rule, said);
+    if (said.kind == snapshot_taken || said.kind == snapshot_loaded)
+        told_.snapshot = said.entry.index;
+    if (said.kind == snapshot_loaded) {
+        rule.require(said.peer == rule.step.from, "reported the wrong source of a snapshot");
+        told_.commit = told_.last.index = said.entry.index;
+    }
     if (said.kind == truncated) told_.last.index = previous(said.entry.index);
     if (said.kind == commit_advanced || said.kind == match_advanced) {
         Index& index = said.kind == commit_advanced ? told_.commit : matches_[said.peer.value];
@@ -109,7 +120,7 @@ void Reports::follow(const Rule& rule, const Observation& said) {
     }
     if (said.kind != role_changed) return;
     rule.require(said.role != Role::leader || rule.step.is_majority(votes_),
-                 "did not report the votes that elected it");
+                 "became leader without reporting the votes of a majority");
     told_.role = said.role;
     told_.leader = said.peer;
     votes_ = {};

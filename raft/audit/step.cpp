@@ -13,6 +13,7 @@ std::string occasion_of(const Step& step) {
     if (step.is<Synced>()) return "a sync ended";
     if (step.is<Propose>()) return "it got a command";
     if (step.is<ReadRequest>()) return "it got a read";
+    if (step.is<Compact>()) return "it took a snapshot";
     if (!step.message) return "it got a damaged message from " + name_of(step.from);
     const auto describe = [&step](const auto& m) {
         return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
@@ -24,9 +25,17 @@ std::string occasion_of(const Step& step) {
 }  // namespace
 
 State State::of(const Raft& raft) {
-    return {raft.role(),    raft.term(),       raft.hard_state().vote,
-            raft.leader(),  raft.log().last(), raft.commit(),
-            raft.durable(), raft.read_round(), raft.deadline()};
+    return {raft.role(),
+            raft.term(),
+            raft.hard_state().vote,
+            raft.leader(),
+            raft.log().last(),
+            raft.commit(),
+            raft.durable(),
+            raft.read_round(),
+            raft.deadline(),
+            raft.log().base().index,
+            raft.snapshot().last().index};
 }
 
 const AppendEntriesReply* Step::answer_of_follower() const {
@@ -34,6 +43,18 @@ const AppendEntriesReply* Step::answer_of_follower() const {
     const bool counts = m != nullptr && after.leads() && m->term == after.term &&
                         m->outcome != AppendOutcome::stale_term;
     return counts ? m : nullptr;
+}
+
+std::optional<std::uint64_t> Step::round_of_follower() const {
+    if (const AppendEntriesReply* m = answer_of_follower()) return m->read_round;
+    const auto* m = got<InstallSnapshotReply>();
+    if (m != nullptr && after.leads() && m->term == after.term) return m->read_round;
+    return std::nullopt;
+}
+
+bool Step::has_asked_all_followers() const {
+    return (receivers_of(MessageKind::append_entries) |
+            receivers_of(MessageKind::install_snapshot)) == peers();
 }
 
 NodeSet Step::receivers_of(MessageKind kind) const {
@@ -48,6 +69,7 @@ bool Step::has_timed_out() const {
 }
 
 bool Step::has_heard_leader() const {
+    if (const auto* m = got<InstallSnapshot>()) return m->term >= before.term;
     const auto* m = got<AppendEntries>();
     return m != nullptr && m->term >= before.term;
 }
@@ -61,7 +83,8 @@ void Rule::fail(std::string_view what) const {
     throw ConsensusFailure{
         fmt::format("audit:{}", name),
         fmt::format("{} was a {} in term {} when {}. It {}.", name_of(step.settings.self),
-                    name_of(step.before.role), step.before.term.value, occasion_of(step), what)};
+                    name_of(step.before.role), step.before.term.value, occasion_of(step), what),
+        fmt::format("a server {}", what)};
 }
 
 }  // namespace whitewater::raft::audit

@@ -23,6 +23,8 @@ struct State {
     Token durable;
     std::uint64_t read_round = 0;
     LocalTime deadline;
+    Index base;
+    Index snapshot;
 };
 
 struct Step {
@@ -55,6 +57,9 @@ struct Step {
     }
     // Returns null unless the server leads, and the input is a follower's answer in its term.
     const AppendEntriesReply* answer_of_follower() const;
+    // Returns the read round if the input is such an answer, or one to a chunk.
+    std::optional<std::uint64_t> round_of_follower() const;
+    bool has_asked_all_followers() const;
     NodeSet receivers_of(MessageKind kind) const;
 
     NodeSet peers() const { return settings.voters - NodeSet::of(settings.self); }

@@ -36,6 +36,12 @@ void Checkers::observe(const Observation& o) {
             return vote_sent(s, {o.term, o.peer});
         case ObservationKind::ack_sent:
             return ack_sent(s, o);
+        case ObservationKind::snapshot_taken:
+            return snapshot_taken(s, o);
+        case ObservationKind::snapshot_loaded:
+            return snapshot_loaded(s, o);
+        case ObservationKind::restored:
+            return restored(s, o);
         case ObservationKind::unreported:
             return findings_.skip_without(static_cast<Evidence>(o.detail));
         case ObservationKind::read_confirmed:  // covered by the linearizability checker

@@ -120,6 +120,14 @@ class Checkers {
     void match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match);
     void monotonic_match(const ObservedServer& s, NodeId follower, Index match);
 
+    // -- snapshots.cpp: what snapshots contain
+    void snapshot_taken(ObservedServer& s, const Observation& o);
+    void snapshot_loaded(ObservedServer& s, const Observation& o);
+    void restored(ObservedServer& s, const Observation& o);
+    bool state_machine_safety_of_snapshots(const ObservedServer& s, EntryId last);
+    void state_machine_safety_of_contents(const ObservedServer& s, const Observation& o);
+    void forget_what_snapshots_cover();
+
     // -- recovery.cpp: crashes and restarts
     void recovered(ObservedServer& s, const Observation& o);
     void recovered_entry(ObservedServer& s, const Observation& o);

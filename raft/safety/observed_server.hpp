@@ -33,9 +33,10 @@ struct ObservedServer {
     Role role{};
     NodeId self;
     Term term;
-    Index commit;   // 0 after a restart, because neither index is persisted (§3.8)
-    Index applied;  // likewise
-    TermRuns log;
+    Index commit;    // 0 after a restart, because neither index is persisted (§3.8)
+    Index applied;   // likewise
+    Index snapshot;  // the last index in its newest one
+    TermRuns log;    // includes what the snapshot covers
     DurableState disk;
 
     CastVote vote;       // the latest, durable or not

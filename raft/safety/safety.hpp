@@ -58,6 +58,7 @@ struct SentMessage {
 //                             commits_own_term_only, leader_commits_first, commit_within_log,
 //                             monotonic_commit
 //     states.cpp              state_machine_safety, apply_within_commit
+//     snapshots.cpp           state_machine_safety (of snapshots)
 //     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
 //     recovery.cpp            durable_state_recovered
 //     durability.cpp          durability, acknowledged_before_durable
@@ -66,9 +67,10 @@ struct SentMessage {
 // A broken rule often explains the broken property that follows. Checking continues after both.
 //
 // An observation costs some tens of nanoseconds and, in the long run, no allocation. Memory grows
-// by 48 bytes per log entry, however many servers have the entry, until you call prune().
+// by 48 bytes per log entry, however many servers have the entry, until all voters have it in a
+// snapshot or you call prune().
 //
-// Not supported yet: membership changes and snapshots, because no observation reports them.
+// Not supported yet: membership changes, because no observation reports them.
 class SafetyChecker {
   public:
     // A quorum is a majority of `voters`, which can't change. Other servers may take part as

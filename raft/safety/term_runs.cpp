@@ -7,11 +7,15 @@ namespace whitewater::raft {
 
 void TermRuns::extend_from(const TermRuns& other, Index last) {
     while (last_ < last) {
-        const std::size_t run = other.run_of(next(last_));
-        const bool final = run + 1 == other.runs_.size();
-        const Index end = final ? other.last_ : previous(other.runs_[run + 1].first);
-        extend(other.runs_[run].term, std::min(end, last));
+        const EntryId end = other.end_of_run(next(last_));
+        extend(end.term, std::min(end.index, last));
     }
+}
+
+EntryId TermRuns::end_of_run(Index index) const {
+    if (index <= base_ || index > last_) return {};
+    const std::size_t run = run_of(index);
+    return {runs_[run].term, run + 1 == runs_.size() ? last_ : previous(runs_[run + 1].first)};
 }
 
 void TermRuns::truncate(Index from) {
@@ -54,7 +58,8 @@ std::size_t TermRuns::earlier_run_of(Index index) const {
 Index TermRuns::first_difference(const TermRuns& a, const TermRuns& b) {
     Index index = next(std::max(a.base_, b.base_));
     const Index shorter = std::min(a.last_, b.last_);
-    while (index <= shorter && a.term_at(index) == b.term_at(index)) index = next(index);
+    while (index <= shorter && a.term_at(index) == b.term_at(index))
+        index = next(std::min(a.end_of_run(index).index, b.end_of_run(index).index));
     return index;
 }
 

@@ -44,6 +44,9 @@ class TermRuns {
         return runs_[run_of(index)].term;
     }
 
+    // Returns the last entry with the same term as the one at `index`; 0^0 if that is unknown.
+    EntryId end_of_run(Index index) const;
+
     // Returns true if the log has this entry. Up to base(), it always does.
     bool holds(EntryId entry) const {
         return entry.index <= base_ || (entry.index <= last_ && term_at(entry.index) == entry.term);
@@ -58,7 +61,7 @@ class TermRuns {
     std::size_t allocated() const { return runs_.size(); }
 
     // Returns the first index after both bases at which the logs differ. If one is a prefix of the
-    // other, that is one past its end. Cost: O(length of the log), so use it only for messages.
+    // other, that is one past its end. Cost: one lookup per term.
     static Index first_difference(const TermRuns& a, const TermRuns& b);
 
     // Returns the last index whose term is less than `bound`, or base() if there is none.

@@ -29,11 +29,17 @@ struct FileRecord {
     std::size_t size = 0;  // of the whole record
 };
 
+// The bytes of the file that were not discarded.
+struct Tail {
+    ByteView bytes;
+    std::uint64_t begin = 0;
+};
+
 // Returns the record at `offset`, or nullopt if there is no intact one. Doesn't check whether it
-// belongs to the chain.
-std::optional<FileRecord> record_at(ByteView file, std::size_t offset) {
-    if (offset > file.size() || file.size() - offset < header_size) return std::nullopt;
-    const ByteView rest = file.subspan(offset);
+// belongs to the chain. REQUIRES: `offset` is in the file or at its end.
+std::optional<FileRecord> record_at(const Tail& file, std::uint64_t offset) {
+    const ByteView rest = file.bytes.subspan(static_cast<std::size_t>(offset - file.begin));
+    if (rest.size() < header_size) return std::nullopt;
     FixedReader from(rest.data());
     if (from.u32() != magic) return std::nullopt;
     FileRecord record;
@@ -54,10 +60,26 @@ std::optional<FileRecord> record_at(ByteView file, std::size_t offset) {
     return record;
 }
 
+// Returns the record that continues the chain at `end`, if there is one.
+std::optional<FileRecord> next_record(const Tail& file, const LogFile::End& end) {
+    const std::optional<FileRecord> record = record_at(file, end.offset);
+    const bool fits = record && (end.offset == file.begin || record->previous == end.chain);
+    return fits ? record : std::nullopt;
+}
+
 // Applies a record to the log. Returns false if no server can have written it: its hard state is
-// impossible, it leaves a gap in the log, or its entries are malformed.
-bool apply(const LogFile::Record& record, Log& log) {
+// impossible, it leaves a gap in the log, or its snapshot or its entries are malformed.
+bool apply(LogFile::Record record, LogFile::Contents& contents) {
     if (!is_possible(record.hard_state)) return false;
+    Log& log = contents.log;
+    if (record.first == Index{}) {
+        const std::optional<Snapshot> snapshot = Snapshot::read(record.entries);
+        if (!snapshot || snapshot->last().term > record.hard_state.term) return false;
+        contents.snapshot = *snapshot;
+        log = Log(snapshot->last(), snapshot->log_hash());
+        record.first = next(log.last().index);
+        record.entries = record.entries.subspan(snapshot->bytes().size());
+    }
     if (record.first <= log.base().index || record.first > next(log.last().index)) return false;
     if (record.first <= log.last().index) log.truncate_from(record.first);
     EntryReader reader(record.entries);
@@ -74,9 +96,9 @@ struct Rest {
     std::uint64_t durable = 0;           // the largest offset that any of them calls durable
     std::uint32_t next_incarnation = 0;  // one more than their last incarnation
 };
-Rest rest_of(ByteView file, std::size_t offset) {
+Rest rest_of(const Tail& file, std::uint64_t offset) {
     Rest rest;
-    for (std::size_t at = padded(offset); at + header_size <= file.size(); at += alignment) {
+    for (std::uint64_t at = offset; at < file.begin + file.bytes.size(); at += alignment) {
         const auto record = record_at(file, at);
         if (!record) continue;
         rest.durable = std::max(rest.durable, record->log_end);
@@ -89,14 +111,16 @@ Rest rest_of(ByteView file, std::size_t offset) {
 
 FileWrite LogFile::append(const Record& record, Bytes& out) {
     const std::size_t begin = out.size();
-    out.resize(begin + header_size + padded(record.entries.size()));
+    const std::size_t size = record.snapshot.size() + record.entries.size();
+    out.resize(begin + header_size + padded(size));
     FixedWriter to(out.data() + begin + 8);
-    to.u64(end_.chain | std::uint64_t{record.entries.size()} << 32);  // previous, size
-    to.u64(record.first.value);
+    to.u64(end_.chain | std::uint64_t{size} << 32);  // previous, size
+    to.u64(record.snapshot.empty() ? record.first.value : 0);
     to.u64(durable_);
     to.u64(record.meta);
     to.u64(record.hard_state.term.value);
     to.u64(record.hard_state.vote.value | std::uint64_t{end_.incarnation} << 32);
+    to.raw(record.snapshot);
     to.raw(record.entries);
     FixedWriter head(out.data() + begin);
     end_.chain = checksum(ByteView(out).subspan(begin + 8), end_.offset);
@@ -111,12 +135,13 @@ FileWrite LogFile::append(const Record& record, Bytes& out) {
     return write;
 }
 
-std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::uint64_t durable) {
+std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::uint64_t durable,
+                                                          std::uint64_t begin) {
     Contents contents;
     End& end = contents.end;
-    while (const auto record = record_at(file, static_cast<std::size_t>(end.offset))) {
-        if (record->previous != end.chain) break;
-        if (!apply(record->contents, contents.log))
+    end.offset = begin;
+    while (const auto record = next_record({file, begin}, end)) {
+        if (!apply(record->contents, contents))
             return Corruption{FileId::log, end.offset,
                               "a record has a valid checksum but impossible contents"};
         contents.hard_state = record->contents.hard_state;
@@ -124,7 +149,9 @@ std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::ui
         const std::uint32_t next_incarnation = std::max(end.incarnation, record->incarnation + 1);
         end = {end.offset + record->size, record->checksum, next_incarnation};
     }
-    const Rest rest = rest_of(file, static_cast<std::size_t>(end.offset));
+    if (begin > 0 && contents.snapshot.bytes().empty())
+        return Corruption{FileId::log, begin, "the snapshot is damaged"};
+    const Rest rest = rest_of({file, begin}, end.offset);
     end.incarnation = std::max(end.incarnation, rest.next_incarnation);
     if (std::max(durable, rest.durable) > end.offset)
         return Corruption{FileId::log, end.offset, "a record that was durable is damaged"};
@@ -132,17 +159,23 @@ std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::ui
 }
 
 // Records after the end of the chain don't count, because the next write may destroy them.
-std::vector<Range<std::uint64_t>> LogFile::protected_offsets(ByteView file) {
-    std::size_t at = 0;
-    FileRecord last;
-    while (const auto found = record_at(file, at)) {
-        if (found->previous != last.checksum) break;
-        last = *found;
-        at += last.size;
+std::vector<Range<std::uint64_t>> LogFile::protected_offsets(ByteView file, std::uint64_t begin) {
+    End end{begin};
+    std::uint64_t durable = 0;
+    while (const auto found = next_record({file, begin}, end)) {
+        durable = std::min(found->log_end, end.offset);
+        end = {end.offset + found->size, found->checksum};
     }
-    const std::uint64_t size = std::min<std::uint64_t>(last.log_end, at);
-    if (size == 0) return {};
-    return {Range<std::uint64_t>(0, size - 1)};
+    if (durable <= begin) return {};
+    return {Range<std::uint64_t>(begin, durable - 1)};
+}
+
+std::vector<Range<std::uint64_t>> LogFile::snapshot_offsets(ByteView file, std::uint64_t begin) {
+    const std::optional<FileRecord> first = record_at({file, begin}, begin);
+    if (!first || first->contents.first != Index{}) return {};
+    if (begin == 0 && protected_offsets(file).empty())
+        return {};  // it would look like a torn write
+    return {Range<std::uint64_t>(begin, begin + first->size - 1)};
 }
 
 }  // namespace whitewater::raft

@@ -22,13 +22,17 @@ namespace whitewater::raft {
 //                      record
 //     previous u32     the checksum of the previous record; 0 in the first one
 //     size u32         the size of the entries in bytes, without the zeros after them
-//     first u64        the index of the first entry
+//     first u64        the index of the first entry; 0: a snapshot comes before the entries
 //     log_end u64      how much of this file was known to be durable when the record was written
 //     meta u64         the version of the file `meta` that was known to be durable then
 //     term u64         the hard state. It is here so that a step that changes both the hard state
 //     vote u32         and the log needs only one write to one file
 //     incarnation u32  one more than the largest one in the file when the server started
 //     entries          as in raft/entry.hpp, then zeros up to a multiple of 8 bytes
+//
+// A record with a snapshot also has all entries after it, so it replaces all earlier records. A
+// crash leaves either the old state or the new one. Once such a record is durable, the bytes before
+// it are discarded. All offsets stay as they are.
 //
 // How a reader interprets the file:
 // - The log ends where the chain ends: before the first record that is damaged or doesn't name the
@@ -51,6 +55,7 @@ class LogFile {
         HardState hard_state;    // from the last record; 0 if there is none
         std::uint64_t meta = 0;  // the largest version of `meta` that a record names
         End end;
+        Snapshot snapshot;
     };
 
     LogFile() = default;
@@ -62,6 +67,7 @@ class LogFile {
         Index first;
         ByteView entries;
         std::uint64_t meta = 0;
+        ByteView snapshot{};  // if there is one, `first` doesn't matter
     };
     // Appends the encoded record to `out`, and returns where to write it. Without entries, the
     // record only truncates the log. REQUIRES: the entries have fewer than 2^32 bytes.
@@ -73,13 +79,18 @@ class LogFile {
     void synced(std::uint64_t offset) { durable_ = offset; }
 
     // Reads the chain. `durable` is the size that the file `meta` calls durable: if the chain ends
-    // before that, the disk has lost data.
-    static std::variant<Contents, Corruption> read(ByteView file, std::uint64_t durable);
+    // before that, the disk has lost data. `file` holds the bytes from the offset `begin` on.
+    static std::variant<Contents, Corruption> read(ByteView file, std::uint64_t durable,
+                                                   std::uint64_t begin = 0);
 
     // Returns the offsets at which read() is sure to report damage, because a record of the chain
     // calls them durable. Damage to the last records looks like a torn write (Alagappan et al.,
     // "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
-    static std::vector<Range<std::uint64_t>> protected_offsets(ByteView file);
+    static std::vector<Range<std::uint64_t>> protected_offsets(ByteView file,
+                                                               std::uint64_t begin = 0);
+    // Returns the offsets of the snapshot with which the file begins. read() is sure about them,
+    // too.
+    static std::vector<Range<std::uint64_t>> snapshot_offsets(ByteView file, std::uint64_t begin);
 
   private:
     End end_;

@@ -11,13 +11,16 @@ namespace whitewater::raft {
 DiskImage image_of(const SavedFiles& files) {
     DiskImage image;
     std::copy(files.begin(), files.end(), image.files);
+    image.log_begin = files.log_begin;
     return image;
 }
 
 void apply(const FileWrite& write, ByteView bytes, SavedFiles& files) {
     Bytes& file = files[static_cast<std::size_t>(write.file)];
-    file.resize(std::max<std::size_t>(file.size(), write.offset + bytes.size()));
-    std::copy(bytes.begin(), bytes.end(), file.begin() + static_cast<std::ptrdiff_t>(write.offset));
+    const auto at =
+        static_cast<std::size_t>(write.offset - (write.file == FileId::log ? files.log_begin : 0));
+    file.resize(std::max(file.size(), at + bytes.size()));
+    std::copy(bytes.begin(), bytes.end(), file.data() + at);
 }
 
 SavedFiles files_with(Term term, const std::vector<Term>& log) {

@@ -10,7 +10,9 @@
 
 namespace whitewater::raft {
 
-using SavedFiles = std::array<Bytes, file_count>;  // by FileId
+struct SavedFiles : std::array<Bytes, file_count> {  // by FileId
+    std::uint64_t log_begin = 0;                     // as in DiskImage
+};
 
 // The result points into `files`.
 DiskImage image_of(const SavedFiles& files);

@@ -2,6 +2,7 @@
 #include "raft/storage/storage.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/check.hpp"
 
@@ -23,14 +24,18 @@ std::variant<Recovered, Corruption> recover(const DiskImage& disk) {
     if (const auto* corruption = std::get_if<Corruption>(&meta)) return *corruption;
     const auto& hard = std::get<MetaFile::Contents>(meta);
 
-    auto log = LogFile::read(disk[FileId::log], hard.log_end);
+    auto log = LogFile::read(disk[FileId::log], hard.log_end, disk.log_begin);
     if (const auto* corruption = std::get_if<Corruption>(&log)) return *corruption;
     auto& entries = std::get<LogFile::Contents>(log);
     if (entries.meta > hard.version)
         return Corruption{FileId::meta, 0, "a durable term and vote are lost"};
 
-    return Recovered{newer(hard.hard_state, entries.hard_state), std::move(entries.log),
-                     hard.version, entries.end};
+    return Recovered{newer(hard.hard_state, entries.hard_state),
+                     std::move(entries.log),
+                     hard.version,
+                     entries.end,
+                     std::move(entries.snapshot),
+                     ChunkFile::read(disk[FileId::snapshot])};
 }
 
 void Storage::persist(const Persist& write, ByteView entries, Effects& effects) {
@@ -40,13 +45,24 @@ void Storage::persist(const Persist& write, ByteView entries, Effects& effects) 
         meta_syncs_.add(write.token);
         return flush_meta(effects);
     }
-    effects.writes.push_back(
-        log_.append({write.hard_state, write.first, entries, meta_durable_}, effects.bytes));
+    if (!write.snapshot.empty()) snapshot_written_ = log_.end();
+    effects.writes.push_back(log_.append(
+        {write.hard_state, write.first, entries, meta_durable_, write.snapshot}, effects.bytes));
     log_syncs_.add(write.token);
     flush_log(effects);
 }
 
+void Storage::save(const Chunk& chunk, Effects& effects) {
+    effects.writes.push_back(chunks_.append(chunk, effects.bytes));
+    chunk_syncs_.add({++chunks_saved_});
+    flush_chunks(effects);
+}
+
 void Storage::synced(FileId file, Token token, Effects& effects) {
+    if (file == FileId::snapshot) {
+        chunk_syncs_.end();
+        return flush_chunks(effects);
+    }
     GroupCommit& syncs = file == FileId::meta ? meta_syncs_ : log_syncs_;
     CHECK(syncs.is_syncing() && syncs.syncing() == token, "a sync {} that was not requested",
           token.value);
@@ -56,6 +72,7 @@ void Storage::synced(FileId file, Token token, Effects& effects) {
         flush_meta(effects);
     } else {
         log_.synced(log_syncing_);
+        effects.log_begin = snapshot_syncing_;
         flush_log(effects);
     }
 }
@@ -78,7 +95,13 @@ void Storage::flush_meta(Effects& effects) {
 void Storage::flush_log(Effects& effects) {
     if (log_syncs_.is_syncing() || !log_syncs_.has_waiting()) return;
     log_syncing_ = log_.end();
+    snapshot_syncing_ = std::exchange(snapshot_written_, 0);
     effects.syncs.push_back({FileId::log, log_syncs_.begin()});
+}
+
+void Storage::flush_chunks(Effects& effects) {
+    if (chunk_syncs_.is_syncing() || !chunk_syncs_.has_waiting()) return;
+    effects.syncs.push_back({FileId::snapshot, chunk_syncs_.begin()});
 }
 
 }  // namespace whitewater::raft

@@ -6,6 +6,7 @@
 
 #include "raft/consensus.hpp"
 #include "raft/output.hpp"
+#include "raft/storage/chunk_file.hpp"
 #include "raft/storage/group_commit.hpp"
 #include "raft/storage/log_file.hpp"
 #include "raft/storage/meta_file.hpp"
@@ -18,15 +19,17 @@ struct Recovered {
     Log log;
     std::uint64_t meta_version = 0;
     LogFile::End log_end;
+    Snapshot snapshot;
+    ChunkFile::Contents chunks;
 };
 
-// Recovers the state from both files. Each holds a hard state, and the newer one counts. Each also
-// records how much of the other was durable. So a lost file is detected and not mistaken for a
+// Recovers the state from `meta` and `log`. Each holds a hard state, and the newer one counts. Each
+// also records how much of the other was durable. So a lost file is detected and not mistaken for a
 // server that never voted. Incomplete writes after a crash are normal and not corruption.
 std::variant<Recovered, Corruption> recover(const DiskImage& disk);
 
-// Turns the core's writes into file writes and syncs. Entries go to the file `log`, together with
-// the hard state. A hard state without entries goes to the file `meta`.
+// Turns the core's writes into file writes and syncs. Entries and snapshots go to the file `log`,
+// together with the hard state. A hard state without entries goes to the file `meta`.
 //
 // Group commit: each file has at most one sync in progress, and the next sync covers everything
 // that was written in the meantime. Writes to `log` start at once. A write to `meta` waits for the
@@ -37,11 +40,14 @@ class Storage {
     explicit Storage(const Recovered& recovered)
         : meta_(recovered.meta_version),
           log_(recovered.log_end),
+          chunks_(recovered.chunks.end),
           meta_durable_(recovered.meta_version) {}
 
     // Adds the writes and syncs to `effects`. REQUIRES: `entries` are those from write.first to
     // write.last.
     void persist(const Persist& write, ByteView entries, Effects& effects);
+    // Does the same for a chunk. That has no effect on durable().
+    void save(const Chunk& chunk, Effects& effects);
 
     // Records that the sync of `file` with this token has succeeded. May start another sync.
     void synced(FileId file, Token token, Effects& effects);
@@ -52,14 +58,20 @@ class Storage {
   private:
     void flush_meta(Effects& effects);
     void flush_log(Effects& effects);
+    void flush_chunks(Effects& effects);
 
     MetaFile meta_;
     LogFile log_;
+    ChunkFile chunks_;
+    GroupCommit chunk_syncs_;
     GroupCommit meta_syncs_;
     GroupCommit log_syncs_;
-    HardState meta_wanted_;           // to write when the current sync of `meta` ends
-    std::uint64_t meta_durable_ = 0;  // the last durable version of `meta`
-    std::uint64_t log_syncing_ = 0;   // the size of `log` when its current sync began
+    HardState meta_wanted_;               // to write when the current sync of `meta` ends
+    std::uint64_t meta_durable_ = 0;      // the last durable version of `meta`
+    std::uint64_t log_syncing_ = 0;       // the size of `log` when its current sync began
+    std::uint64_t snapshot_written_ = 0;  // the offset of the newest snapshot since then; 0: none
+    std::uint64_t snapshot_syncing_ = 0;  // that of the newest one in the current sync
+    std::uint64_t chunks_saved_ = 0;
     Token last_;
 };
 

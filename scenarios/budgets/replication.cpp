@@ -37,7 +37,8 @@ void Replication::advance_to(Time now) {
 
 void Replication::follow_disk(const Record& event) {
     if (is(event, TraceKind::term_changed) || is(event, TraceKind::voted) ||
-        is(event, TraceKind::appended) || is(event, TraceKind::truncated))
+        is(event, TraceKind::appended) || is(event, TraceKind::truncated) ||
+        is(event, TraceKind::snapshot_taken) || is(event, TraceKind::snapshot_loaded))
         unsaved_.insert(event.node);
     const bool is_write = is(event, TraceKind::persisting);
     if (!is_write && event.kind != Kind::sync_begun) return;

@@ -53,6 +53,8 @@ void Situation::follow(const sim::Record& event, std::string_view text) {
         server.role_began = event.time;
     } else if (is(event, TraceKind::recovered) || is(event, TraceKind::term_changed)) {
         server.term = event.term;
+    } else if (event.kind == Kind::send && carries(event, raft::MessageKind::install_snapshot)) {
+        note_disturbance(event.time);
     } else if (event.kind == Kind::pause ||
                (event.kind == Kind::clock_changed && event.cause != 0)) {
         server.is_punctual = false;

@@ -36,6 +36,9 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.reads = read_mode(setup.raft.reads);
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);
+    raft.snapshot_every = setup.raft.snapshot_every;
+    raft.keep = setup.raft.keep;
+    raft.chunk = setup.raft.chunk;
     return raft;
 }
 

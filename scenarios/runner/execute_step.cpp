@@ -105,8 +105,23 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
     failure_->where = problem->at;
 }
 
-void StepRunner::execute(const Administration&, const Step& step) {
-    CHECK(false, "'{}' is not supported yet, but missing_features() didn't report it", step.text);
+void StepRunner::execute(const Administration& request, const Step& step) {
+    const auto* snapshot = std::get_if<TakeSnapshot>(&request);
+    CHECK(snapshot != nullptr, "'{}' is not supported yet, but missing_features() didn't report it",
+          step.text);
+    const auto chosen = selection_.choose({&snapshot->who}, key_of(step));
+    if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
+    for (const NodeId id : std::get<0>(chosen).front()) {
+        const char* obstacle = nullptr;
+        if (cluster_.view(id).applied == raft::Index{}) obstacle = "has applied nothing";
+        if (cluster_.world().is_paused(id)) obstacle = "is paused";
+        if (!cluster_.view(id).is_up) obstacle = "is down";
+        if (obstacle != nullptr)
+            return fail(step, {snapshot->who.at,
+                               fmt::format("{} can't take a snapshot at {}: it {}", name_of(id),
+                                           to_text(cluster_.world().now()), obstacle)});
+        cluster_.take_snapshot(id);
+    }
 }
 
 std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, const Step& step) {

@@ -21,6 +21,18 @@ bool writes(const Scenario& scenario, Setting setting) {
 
 }  // namespace
 
+bool asks_for_snapshots(const Scenario& scenario) {
+    const auto takes_one = [](const Step& step) {
+        const auto* request = std::get_if<Administration>(&step.action);
+        return request != nullptr && std::holds_alternative<TakeSnapshot>(*request);
+    };
+    const std::uint64_t every = scenario.setup.raft.snapshot_every;
+    const bool is_chosen =
+        writes(scenario, Setting::raft_snapshot_every) || every != RaftSettings().snapshot_every;
+    return (is_chosen && every > 0) ||
+           std::any_of(scenario.steps.begin(), scenario.steps.end(), takes_one);
+}
+
 std::string GuestRaft::title() const {
     const std::string version = adapter_.version();
     return adapter_.name() + (version.empty() ? "" : " " + version);
@@ -35,6 +47,7 @@ kv::ConsensusFactory GuestRaft::factory() {
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     if (scenario.setup.mutation) return "a bug is planted in our own Raft";
     if (scenario.setup.raft.audit) return "only our own Raft can be audited";
+    if (asks_for_snapshots(scenario)) return "only our own Raft can take snapshots so far";
     if (!scenario.setup.logs.empty())
         return "only our own Raft can start with the logs of the setup";
     if (writes(scenario, Setting::raft_pre_vote) && !adapter_.supports(WW_SUPPORTS_PRE_VOTE))
@@ -46,7 +59,7 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
-    std::set<Setting> fixed{Setting::log, Setting::raft_audit};
+    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_snapshot_every};
     if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
     if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
     return fixed;

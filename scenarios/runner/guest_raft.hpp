@@ -33,4 +33,7 @@ class GuestRaft {
     raft::guest::Adapter adapter_;
 };
 
+// Returns true if the scenario takes a snapshot or sets their interval.
+bool asks_for_snapshots(const Scenario& scenario);
+
 }  // namespace whitewater::scenarios

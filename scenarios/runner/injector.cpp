@@ -33,6 +33,8 @@ const char* reason_if_disk_is_idle(const MachineFault& fault) {
                                                               : "it met no write";
     if (const auto* slow = std::get_if<DiskSlow>(&fault))
         return slow->by.max == Duration{} ? "it changes nothing" : "it met no sync";
+    if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot}))
+        return "no durable snapshot had replaced a part of the log";
     if (const auto* rot = std::get_if<DiskRots>(&fault))
         return rot->area == DiskRots::Area::log
                    ? "the log had no record that a later one calls durable"

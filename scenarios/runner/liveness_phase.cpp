@@ -21,14 +21,26 @@ Duration time_to_recover(const Setup& setup) {
     return std::max(recovery_bound(setup), std::min(setup.attempt, setup.timeout) * 40);
 }
 
+// A server may need two snapshots, and each chunk takes a round trip, or a heartbeat if it is lost.
+Duration time_per_chunk(const Setup& setup) {
+    return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
+}
+
 }  // namespace
 
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed)
     : cluster_(cluster),
       began_(cluster.world().now()),
-      deadline_(cluster.world().delays_end() + time_to_recover(setup)) {
+      deadline_(cluster.world().delays_end() + time_to_recover(setup)),
+      chunk_(setup.raft.chunk),
+      time_per_chunk_(time_per_chunk(setup)) {
     prepare(setup, seed);
     start_writes(seed);
+}
+
+Time LivenessPhase::deadline() const {
+    return deadline_ +
+           time_per_chunk_ * static_cast<std::int64_t>(cluster_.largest_snapshot() / chunk_);
 }
 
 void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
@@ -90,7 +102,7 @@ Finding LivenessPhase::failure() const {
     const std::string why = has_served ? " because " + convergence(cluster_) : "";
     finding.sentence =
         fmt::format("all faults were healed at {}, but by {} the cluster {}{}: {}", to_text(began_),
-                    to_text(deadline_), missing, why, describe(cluster_));
+                    to_text(deadline()), missing, why, describe(cluster_));
     finding.signature = fmt::format("recovery: {}", missing);
     if (const NodeSet down = required_ - cluster_.up(); !down.is_empty()) {
         finding.sentence = fmt::format(

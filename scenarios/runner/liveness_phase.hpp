@@ -24,7 +24,7 @@ class LivenessPhase {
     // Returns true once the cluster has recovered.
     bool is_over() const;
     // The phase has failed if it is not over by this time.
-    Time deadline() const { return deadline_; }
+    Time deadline() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().
@@ -37,7 +37,9 @@ class LivenessPhase {
 
     kv::Cluster& cluster_;
     Time began_;
-    Time deadline_;
+    Time deadline_;  // without the time to transfer snapshots
+    std::uint64_t chunk_;
+    Duration time_per_chunk_;
     NodeSet required_;  // the servers that must be up at the end
     std::uint32_t open_writes_ = 0;
 };

@@ -46,9 +46,6 @@ class Finder {
         if (setup.learners > 0) report("learners", line_of(Setting::learners));
         if (setup.raft.reads == ReadMode::lease)
             report("lease reads", line_of(Setting::raft_reads));
-        for (const Setting setting :
-             {Setting::raft_snapshot_every, Setting::raft_keep, Setting::raft_chunk})
-            if (line_of(setting).line > 0) report("snapshots", line_of(setting));
         look_at_names();
     }
 
@@ -86,21 +83,12 @@ class Finder {
         return names;
     }
 
-    void look_at(const FaultStep& fault, const Spot& at) {
-        if (const auto* on = std::get_if<OnMachines>(&fault.fault)) look_at(on->fault, at);
-    }
-    void look_at(const MachineFault& fault, const Spot& at) {
-        if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot})) report("snapshots", at);
-    }
     void look_at(const Administration& request, const Spot& at) {
         if (std::holds_alternative<Transfer>(request)) return report("leadership transfers", at);
-        if (std::holds_alternative<TakeSnapshot>(request)) return report("snapshots", at);
-        report("membership changes", at);
+        if (!std::holds_alternative<TakeSnapshot>(request)) report("membership changes", at);
     }
     void look_at(const Chaos& chaos, const Spot&) {
         for (const ChaosClause& clause : chaos.clauses) {
-            if (const auto* on = std::get_if<ChaosOnMachines>(&clause.action))
-                look_at(on->fault, clause.at);
             if (std::holds_alternative<ChaosTransfer>(clause.action))
                 report("leadership transfers", clause.at);
         }

@@ -196,9 +196,12 @@ class Run {
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
     // unless Raft has already violated a property that the other code relies on.
     void judge_failed_check() {
-        if (const auto& broken = cluster_.failed_consensus())
+        if (const auto& broken = cluster_.failed_consensus()) {
             add(Verdict::safety, broken->name,
                 fmt::format("at {}: {}", to_text(cluster_.world().now()), broken->sentence));
+            if (!broken->relation.empty())
+                result_.findings.back().signature += ": " + broken->relation;
+        }
         const std::optional<CheckFailure>& failure = cluster_.failed_check();
         if (!failure.has_value()) return;
         const bool is_raft_bug =

@@ -40,7 +40,8 @@ std::string void_reason(const sim::Trace& trace) {
         if (trace.records[each.seq - 1].kind != sim::Kind::fault_on) continue;
         const NodeSet nodes = named_in(each.text, servers);
         for (const MachineFault& fault :
-             {MachineFault(Wipe{}), MachineFault(DiskRots{DiskRots::Area::log})})
+             {MachineFault(Wipe{}), MachineFault(DiskRots{DiskRots::Area::log}),
+              MachineFault(DiskRots{DiskRots::Area::snapshot})})
             if (each.text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
     }
     return reason_for(lost, servers);

@@ -81,7 +81,8 @@ class RunWriter {
         const bool is_load = text.starts_with("load ") || text == "stop load";
         const bool is_kept_load = loads_ == Loads::kept && is_load;
         if (is_kept_load) kept_loads_.insert(event.seq);
-        if (is_electing_ || has_failed || is_kept_load) add(event.time, std::string(text));
+        if (is_electing_ || has_failed || is_kept_load || text.starts_with("snapshot "))
+            add(event.time, std::string(text));
         return !has_failed;
     }
 

@@ -78,6 +78,9 @@ class DefaultSettings {
         reset(&Setup::raft, &RaftSettings::check_quorum);
         reset(&Setup::raft, &RaftSettings::audit);
         reset(&Setup::raft, &RaftSettings::reads);
+        reset(&Setup::raft, &RaftSettings::snapshot_every);
+        reset(&Setup::raft, &RaftSettings::keep);
+        reset(&Setup::raft, &RaftSettings::chunk);
         reset(&Setup::raft, &RaftSettings::batch);
         reset(&Setup::raft, &RaftSettings::inflight);
         reset(&Setup::raft, &RaftSettings::heartbeat);

@@ -21,6 +21,7 @@ class SetupDraw {
     Setup draw() {
         draw_cluster();
         draw_raft();
+        if (draws_["snapshots"].one_in(3)) draw_snapshots(draws_["snapshots"]);
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_unreliability();
         // Given timeouts were chosen for a certain network and disk, so those stay, too.
@@ -66,6 +67,16 @@ class SetupDraw {
             set(Setting::raft_batch, raft.batch, batch.any_of<std::uint64_t>({1, 1, 2, 5}));
         if (const Draws window = draws_["inflight"]; window.one_in(3))
             set(Setting::raft_inflight, raft.inflight, window.any_of<std::uint64_t>({1, 1, 2, 5}));
+    }
+
+    void draw_snapshots(const Draws& draws) {
+        if (is_fixed(Setting::raft_snapshot_every)) return;
+        RaftSettings& raft = setup_.raft;
+        raft.snapshot_every = draws["every"].any_of<std::uint64_t>({0, 1, 1, 2, 5, 5, 20});
+        set(Setting::raft_keep, raft.keep, draws["keep"].any_of<std::uint64_t>({0, 0, 1, 3, 10}));
+        if (const Draws chunk = draws["chunk"]; chunk.one_in(2))
+            set(Setting::raft_chunk, raft.chunk,
+                chunk.any_of<std::uint64_t>({1, 16, 40, 40, 100, 100}));
     }
 
     // Each server starts with some part of a long log, as if the cluster had been running.

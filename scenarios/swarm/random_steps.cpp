@@ -10,6 +10,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
+bool has_many_snapshots(const Setup& setup) {
+    return setup.raft.snapshot_every > 0 && setup.raft.snapshot_every < 100;
+}
+
 // The faults of one phase.
 class FaultDraw {
   public:
@@ -23,6 +27,7 @@ class FaultDraw {
         add_clock_faults();
         add_message_faults();
         if (setup_.nodes > 1) add_link_faults();
+        if (has_many_snapshots(setup_)) add_snapshot_faults();
         std::string text;
         if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
         if (draws_["aimed"].one_in(4)) return text + aimed_crashes(draws_["aimed"], lasting);
@@ -102,6 +107,14 @@ class FaultDraw {
         add("delay", 10, "delay " + some_messages("delay") + " by " + some_time("delay"));
     }
 
+    void add_snapshot_faults() {
+        add("late chunks", 3,
+            fmt::format(
+                "{} {} 30%..70%", draws_["chunks"].any_of({"hold", "hold", "drop"}),
+                draws_["chunks"]["kind"].any_of({"install_snapshot", "install_snapshot_reply"})));
+        add_permanent("rot in snapshot", 16, "disk rots snapshot");
+    }
+
     void add_link_faults() {
         const std::string node = fmt::format("n{}", draws_["node"].between(1, setup_.nodes));
         add("partition", 4, "partition any");
@@ -138,7 +151,8 @@ std::string random_load(const Draws& draws, const Setup& setup, Duration lasting
     const char* mix =
         draws["mix"].any_of({"put 100%", "put 50% get 50%", "put 20% get 80%", "append 60% get 40%",
                              "put 30% get 40% append 10% cas 10% delete 10%"});
-    const int operations = draws["large"].one_in(30) ? 4'000 : draws.any_of({3, 50, 150, 400});
+    const bool is_large = draws["large"].one_in(30) && !has_many_snapshots(setup);
+    const int operations = is_large ? 4'000 : draws.any_of({3, 50, 150, 400});
     const Duration pause = std::min(lasting * setup.clients / operations, lasting / 3);
     return fmt::format("load {} {} on {} keys every {} for {} just in case\n",
                        setup.clients == 1 ? "c1" : fmt::format("c1..c{}", setup.clients), mix,

@@ -129,7 +129,7 @@ Words words_of(const ClockMends&) {
 bool is_permanent(const MachineFault& fault) {
     const auto* rot = std::get_if<DiskRots>(&fault);
     return std::holds_alternative<Wipe>(fault) ||
-           (rot != nullptr && rot->area == DiskRots::Area::log);
+           (rot != nullptr && rot->area != DiskRots::Area::meta);
 }
 
 std::string to_text(const MachineFault& fault, const std::string& machines) {

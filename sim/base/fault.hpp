@@ -130,8 +130,8 @@ using MachineFault =
     std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails, DiskFull, DiskSlow, DiskRots,
                  DiskMends, ClockStep, ClockDrift, ClockFreeze, ClockMends>;
 
-// Returns true if the fault costs a server its disk for good: a wipe, or rot in its log. The file
-// `meta` has a second copy of everything.
+// Returns true if the fault costs a server its disk for good: a wipe, or rot in its log or
+// snapshot. The file `meta` has a second copy of everything.
 bool is_permanent(const MachineFault& fault);
 
 // -- Faults of links -- They last until they are healed.

@@ -1,6 +1,7 @@
 // Fuzzes the messages that a server receives. Each message has exactly one encoding, and no message
 // makes the server break the rules that don't depend on its peers.
 #include "raft/codec.hpp"
+#include "kv/store.hpp"
 
 #include "kv/command.hpp"
 #include "sim/base/check.hpp"
@@ -21,6 +22,8 @@ void check_message(ByteView bytes) {
 }
 
 void check_client_traffic(ByteView bytes) {
+    if (const auto store = kv::Store::restore(bytes))
+        CHECK(kv::Store::restore(store->snapshot()).value().hash() == store->hash());
     if (const auto command = kv::decode_command(bytes)) {
         Bytes again;
         kv::encode(*command, again);
@@ -63,6 +66,26 @@ std::uint32_t draw_entries(Choices& input, raft::Term before, raft::Term last, B
     return count;
 }
 
+// Draws a chunk of a valid snapshot, or an answer about the server's own.
+Bytes draw_transfer(Choices& input, const WatchedServer& server) {
+    const auto next = [&] { return number(input, server); };
+    Bytes out;
+    const raft::Term term{next()};
+    const std::size_t offset = 20 * input.below(3);
+    if (input.below(2) == 0) {
+        raft::encode(raft::InstallSnapshotReply{term, input.below(4), server.raft().snapshot().id(),
+                                                offset, input.byte()},
+                     out);
+        return out;
+    }
+    const raft::Snapshot snapshot({{next()}, {next()}}, 0, Bytes(20));
+    const ByteView rest = snapshot.bytes().subspan(offset);
+    const raft::Chunk chunk{snapshot.id(), offset, input.below(2) == 0 ? rest : rest.first(20)};
+    raft::encode(raft::InstallSnapshot{term, snapshot.last(), snapshot.bytes().size(), 0, chunk},
+                 out);
+    return out;
+}
+
 // Draws a valid message that a faulty peer could send.
 Bytes draw_message(Choices& input, const WatchedServer& server) {
     const auto next = [&] { return number(input, server); };
@@ -103,7 +126,7 @@ Bytes draw_message(Choices& input, const WatchedServer& server) {
 
 // Plays one packet, event, or restart.
 void play(Choices& input, WatchedServer& server) {
-    const std::size_t what = input.below(10);
+    const std::size_t what = input.below(12);
     if (what < 2) {
         const NodeId from{input.byte() % max_addresses};
         const ByteView packet = input.bytes(input.byte());
@@ -113,9 +136,10 @@ void play(Choices& input, WatchedServer& server) {
         check_message(valid);
         return server.step(raft::Packet{from, what == 0 ? packet : valid});
     }
-    if (what < 5) {
+    if (what < 5 || what == 10) {
         const NodeId from = node(static_cast<std::uint32_t>(1 + input.below(4)));
-        const Bytes packet = draw_message(input, server);
+        const Bytes packet =
+            what == 10 ? draw_transfer(input, server) : draw_message(input, server);
         check_message(packet);
         return server.step(raft::Packet{from, packet});
     }
@@ -123,7 +147,8 @@ void play(Choices& input, WatchedServer& server) {
     if (what == 6) return server.step(raft::Propose{input.bytes(input.below(16))});
     if (what == 7) return server.step(raft::ReadRequest{{input.byte()}});
     if (what == 8) return server.end_sync(input.byte());
-    server.restart();
+    if (what == 9) return server.restart();
+    server.step(raft::Compact{server.raft().commit(), input.bytes(input.below(16))});
 }
 
 }  // namespace

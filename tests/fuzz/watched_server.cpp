@@ -22,6 +22,8 @@ WatchedServer::WatchedServer(std::uint8_t switches) {
     settings_.check_quorum = as_switch(switches & 2);
     settings_.batch = 3;
     settings_.inflight = 2;
+    settings_.keep = 1;
+    settings_.chunk = 20;
     start();
 }
 
@@ -103,7 +105,8 @@ void WatchedServer::check_progress() {
         CHECK(now.hard_state.vote == last_progress_.hard_state.vote,
               "the vote changed within a term");
     CHECK(now.commit >= last_progress_.commit, "the commit index decreased");
-    CHECK(raft().log().hash_at(last_progress_.commit) == last_progress_.committed_hash,
+    CHECK(last_progress_.commit < raft().log().base().index ||
+              raft().log().hash_at(last_progress_.commit) == last_progress_.committed_hash,
           "a committed entry changed");
     CHECK(raft().log().last().term <= now.hard_state.term,
           "an entry has a later term than the server");

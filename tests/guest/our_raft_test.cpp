@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/guest/guest.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tests/guest/our_adapter.hpp"
@@ -85,7 +86,8 @@ TEST_P(OurRaft, GetsTheSameVerdictBehindTheHeader) {
         parse(testing::read_project_file("scenarios/library/" + GetParam()), GetParam());
     ASSERT_TRUE(scenario.is_ok());
     if (!missing_features(scenario.value()).empty() || elsewhere.contains(GetParam()) ||
-        GetParam() == looks_correct || !scenario.value().setup.logs.empty())
+        GetParam() == looks_correct || !scenario.value().setup.logs.empty() ||
+        asks_for_snapshots(scenario.value()))
         GTEST_SKIP();
     if (scenario.value().setup.must) {
         EXPECT_GT(first_seed(scenario.value()), 0U);

@@ -95,6 +95,11 @@ std::string to_text(const Message& message) {
                 return fmt::format("after {}:{}, commit {}, round {}", to_text(m.prev),
                                    entries_of(m), m.commit.value, m.read_round);
             },
+            [](const InstallSnapshot& m) {
+                return fmt::format("up to {}, {} of {} bytes from {} on", to_text(m.last),
+                                   m.chunk.bytes.size(), m.size, m.chunk.offset);
+            },
+            [](const InstallSnapshotReply& m) { return fmt::format("has {} bytes", m.received); },
             [](const AppendEntriesReply& m) {
                 return fmt::format("{}, round {}", answer_of(m), m.read_round);
             },
@@ -139,6 +144,11 @@ std::string to_text(const Observation& o) {
             return fmt::format("may serve reads at {}", at);
         case ObservationKind::dropped:
             return fmt::format("ignores the message: {}", reason_of(o.detail));
+        case ObservationKind::snapshot_taken:
+            return "takes a snapshot up to " + to_text(o.entry);
+        case ObservationKind::snapshot_loaded:
+            return "loads a snapshot up to " + to_text(o.entry);
+        case ObservationKind::restored:
         case ObservationKind::applied:
         case ObservationKind::vote_sent:
         case ObservationKind::ack_sent:

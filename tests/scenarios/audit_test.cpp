@@ -8,7 +8,7 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr const char* rough = R"(clients 4
-raft batch 2 inflight 2
+raft snapshot-every 9 keep 2 chunk 90B batch 2 inflight 2
 load c1..c4 put 50% get 50% on 2 keys every 5ms..20ms for 5s
 chaos for 5s
     partition isolate leader every 1500ms for 700ms
@@ -21,7 +21,7 @@ RunResult run_with(const std::string& setup, const RunOptions& options = {}) {
 }
 
 std::string first_finding(const RunResult& result) {
-    return result.findings.empty() ? "" : result.findings.front().signature;
+    return result.findings.empty() ? "" : result.findings.front().name;
 }
 
 // Runs servers that don't keep to their settings.
@@ -50,7 +50,15 @@ TEST(Audit, NoticesServersThatIgnoreASetting) {
     EXPECT_EQ(finding_with(&Settings::inflight, 3U), "audit:flow_control");
     EXPECT_EQ(finding_with(&Settings::inflight, 1U), "audit:flow_control");
     EXPECT_EQ(finding_with(&Settings::batch, 3U), "audit:flow_control");
+    EXPECT_EQ(finding_with(&Settings::keep, std::uint64_t{3}), "audit:compaction");
+    EXPECT_EQ(finding_with(&Settings::chunk, std::uint64_t{91}), "audit:sends_chunks");
     EXPECT_EQ(finding_with(&Settings::reads, raft::ReadMode::local), "audit:read_rounds");
+}
+
+TEST(Audit, TellsTheMistakesOfOneRuleApart) {
+    const RunResult result = run_with("mutation rotten_log_truncated\nraft audit on\n");
+    ASSERT_FALSE(result.findings.empty());
+    EXPECT_NE(result.findings.front().signature.find(": a server would start"), std::string::npos);
 }
 
 TEST(Audit, NoticesABugOfRecoveryThatTheRunNeverTriggers) {

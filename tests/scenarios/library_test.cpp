@@ -124,7 +124,6 @@ TEST(Library, EachMissingFeatureIsReportedOnce) {
     EXPECT_NE(missing[1].message.find("membership changes"), std::string::npos);
     EXPECT_EQ(missing[1].place.line, 3);
     EXPECT_EQ(missing_features(scenario_of("raft reads lease\nwait 1s\n")).size(), 1U);
-    EXPECT_EQ(missing_features(scenario_of("wait 1s\ndisk n1 rots snapshot\n")).size(), 1U);
     EXPECT_TRUE(missing_features(scenario_of("wait 1s\ncrash n1\n")).empty());
 }
 

@@ -16,7 +16,7 @@ constexpr NodeId n1 = node(1);
 // Only the bytes 2 and 3 of file 0 can rot.
 WorldSettings with_rot() {
     WorldSettings settings = steady();
-    settings.rot_targets[DiskRots::Area::log].offsets = [](ByteView file) {
+    settings.rot_targets[DiskRots::Area::log].offsets = [](ByteView file, std::uint64_t) {
         return std::vector<Range<std::uint64_t>>(file.size() < 4 ? 0 : 1, {2, 3});
     };
     return settings;

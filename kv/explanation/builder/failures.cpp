@@ -87,7 +87,8 @@ void ExplanationBuilder::add_scenario_failure() {
         // The servers' states can't explain why a planned fault never happened.
         std::size_t added = 0;
         for (const NodeId server : trace_.servers())
-            if (++added <= max_servers) claims.emplace_back(belief(server, trace_.last()));
+            if (trace_.server(server, trace_.last()).is_up && ++added <= max_servers)
+                claims.emplace_back(belief(server, trace_.last()));
     }
     steps_.add(Step::Importance::essential, std::move(claims));
 }

@@ -113,7 +113,8 @@ Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
         const Record& each = trace_.event(seq);
         const bool may_lose =
             each.kind == sim::Kind::crash || trace_.is(seq, TraceKind::recovered) ||
-            trace_.is(seq, TraceKind::truncated) || trace_.is(seq, TraceKind::appended);
+            trace_.is(seq, TraceKind::snapshot_loaded) || trace_.is(seq, TraceKind::truncated) ||
+            trace_.is(seq, TraceKind::appended);
         if (may_lose && is_held(each.node, seq - 1) && !is_held(each.node, seq)) lost = seq;
     }
     for (const NodeId server : trace_.servers())

@@ -24,6 +24,8 @@ TraceIndex::~TraceIndex() = default;
 
 void TraceIndex::add(const Record& each) {
     if (is(each.seq, TraceKind::recovered)) servers_.insert(each.node);
+    if (is(each.seq, TraceKind::applied) && each.a == applied_.size() + 1)
+        applied_.push_back(Term{each.term});
     add_to_downtimes(each);
     if (is_election(each.seq)) elections_.push_back(each.seq);
     if (is(each.seq, TraceKind::invoke)) {
@@ -41,17 +43,23 @@ void TraceIndex::add(const Record& each) {
     if (is(each.seq, TraceKind::read_served)) call.reads.push_back(each.seq);
 }
 
-// A restarted server reports the length of its log (`recovered`), then each entry (`appended`).
+// A restarted server reports the length of its log (`recovered`), then its snapshot, if any, and
+// each entry after that (`appended`).
 void TraceIndex::add_to_downtimes(const Record& each) {
     if (each.kind == sim::Kind::crash) downtimes_.push_back({each.node, each.seq, 0, 0, {}});
     const bool is_restart = is(each.seq, TraceKind::recovered);
-    if (!is_restart && !is(each.seq, TraceKind::appended)) return;
+    const bool is_snapshot = is(each.seq, TraceKind::snapshot_loaded);
+    if (!is_restart && !is_snapshot && !is(each.seq, TraceKind::appended)) return;
     const auto last = std::find_if(downtimes_.rbegin(), downtimes_.rend(),
                                    [&](const Downtime& down) { return down.node == each.node; });
     if (last == downtimes_.rend()) return;
     if (is_restart && last->recovered == 0) {
         last->recovered = last->end = each.seq;
     } else if (last->recovered != 0 && last->log.size() < event(last->recovered).a) {
+        if (is_snapshot) {
+            last->log = applied_;
+            last->log.resize(static_cast<std::size_t>(each.a - 1));
+        }
         last->log.push_back(Term{each.term});
         last->end = each.seq;
     }
@@ -161,7 +169,7 @@ Seq TraceIndex::executed(EntryId entry) const {
 
 void TraceIndex::rewind() {
     at_ = 0;
-    views_.assign(max_addresses, {});
+    views_ = {};
     decoder_ = std::make_unique<ObservationDecoder>(trace_);
 }
 
@@ -169,10 +177,10 @@ const ServerView& TraceIndex::server(NodeId node, Seq seq) {
     if (seq < at_) rewind();
     while (at_ < std::min(seq, last())) {
         const Record& next = event(++at_);
-        if (const auto said = decoder_->observation(next)) views_[next.node.value].follow(*said);
-        if (next.kind == sim::Kind::crash) views_[next.node.value].went_down();
+        if (const auto said = decoder_->observation(next)) views_.follow(*said);
+        if (next.kind == sim::Kind::crash) views_[next.node].went_down();
     }
-    return views_[node.value];
+    return views_[node];
 }
 
 }  // namespace whitewater::kv

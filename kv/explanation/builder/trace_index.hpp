@@ -109,7 +109,8 @@ class TraceIndex {
 
     // The states of the servers after event `at_`.
     sim::Seq at_ = 0;
-    std::vector<ServerView> views_;
+    std::vector<raft::Term> applied_;  // the entries that snapshots stand for
+    ServerViews views_;
     std::unique_ptr<ObservationDecoder> decoder_;
 };
 

@@ -147,6 +147,17 @@ void ExplanationBuilder::add_commit_before(Seq regress) {
     }
 }
 
+// Adds the last snapshot that the server of this event took or loaded, if there is one.
+void ExplanationBuilder::add_last_snapshot(Seq event) {
+    for (Seq seq = event; seq >= 1; --seq) {
+        const bool is_snapshot =
+            trace_.is(seq, TraceKind::snapshot_taken) || trace_.is(seq, TraceKind::snapshot_loaded);
+        if (!is_snapshot || trace_.event(seq).node != trace_.event(event).node) continue;
+        steps_.add(Step::Importance::detail, {event_claim(seq)});
+        return;
+    }
+}
+
 // Adds the earlier events that prove the violation. Which ones, depends on the kind of its event
 // and on the check that failed.
 void ExplanationBuilder::add_evidence(const Violation& found) {
@@ -177,6 +188,7 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
             steps_.add(Step::Importance::essential, {event_claim(crash)});
         steps_.add(Step::Importance::essential, restart_claims(found.event));
     }
+    add_last_snapshot(found.event);
     add_lost_entry(found.event);
     const std::optional<raft::Check> check = raft::check_named(found.property);
     if (check == raft::Check::exactly_once) add_all_executions(found.event);

@@ -151,16 +151,25 @@ bool ClaimChecker::matches(const Ballots& claimed, const Record& election) const
 // only the synced entries count.
 std::vector<std::uint64_t> ClaimChecker::log(NodeId node, Seq seq) const {
     std::vector<std::uint64_t> terms;
+    std::vector<std::uint64_t> applied;  // by any server; a snapshot stands for these
     bool is_down = false;
     std::uint64_t to_read = 0;  // entries that the restarted server has yet to read
     for (const Record& each : trace_.records) {
         if (each.seq > seq && !is_down && to_read == 0) break;
+        if (is(each.seq, TraceKind::applied) && each.a == applied.size() + 1)
+            applied.push_back(each.term);
         if (each.node != node) continue;
         if (each.kind == sim::Kind::crash) is_down = true;
         if (is(each.seq, TraceKind::recovered)) {
             terms.clear();
             is_down = false;
             to_read = each.a;
+        }
+        if (is(each.seq, TraceKind::snapshot_loaded)) {
+            terms = applied;
+            terms.resize(static_cast<std::size_t>(each.a - 1));
+            terms.push_back(each.term);
+            to_read -= std::min(to_read, each.a);
         }
         if (is(each.seq, TraceKind::truncated) || is(each.seq, TraceKind::appended))
             terms.resize(std::min<std::size_t>(terms.size(), each.a - 1));
@@ -189,6 +198,7 @@ bool ClaimChecker::is_written(NodeId node, raft::EntryId entry, Seq seq) const {
             is_in_log = each.term == entry.term.value;
             is_begun = false;
         }
+        if (is(each.seq, TraceKind::snapshot_loaded)) is_in_log = each.a >= entry.index.value;
         if (is(each.seq, TraceKind::persisting) && is_in_log && each.a >= entry.index.value)
             is_begun = true;
     }
@@ -220,7 +230,8 @@ Seq ClaimChecker::last_copy_lost_at(const std::vector<raft::EntryId>& entries) c
         for (Seq seq = trace_.records.size(); seq > lost; --seq) {
             const sim::Kind kind = event(seq)->kind;
             const bool may_lose = kind == sim::Kind::crash || is(seq, TraceKind::recovered) ||
-                                  is(seq, TraceKind::truncated) || is(seq, TraceKind::appended);
+                                  is(seq, TraceKind::truncated) || is(seq, TraceKind::appended) ||
+                                  is(seq, TraceKind::snapshot_loaded);
             if (event(seq)->node == node && may_lose && is_held(node, seq - 1)) lost = seq;
         }
     }

@@ -126,6 +126,11 @@ std::string program_event_sentence(const EventClaim& claim) {
                            name({raft::Term{record.term}, raft::Index{record.a}}));
     if (is(TraceKind::truncated))
         return fmt::format("{} truncated its log from entry {} on.", node, record.a);
+    if (is(TraceKind::snapshot_taken))
+        return fmt::format("{} took a snapshot up to entry {}.", node, record.a);
+    if (is(TraceKind::snapshot_loaded))
+        return fmt::format("{} loaded a snapshot up to entry {} from {}.", node, record.a,
+                           record.peer == nobody ? "its disk" : peer);
     if (is(TraceKind::committed))
         return fmt::format("{} advanced its commit index to {}.", node, record.a);
     if (is(TraceKind::read_served))

@@ -130,3 +130,24 @@ test('a forged trace may name any index', { timeout: 60_000 }, async () => {
     for (const node of made.servers) made.entry(node, made.server(node, seq).last, seq);
   }
 });
+
+test('a snapshot brings the entries and the values that its receiver never had', async () => {
+  const run = await runOf('snapshot', `nodes 3
+raft snapshot-every 2 keep 0
+crash n3
+c1 put x 1 -> ok
+c1 append x 2 -> ok
+restart n3
+await converged within 5s
+wait 50ms
+crash n3 for 10ms
+wait 1s
+`);
+  const [received, read] = run.kinds.of('restored');
+  const [loaded] = run.kinds.of('snapshot_loaded');
+  assert.deepEqual([loaded - 1, loaded].map((seq) => run.server(3, seq).snapshot), [0, 2]);
+  for (const seq of [received, run.kinds.of('crash')[1], read])
+    assert.equal(run.operations.of(run.entry(3, 2, seq).op).verb, 'put');
+  assert.deepEqual([loaded - 1, received, read, run.last].map((seq) => run.stores.at(3, seq).get('x')),
+    [undefined, '1', '1', '12']);
+});

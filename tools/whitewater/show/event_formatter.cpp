@@ -54,6 +54,10 @@ constexpr std::array phrases = {
     Phrase{"truncate", Importance::milestone, "{node} truncates its log from {a}"},
     Phrase{"commit", Importance::standard, "{node} commits up to {a} in term {term}"},
     Phrase{"apply", Importance::minor, "{node} applies {a}^{term}"},
+    Phrase{"snapshot_taken", Importance::standard, "{node} takes a snapshot up to {a}^{term}"},
+    Phrase{"snapshot_loaded", Importance::milestone,
+           "{node} loads a snapshot up to {a}^{term} from [{peer}|its disk]"},
+    Phrase{"restored", Importance::minor, "{node} restores its store as of {a}^{term}"},
     Phrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}"},
     Phrase{"persisting", Importance::minor,
            "{node} begins to persist term {term}, [vote for {peer}|no vote], log up to {a} (token "

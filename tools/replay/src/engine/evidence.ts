@@ -61,14 +61,20 @@ export function isDurableVote(run: Run, { voter, counted }: Vote): boolean {
 }
 
 // Returns the event at which a server lost the entry that it had after `seq`: it truncated its log,
-// or it crashed and recovered without the entry. Returns 0 if it kept the entry until the end.
+// a snapshot replaced the entry by another, or it crashed and recovered without the entry. Returns
+// 0 if it kept the entry until the end.
 export function goneAt(run: Run, node: number, index: number, seq: Seq): Seq {
   const { events } = run.trace;
-  const list = run.kinds.of('recovered', 'truncate');
+  const list = run.kinds.of('recovered', 'truncate', 'snapshot_loaded');
+  const term = run.entry(node, index, seq)?.term ?? events.term[seq];
   const recovered = run.names.kind('recovered');
   for (let i = countUpTo(list, seq); i < list.length; ++i) {
     const at = list[i];
     if (events.node[at] !== node) continue;
+    if (run.kindName(at) === 'snapshot_loaded') {
+      if (events.peer[at] !== 0 && run.entry(node, index, at)?.term !== term) return at;
+      continue;
+    }
     const isGone = events.kind[at] === recovered ? events.a[at] < index : events.a[at] <= index;
     if (isGone) return at;
   }

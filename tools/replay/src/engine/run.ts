@@ -11,6 +11,7 @@ import { Messages } from './messages.js';
 import { isClient, isServer, Names } from './names.js';
 import { Operations } from './operations.js';
 import { countUpTo, Rows } from './rows.js';
+import { Snapshots } from './snapshots.js';
 import { Stores } from './stores.js';
 import { bytesToText } from './text.js';
 import type { Seq, Trace } from './trace.js';
@@ -28,6 +29,7 @@ export interface ServerState {
   durable: number;
   committed: number;
   applied: number;
+  snapshot: number; // the last index that its snapshot covers
   deadline: number; // it starts an election then if it hears nothing (µs); 0: never, or unknown
 }
 
@@ -36,6 +38,7 @@ export class Run {
   readonly kinds: Kinds;
   readonly fields: Fields;
   readonly logs: Logs;
+  readonly snapshots: Snapshots;
   private readonly crashedLogs: CrashedLogs;
   readonly operations: Operations;
   readonly messages: Messages;
@@ -57,6 +60,7 @@ export class Run {
     this.last = events.count;
     this.kinds = new Kinds(events, this.names);
     this.fields = new Fields(trace.facts);
+    this.snapshots = new Snapshots(events, this.kinds);
     this.logs = new Logs(events, this.names, this.kinds);
     this.crashedLogs = new CrashedLogs(events, this.names, this.kinds);
     this.operations = new Operations(trace, this.names, this.kinds);
@@ -77,7 +81,8 @@ export class Run {
   // These are built on first use, because the first view doesn't need them.
   get stores(): Stores {
     const { trace, kinds, names, logs, operations } = this;
-    return (this.cachedStores ??= new Stores(trace.events, kinds, names, logs, operations));
+    return (this.cachedStores ??=
+      new Stores(trace.events, kinds, names, logs, operations, this.snapshots));
   }
   get disks(): Disks {
     return (this.cachedDisks ??= new Disks(this.trace.events, this.names, this.kinds));
@@ -157,14 +162,26 @@ export class Run {
       durable: isUp ? this.value(node, 'durable', seq) : last,
       committed: Math.min(last, this.value(node, 'committed', seq)),
       applied: Math.min(last, this.value(node, 'applied', seq)),
+      snapshot: Math.min(last, this.trace.events.a[this.snapshotOf(node, seq)]),
       deadline: this.value(node, 'deadline', seq),
     };
   }
 
+  // Returns the event at which the server got the snapshot that it has after `seq`, or 0.
+  snapshotOf(node: number, seq: Seq): Seq {
+    const recovery = this.remains(node, seq)?.recovery;
+    return recovery ? this.snapshots.readAt(recovery) : this.snapshots.at(node, seq);
+  }
+
   // Returns the entry at `index` of a server's log after `seq`, or undefined if the log is shorter.
+  // For an index in its snapshot, returns the entry that was applied there.
   entry(node: number, index: number, seq: Seq): Entry | undefined {
     const remains = this.remains(node, seq);
     if (index < 1 || index > (remains?.last ?? this.value(node, 'last', seq))) return undefined;
+    const { events } = this.trace;
+    const applied = this.snapshots.applied[index - 1];
+    if (applied && index <= events.a[this.snapshotOf(node, seq)])
+      return this.logs.entry(events.node[applied], index, applied);
     return remains?.recovery ? this.logs.recoveredEntry(node, index, seq, remains.recovery)
       : this.logs.entry(node, index, seq);
   }

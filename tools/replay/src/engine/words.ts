@@ -76,6 +76,10 @@ const phrases: Record<string, Phrase> = {
   truncate: (e) => truncateText(e),
   commit: (e) => `${e.node} advances its commit index to ${e.a}`,
   apply: (e) => `${e.node} applies ${entryText(e.run, e.a, e.term)}${effectText(e.label)}`,
+  snapshot_taken: (e) => `${e.node} takes a snapshot up to entry ${e.a}`,
+  snapshot_loaded: (e) =>
+    `${e.node} loads a snapshot up to entry ${e.a} from ${e.other || 'its disk'}`,
+  restored: (e) => `${e.node} replaces its store by the snapshot up to entry ${e.a}`,
   match: (e) => `${e.node} learns that ${e.peer}’s log matches up to entry ${e.a}`,
   persisting: (e) => `${e.node} starts to persist term ${e.term}, ` +
     `${e.peer === '–' ? 'no vote' : `its vote for ${e.peer}`}, and its log up to entry ${e.a} ` +

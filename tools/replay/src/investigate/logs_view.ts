@@ -111,13 +111,17 @@ export class LogsView {
     const { first, count, cell } = sheet.columns;
     const { run, view } = this.model;
     const h = row > 8 ? row - 4 : row * 0.7;
+    states.forEach((s, at) => {
+      const w = Math.min(count, s.snapshot - first + 1) * cell - 3;
+      if (w > 0) drawSnapshot(sheet, s, { x: left, y: top + at * row - this.scrolled, w, h });
+    });
     for (let i = 0; i < count; ++i) {
       const entries = states.map((s) => run.entry(s.node, first + i, view.seq));
       const held = entries.filter((entry) => entry !== undefined);
       const differs = held.some((entry) => entry.hash !== held[0].hash);
       states.forEach((s, at) => {
         const entry = entries[at];
-        if (!entry) return;
+        if (!entry || entry.index <= s.snapshot) return;
         const box = { x: left + i * cell, y: top + at * row - this.scrolled, w: cell - 3, h };
         this.drawEntry(sheet, s, entry, box);
         if (differs) frame(sheet, box);
@@ -183,6 +187,16 @@ function drawIndices({ pen, theme, columns, outlined }: Sheet): void {
   const widest = pen.measure(String(first + count - 1), style);
   for (const index of labelled(columns, widest))
     pen.text(left + cell * (index - first + 0.5) - 1.5, top - 7, String(index), style);
+}
+
+// Draws one box for all entries that the server's snapshot covers.
+function drawSnapshot({ pen, theme }: Sheet, s: ServerState, { x, y, w, h }: Box): void {
+  const border = s.snapshot <= s.durable ? { stroke: theme.quiet, width: 1 }
+    : { stroke: theme.violation, width: 1.4, dash: [4, 3] };
+  pen.rect(x + 0.5, y + 0.5, w - 1, h - 1, { ...border, radius: 3 });
+  pen.rect(x, y + h - 3, w, 3, { fill: theme.commit });
+  pen.text(x + 4, y + h / 2 - 1, `snapshot up to ${s.snapshot}`,
+    { color: theme.quiet, size: h > 18 ? 11 : 9, max: w - 8 });
 }
 
 function frame({ pen, theme }: Sheet, { x, y, w, h }: Box): void {

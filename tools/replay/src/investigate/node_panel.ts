@@ -57,6 +57,8 @@ function state(model: Model, node: number): Node[] {
     ...value(model, 'leader', nameOf(s.leader), wrote('leader')),
     ...value(model, 'log up to', String(stored('last')), wrote('last'),
       stored('last') === s.durable ? '' : 'ahead'),
+    ...s.snapshot === 0 ? []
+      : value(model, 'snapshot up to', String(s.snapshot), run.snapshotOf(node, view.seq)),
     ...value(model, 'committed', String(stored('committed')), wrote('committed')),
     ...value(model, 'applied', String(stored('applied')), wrote('applied')));
   const section = (title: string, what: string, list: Node) =>
@@ -89,7 +91,8 @@ function log(model: Model, node: number): Node[] {
     const entry = run.entry(node, index, view.seq);
     if (!entry) continue;
     const isDurable = index <= s.durable;
-    const known = index <= s.applied ? 'applied' : index <= s.committed ? 'committed' : '';
+    const known = index <= s.snapshot ? 'in the snapshot'
+      : index <= s.applied ? 'applied' : index <= s.committed ? 'committed' : '';
     const where = isDurable ? known || 'on disk' : known ? `${known}, not on disk` : 'in memory';
     body.append(h('tr', {},
       h('td', { class: 'number' }, String(index)),

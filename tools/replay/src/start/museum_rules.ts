@@ -105,6 +105,27 @@ export const groups: BugGroup[] = [
     },
   },
   {
+    id: 'snapshots', title: 'Snapshots',
+    text: 'A snapshot replaces the beginning of the log. Everything must work as if those entries ' +
+      'were still there.',
+    rules: {
+      session_not_in_snapshot: 'The sessions are a part of the state. Without them, a server ' +
+        'can’t tell a retry from a new command.',
+      snapshot_term_wrong: 'A snapshot records the index and the term of its last entry. Later, ' +
+        'they stand in for that entry when logs are compared.',
+      last_term_zero_after_snapshot: 'If no entry follows the snapshot, a voter compares the ' +
+        'candidate’s log with the snapshot’s last entry.',
+      ack_snapshot_unpersisted: 'A follower acknowledges a snapshot like entries: only when its ' +
+        'disk has it.',
+      stale_snapshot_installed: 'A follower that has the snapshot’s last entry keeps its log. It ' +
+        'may have acknowledged later entries.',
+      snapshot_keeps_conflicting_log: 'If the log has another entry at the end of the snapshot, ' +
+        'the snapshot replaces the whole log.',
+      term_goes_back: 'The term of a snapshot belongs to its last entry. The server’s own term ' +
+        'never decreases.',
+    },
+  },
+  {
     id: 'reads', title: 'Reads',
     text: 'A read returns the newest acknowledged value, even if another server has just taken ' +
       'over.',

@@ -12,6 +12,7 @@ import { stepsOf } from './words/steps.js';
 const visible = [
   'send', 'deliver', 'drop', 'boot', 'crash', 'pause', 'resume', 'fault_on', 'fault_off', 'role',
   'append', 'truncate', 'commit', 'persisted', 'invoke', 'result', 'clock_changed', 'violation',
+  'snapshot_taken', 'snapshot_loaded',
 ];
 
 export class RunFacts {

@@ -79,7 +79,8 @@ export class LogsPanel {
     if (head.ariaLabel !== head.textContent + more) head.ariaLabel = head.textContent + more;
     cells.forEach((cell, i) => {
       const entry = run.entry(state.node, first + i, seq);
-      if (entry) this.showEntry(cell, state, entry);
+      if (first + i <= state.snapshot) showSnapshot(cell, first + i, state);
+      else if (entry) this.showEntry(cell, state, entry);
       else showGap(cell, i === 0 && first > 1 ? state.last : -1);
     });
   }
@@ -103,6 +104,14 @@ export class LogsPanel {
       h('span', { class: 'w-key' }, h('span', {}, key), note && h('em', {}, note)),
       h('span', { class: 'w-value' }, value));
   }
+}
+
+function showSnapshot(cell: Cell, index: number, { durable, snapshot }: ServerState): void {
+  const words = `in the snapshot up to entry ${snapshot}${index > durable ? ', not on disk' : ''}`;
+  if (cell.shown === words) return;
+  cell.shown = cell.box.title = cell.words.textContent = words;
+  setClass(cell.box, `w-box w-snapshot w-committed${index > durable ? ' w-memory' : ''}`);
+  cell.box.replaceChildren('snapshot');
 }
 
 // Shows that the log has no entry here. If all its entries are further left, says where it ends.

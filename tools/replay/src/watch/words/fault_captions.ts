@@ -98,7 +98,9 @@ function restartCaption(run: Run, group: Seq[]): Caption {
       effectsAtOnce(run, first).some((seq) => run.kindName(seq) === 'crash'))
     return caption(run, first, 'fault', [`${who} can’t restart.`, 'Its files are damaged.']);
   const entries = recovered === undefined ? 0 : a[recovered];
+  const snapshot = recovered === undefined ? 0 : a[run.snapshots.readAt(recovered)];
   const log = entries === 0 ? 'Its disk has no entries.'
+    : snapshot > 0 ? `It starts from its snapshot up to entry ${snapshot}.`
     : `Its disk still has ${entries === 1 ? 'one entry' : `${entries} entries`}.`;
   return caption(run, first, 'repair', [`${who} restarts.`, log]);
 }

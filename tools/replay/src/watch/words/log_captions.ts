@@ -10,7 +10,7 @@ import { capitalized, countWord } from './phrases.js';
 import { caption } from './priorities.js';
 
 export function logCaptions(run: Run): Caption[] {
-  return [...removalCaptions(run), ...catchUpCaptions(run),
+  return [...removalCaptions(run), ...catchUpCaptions(run), ...snapshotCaptions(run),
     ...electionsOf(run).flatMap((election) => oldCopiesCaption(run, election) ?? [])];
 }
 
@@ -35,6 +35,18 @@ function removalCaptions(run: Run): Caption[] {
           ? `It was never committed, so the log of ${nameOf(leader)} replaces it.`
           : `They were never committed, so the log of ${nameOf(leader)} replaces them.`]);
   });
+}
+
+// Explains the first snapshot of the run, and each one that a follower gets from its leader.
+function snapshotCaptions(run: Run): Caption[] {
+  const { a, node, peer } = run.trace.events;
+  const taken = [...run.kinds.of('snapshot_taken').slice(0, 1)].map((seq) =>
+    caption(run, seq, 'commit', [`${nameOf(node[seq])} takes a snapshot of its data.`,
+      `It replaces the log up to entry ${a[seq]}.`]));
+  const loaded = [...run.kinds.of('snapshot_loaded')].filter((seq) => peer[seq] !== 0).map((seq) =>
+    caption(run, seq, 'repair', [`${nameOf(node[seq])} gets a snapshot up to entry ${a[seq]}.`,
+      `${nameOf(peer[seq])} no longer has the entries that it missed.`]));
+  return [...taken, ...loaded];
 }
 
 const many = 3; // entries in one message

@@ -150,6 +150,12 @@ function differentLogs(v: Violation): Account {
 function differentStates(v: Violation): Account {
   const who = culpritOf(v);
   const [, index = ''] = /index (\d+)/.exec(v.sentence) ?? [];
+  if (/ snapshot ends /.test(v.sentence))
+    return about(v, `${who}’s snapshot names the wrong entry.`,
+      'Its last entry isn’t the one that was committed at that place.', 'wrong snapshot');
+  if (/ snapshot up to /.test(v.sentence))
+    return about(v, `${who}’s snapshot has the wrong data.`,
+      'A server that loads it will answer differently from the others.', 'wrong snapshot');
   if (/ again/.test(v.sentence))
     return about(v, `${who} applies entry ${index} twice.`, 'Its data no longer matches its log.',
       'applied it twice');

@@ -1,0 +1,88 @@
+// Checks snapshots: each stands for a committed prefix of the log, and holds the state after it.
+#include <algorithm>
+
+#include "raft/safety/checkers.hpp"
+
+namespace whitewater::raft {
+
+void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
+    if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
+    s.snapshot = o.entry.index;
+    forget_what_snapshots_cover();
+}
+
+// For all other checks, a server still has the entries that its snapshot replaces. So loading one
+// is like removing the entries that differ from the committed log, and appending the missing ones.
+void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
+    const Index last = o.entry.index;
+    monotonic_commit(s, last);
+    if (state_machine_safety_of_snapshots(s, o.entry)) log_matching_of_prefix(s, o.entry, o.hash);
+
+    const Index from = std::min(TermRuns::first_difference(s.log, committed_), next(last));
+    if (from <= s.log.last().index) remove_from(s, from);
+    while (s.log.last().index < last) {
+        EntryId run = committed_.end_of_run(next(s.log.last().index));
+        if (run.term == Term{} || run.index >= last) run = o.entry;
+        s.log.extend(run.term, run.index);
+        if (s.is_recovering)
+            s.disk.recovered_entry(run);
+        else
+            s.disk.appended(run);
+    }
+    s.snapshot = s.commit = last;
+    if (s.is_recovering) finish_recovery_if_complete(s);
+}
+
+void Checkers::restored(ObservedServer& s, const Observation& o) {
+    if (o.entry.index < s.applied) state_machine_safety_of_order(s, o.entry.index);
+    apply_within_commit(s, o.entry.index);
+    state_machine_safety_of_contents(s, o);
+    s.applied = o.entry.index;
+}
+
+// State Machine Safety, for snapshots (§5.1): the last entry of a snapshot is the one that was
+// committed at that index. Returns true if it is. Cost: one lookup.
+bool Checkers::state_machine_safety_of_snapshots(const ObservedServer& s, EntryId last) {
+    if (!findings_.has(committed_log)) return true;
+    count_comparison(Check::state_machine_safety);
+    if (committed_.holds(last)) return true;
+    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+        const std::string why =
+            last.index > committed_.last().index
+                ? std::string("which no leader had committed")
+                : fmt::format("but {} had been committed there", text(committed_at(last.index)));
+        return {
+            fmt::format("{}'s snapshot ends with entry {}, {}.", name_of(s.self), text(last), why),
+            "a snapshot ends with an uncommitted entry",
+            {s.self}};
+    });
+    return false;
+}
+
+// And it holds the state of the first server that applied that entry. Cost: one lookup.
+void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const Observation& o) {
+    const KnownState* known = states_.find(o.entry.index);
+    if (known == nullptr || known->first_server == nobody) return;
+    count_comparison(Check::state_machine_safety);
+    if (known->hash == o.hash) return;
+    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+        return {fmt::format("{}'s snapshot up to entry {} differs from the state that {} had after "
+                            "that entry. A server that loads it will answer differently.",
+                            name_of(s.self), text(o.entry), name_of(known->first_server)),
+                "a snapshot differs from the state at its index",
+                {s.self, known->first_server}};
+    });
+}
+
+// Only these two tables grow with each entry. The margin is for a server that crashes before its
+// newest snapshots are durable.
+void Checkers::forget_what_snapshots_cover() {
+    constexpr std::uint64_t margin = 4'096;
+    Index covered = committed_.last().index;
+    for (const NodeId id : voters_) covered = std::min(covered, server(id).snapshot);
+    if (covered.value <= margin) return;
+    entries_.prune({covered.value - margin});
+    states_.prune({covered.value - margin});
+}
+
+}  // namespace whitewater::raft
