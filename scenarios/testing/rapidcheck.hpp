@@ -27,7 +27,7 @@ inline bool holds_for_random_scenarios(const Property& property = {},
         // The shrinker simplifies the scenario itself. A smaller seed would not be simpler.
         const auto seed = *rc::gen::noShrink(
             rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint32_t>()));
-        scenarios::Scenario scenario = scenarios::random_scenario(seed);
+        scenarios::Scenario scenario = scenarios::random_scenario(seed, swarm());
         if (!obstacle(scenario).empty()) RC_DISCARD("not applicable to this Raft");
         const std::string failure = first_failure(scenario, seed, seed, name, property);
         if (!failure.empty()) RC_FAIL(failure);

@@ -139,6 +139,12 @@ std::string obstacle(Scenario& scenario) {
     return reason;
 }
 
+scenarios::Swarm swarm() {
+    scenarios::Swarm supported;
+    if (guest() != nullptr) supported.fixed = guest()->fixed_settings();
+    return supported;
+}
+
 std::string first_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                           const std::string& name, const Property& property) {
     PropertyExecutor executor(property);

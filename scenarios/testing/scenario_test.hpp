@@ -10,6 +10,7 @@
 #include "raft/guest/whitewater.h"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::testing {
 
@@ -23,6 +24,9 @@ void use_raft(const ww_raft& raft);
 // Returns why the Raft under test can't run the scenario; empty if it can. Changes the settings
 // that it needs to be different.
 std::string obstacle(scenarios::Scenario& scenario);
+
+// Returns a swarm that draws only the settings that the Raft under test has.
+scenarios::Swarm swarm();
 
 // Judges a run that passed all checks of Whitewater. Returns what is wrong, or an empty string.
 using Property = std::function<std::string(const scenarios::RunResult&)>;
