@@ -62,6 +62,7 @@ std::vector<std::string> fingerprints() {
 TEST(Fingerprint, IsGoldenForEveryScenarioOfTheLibrary) {
     const std::vector<std::string> found = fingerprints();
     if (std::getenv("WHITEWATER_REWRITE") != nullptr) {
+        if (bugs::names().empty()) GTEST_SKIP() << "only the program with bugs has all lines";
         std::ofstream file(golden_file);
         for (const std::string& line : found) file << line << '\n';
         GTEST_SKIP() << "rewrote " << golden_file;
