@@ -62,7 +62,7 @@ await      converged                  within 10s
 // Returns a page with more than a million events: five servers under load and chaos.
 export function millionPage() {
   const scenario = join(out, 'million.scenario');
-  writeFileSync(scenario, chaos);
+  writeFileSync(scenario, `raft snapshot-every off\n${chaos}`); // restarts replay the whole log
   return pageOf(scenario, 3, 'million');
 }
 

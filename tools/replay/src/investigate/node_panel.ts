@@ -58,7 +58,7 @@ function state(model: Model, node: number): Node[] {
     ...value(model, 'log up to', String(stored('last')), wrote('last'),
       stored('last') === s.durable ? '' : 'ahead'),
     ...s.snapshot === 0 ? []
-      : value(model, 'snapshot up to', String(s.snapshot), run.snapshotOf(node, view.seq)),
+      : value(model, 'snapshot', String(s.snapshot), run.snapshotOf(node, view.seq)),
     ...value(model, 'committed', String(stored('committed')), wrote('committed')),
     ...value(model, 'applied', String(stored('applied')), wrote('applied')));
   const section = (title: string, what: string, list: Node) =>
@@ -91,7 +91,7 @@ function log(model: Model, node: number): Node[] {
     const entry = run.entry(node, index, view.seq);
     if (!entry) continue;
     const isDurable = index <= s.durable;
-    const known = index <= s.snapshot ? 'in the snapshot'
+    const known = index <= s.snapshot ? 'snapshot'
       : index <= s.applied ? 'applied' : index <= s.committed ? 'committed' : '';
     const where = isDurable ? known || 'on disk' : known ? `${known}, not on disk` : 'in memory';
     body.append(h('tr', {},

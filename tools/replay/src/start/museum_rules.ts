@@ -106,8 +106,8 @@ export const groups: BugGroup[] = [
   },
   {
     id: 'snapshots', title: 'Snapshots',
-    text: 'A snapshot replaces the beginning of the log. Everything must work as if those entries ' +
-      'were still there.',
+    text: 'A snapshot replaces the beginning of the log. Everything must work as if those ' +
+      'entries were still there.',
     rules: {
       session_not_in_snapshot: 'The sessions are a part of the state. Without them, a server ' +
         'can’t tell a retry from a new command.',

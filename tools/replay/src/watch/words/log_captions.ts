@@ -45,7 +45,7 @@ function snapshotCaptions(run: Run): Caption[] {
       `It replaces the log up to entry ${a[seq]}.`]));
   const loaded = [...run.kinds.of('snapshot_loaded')].filter((seq) => peer[seq] !== 0).map((seq) =>
     caption(run, seq, 'repair', [`${nameOf(node[seq])} gets a snapshot up to entry ${a[seq]}.`,
-      `${nameOf(peer[seq])} no longer has the entries that it missed.`]));
+      `${nameOf(peer[seq])} no longer has the entries that ${nameOf(node[seq])} missed.`]));
   return [...taken, ...loaded];
 }
 
