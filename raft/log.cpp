@@ -64,7 +64,7 @@ ByteView Log::gather(Index first, Index last, Bytes& room) const {
 // whole.
 Log::Page& Log::page_with_room_for(std::size_t size) {
     const bool is_full =
-        pages_.empty() || (pages_.back().size() > 0 && pages_.back().size() + size > page_size);
+        pages_.empty() || (!pages_.back().empty() && pages_.back().size() + size > page_size);
     if (!is_full) return pages_.back();
     Page& page = pages_.emplace_back();
     if (pages_.size() > 1) page.reserve(std::max(page_size, size));

@@ -134,7 +134,7 @@ void use_raft(const ww_raft& raft) {
 
 std::string obstacle(Scenario& scenario) {
     if (guest() == nullptr) return {};
-    const std::string reason = guest()->obstacle(scenario);
+    std::string reason = guest()->obstacle(scenario);
     if (reason.empty()) guest()->adapt(scenario);
     return reason;
 }
@@ -145,6 +145,7 @@ scenarios::Swarm swarm() {
     return supported;
 }
 
+// NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                           const std::string& name, const Property& property) {
     PropertyExecutor executor(property);

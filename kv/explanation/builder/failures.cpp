@@ -98,7 +98,7 @@ void ExplanationBuilder::add_scenario_failure() {
 std::string ExplanationBuilder::server_states_in(const std::string& verdict) {
     const std::size_t at = verdict.rfind(": n1 ");
     if (at == std::string::npos) return {};
-    const std::string states = verdict.substr(at + 2);
+    std::string states = verdict.substr(at + 2);
     std::string seen;
     for (std::uint32_t id = 1; seen.size() < states.size(); ++id) {
         if (!seen.empty()) seen += "; ";
