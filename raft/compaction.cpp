@@ -65,8 +65,9 @@ void Raft::send_chunk(Leader& leading, NodeId to, std::uint64_t size) {
 // These replies count for CheckQuorum and for reads, because a transfer can take long.
 void Raft::handle_install_snapshot_reply(NodeId from, const InstallSnapshotReply& m) {
     update_term(m.term);
+    if (drop_stale_reply(from, m.term)) return;
     auto* leading = std::get_if<Leader>(&role_);
-    if (leading == nullptr || m.term < hard_state_.term) return drop(from, DropReason::stale_reply);
+    if (leading == nullptr) return drop(from, DropReason::stale_reply);
     if (m.read_round > leading->round) return drop(from, DropReason::malformed);
 
     Progress& receiver = leading->followers[from.value];

@@ -19,7 +19,8 @@ bool are_the_same(const Message& a, const Message& b) {
     const auto* other = std::get_if<AppendEntries>(&b);
     if (one == nullptr || other == nullptr) return false;
     const auto fields = [](const AppendEntries& m) {
-        return std::tuple(m.term, m.prev, m.commit, m.read_round, m.entries.count);
+        return std::tuple(m.term, m.prev, m.commit, m.read_round, m.entries.count,
+                          m.entries.bytes.data());
     };
     return fields(*one) == fields(*other);
 }

@@ -63,7 +63,8 @@ std::optional<FileRecord> record_at(const Tail& file, std::uint64_t offset) {
 // Returns the record that continues the chain at `end`, if there is one.
 std::optional<FileRecord> next_record(const Tail& file, const LogFile::End& end) {
     const std::optional<FileRecord> record = record_at(file, end.offset);
-    const bool fits = record && (end.offset == file.begin || record->previous == end.chain);
+    const bool is_previous_discarded = file.begin > 0 && end.offset == file.begin;
+    const bool fits = record && (is_previous_discarded || record->previous == end.chain);
     return fits ? record : std::nullopt;
 }
 

@@ -59,21 +59,21 @@ void Storage::save(const Chunk& chunk, Effects& effects) {
 }
 
 void Storage::synced(FileId file, Token token, Effects& effects) {
-    if (file == FileId::snapshot) {
-        chunk_syncs_.end();
-        return flush_chunks(effects);
-    }
-    GroupCommit& syncs = file == FileId::meta ? meta_syncs_ : log_syncs_;
+    GroupCommit& syncs = file == FileId::meta  ? meta_syncs_
+                         : file == FileId::log ? log_syncs_
+                                               : chunk_syncs_;
     CHECK(syncs.is_syncing() && syncs.syncing() == token, "a sync {} that was not requested",
           token.value);
     syncs.end();
     if (file == FileId::meta) {
         meta_durable_ = meta_.version();
         flush_meta(effects);
-    } else {
+    } else if (file == FileId::log) {
         log_.synced(log_syncing_);
         effects.log_begin = snapshot_syncing_;
         flush_log(effects);
+    } else {
+        flush_chunks(effects);
     }
 }
 

@@ -136,9 +136,7 @@ export class LogsView {
   private drawEntry(sheet: Sheet, s: ServerState, entry: Entry, box: Box): void {
     const { pen, theme } = sheet;
     const { x, y, w, h } = box;
-    const isDurable = entry.index <= s.durable;
-    const border = isDurable ? { stroke: theme.quiet, width: 1 }
-      : { stroke: theme.violation, width: 1.4, dash: [4, 3] };
+    const border = borderOf(theme, s, entry.index);
     const fill = theme.terms[entry.term % theme.terms.length];
     pen.rect(x + 0.5, y + 0.5, w - 1, h - 1,
       { fill, ...border, radius: 3, alpha: s.isUp ? 1 : 0.55 });
@@ -189,10 +187,14 @@ function drawIndices({ pen, theme, columns, outlined }: Sheet): void {
     pen.text(left + cell * (index - first + 0.5) - 1.5, top - 7, String(index), style);
 }
 
+function borderOf(theme: Theme, s: ServerState, index: number) {
+  return index <= s.durable ? { stroke: theme.quiet, width: 1 }
+    : { stroke: theme.violation, width: 1.4, dash: [4, 3] };
+}
+
 // Draws one box for all entries that the server's snapshot covers.
 function drawSnapshot({ pen, theme }: Sheet, s: ServerState, { x, y, w, h }: Box): void {
-  const border = s.snapshot <= s.durable ? { stroke: theme.quiet, width: 1 }
-    : { stroke: theme.violation, width: 1.4, dash: [4, 3] };
+  const border = borderOf(theme, s, s.snapshot);
   pen.rect(x + 0.5, y + 0.5, w - 1, h - 1, { ...border, radius: 3 });
   pen.rect(x, y + h - 3, w, 3, { fill: theme.commit });
   pen.text(x + 4, y + h / 2 - 1, `snapshot up to ${s.snapshot}`,
