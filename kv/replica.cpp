@@ -38,6 +38,7 @@ void Replica::start() {
     for (std::uint8_t i = 0; i < raft::file_count; ++i) files[i] = machine_.read(i);
     files.log_begin = machine_.discarded(log_file);
     consensus_->start(machine_.now(), raft::image_of(files), effects_);
+    if (effects_.log_end) machine_.truncate(log_file, *effects_.log_end);
     execute_effects();
 }
 

@@ -36,6 +36,7 @@ const char* name_of(MessageKind kind) {
 void Effects::clear() {
     bytes.clear();
     observations.clear();
+    log_end.reset();
     writes.clear();
     syncs.clear();
     log_begin = 0;

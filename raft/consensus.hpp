@@ -157,10 +157,10 @@ struct Restore {
 struct Effects {
     Bytes bytes;  // the byte ranges below refer to these
     std::vector<Observation> observations;
+    std::optional<std::uint64_t> log_end;  // only from start(): first cut the file `log` here
     std::vector<FileWrite> writes;
     std::vector<FileSync> syncs;
-    std::uint64_t log_begin =
-        0;  // if not 0, discard the bytes of the file `log` before this offset
+    std::uint64_t log_begin = 0;  // if not 0, discard the file `log` before this offset
     std::vector<Outgoing> messages;
     std::optional<Restore> restore;
     std::optional<Proposed> proposed;

@@ -45,6 +45,7 @@ void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     }
     auto& recovered = std::get<Recovered>(found);
     storage_ = Storage(recovered);
+    effects.log_end = recovered.log_end.offset;
     raft_.emplace(settings_, recovered.hard_state, std::move(recovered.log));
     raft_->recover_snapshots(std::move(recovered.snapshot), std::move(recovered.chunks.partial));
     raft_->start(now, output_);

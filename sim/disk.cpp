@@ -28,6 +28,12 @@ void Disk::write(std::uint8_t number, std::uint64_t offset, ByteView bytes) {
     file.end = std::max(file.end, offset + bytes.size());
 }
 
+void Disk::truncate(std::uint8_t number, std::uint64_t size) {
+    File& file = at(number);
+    file.durable.truncate(size);
+    file.end = size;
+}
+
 Disk::Sync Disk::begin_sync(std::uint8_t number, Time now, Duration slower_by) {
     File& file = at(number);
     const std::uint64_t nth = file.syncs.count({0, file.end});

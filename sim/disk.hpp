@@ -52,6 +52,8 @@ class Disk {
     void discard(std::uint8_t file, std::uint64_t before) {
         at(file).durable.discard_before(before);
     }
+    // See Machine::truncate().
+    void truncate(std::uint8_t file, std::uint64_t size);
     // Returns the offset of the first byte of read() and durable().
     std::uint64_t begin(std::uint8_t file) const {
         return file < files_.size() ? files_[file].durable.begin() : 0;

@@ -45,4 +45,12 @@ void FileImage::discard_before(std::uint64_t offset) {
     size_ = std::max(size_, offset);
 }
 
+void FileImage::truncate(std::uint64_t size) {
+    write(size, Bytes(static_cast<std::size_t>(size_ - size)));
+    size_ = size;
+    pages_.resize(std::min(
+        pages_.size(),
+        static_cast<std::size_t>((size + page_size - 1) / page_size - begin_ / page_size)));
+}
+
 }  // namespace whitewater::sim

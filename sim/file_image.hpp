@@ -19,6 +19,8 @@ class FileImage {
     Bytes bytes() const;  // from begin() on
     // Frees the bytes before `offset`. Later writes to them have no effect.
     void discard_before(std::uint64_t offset);
+    // REQUIRES: begin() <= size <= size().
+    void truncate(std::uint64_t size);
     std::uint64_t begin() const { return begin_; }
 
   private:

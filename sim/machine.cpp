@@ -168,6 +168,10 @@ void Machine::discard(std::uint8_t file, std::uint64_t before) {
     s.perform(host, CrashAt::IoAction::write, [&] { host.disk.discard(file, before); });
 }
 
+void Machine::truncate(std::uint8_t file, std::uint64_t size) {
+    world_.state_->host(id_).disk.truncate(file, size);
+}
+
 std::uint64_t Machine::discarded(std::uint8_t file) const {
     return world_.state_->host(id_).disk.begin(file);
 }

@@ -73,6 +73,8 @@ class Machine {
     // This is durable at once, so it can overtake unsynced writes.
     void discard(std::uint8_t file, std::uint64_t before);
     std::uint64_t discarded(std::uint8_t file) const;
+    // Shortens a file and blocks until that is durable. Call it only at startup, before any write.
+    void truncate(std::uint8_t file, std::uint64_t size);
     // Returns the rest of the file, including unsynced writes. Slow, so call it only at startup.
     Bytes read(std::uint8_t file) const;
 

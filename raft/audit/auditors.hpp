@@ -143,7 +143,6 @@ class Files {
     SavedFiles files_;
     std::array<History, file_count> histories_{};
     std::uint64_t snapshot_at_ = 0;  // the offset of the last one that the server has written
-    std::uint32_t incarnation_ = 0;
     std::uint64_t chunks_ = 0;
     std::uint64_t pauses_ = 0;  // how often everything became durable
     std::uint64_t next_check_ = 2;

@@ -46,26 +46,26 @@ void torn_vote(const Step& step, const SavedFiles& files, const FileWrite& write
                                     "began a write during which a crash loses its last vote");
 }
 
-// A crash keeps the second of two records, and the server writes the first one again. The second
-// must stay dead, or it could remove entries that were acknowledged in the meantime.
-void torn_log(const Step& step, SavedFiles files, const Recovered& found) {
-    Bytes entry;
-    encode(Entry{found.hard_state.term, EntryKind::noop, {}}, entry);
-    const Index index = next(found.log.last().index);
-    const LogFile::Record adds{found.hard_state, index, entry};
-    const LogFile::Record removes{found.hard_state, index, {}};
+// A crash keeps only the second of two records.
+void torn_log(const Step& step, const SavedFiles& files, const Recovered& found) {
+    const LogFile::Record record{found.hard_state, next(found.log.last().index), {}};
     Effects out;
     LogFile before_crash(found.log_end);
-    before_crash.append(adds, out.bytes);
-    const FileWrite kept = before_crash.append(removes, out.bytes);
-    apply(kept, out.view(kept.bytes), files);
-
+    before_crash.append(record, out.bytes);
+    const FileWrite kept = before_crash.append(record, out.bytes);
+    const auto restarted = recovered_from(with(files, kept, out.view(kept.bytes)));
     const Rule rule{step, "torn_log"};
-    const std::optional<Recovered> restarted = recovered_from(files);
     if (!restarted) rule.fail("would take a torn write for corruption");
-    const FileWrite again = LogFile(restarted->log_end).append(adds, out.bytes);
-    const auto result = recovered_from(with(std::move(files), again, out.view(again.bytes)));
-    rule.require(result && result->log.last().index == index, "would revive a torn write");
+    rule.require(restarted->log_end.offset == found.log_end.offset, "would revive a torn write");
+}
+
+// Any byte that stays after the last record could become part of a valid one.
+void cuts_torn_tail(const Step& step, SavedFiles& files) {
+    cut_log(step.effects, files);
+    const std::optional<Recovered> found = recovered_from(files);
+    Rule{step, "torn_log"}.require(is_state_of(step.raft, found) &&
+                                       found->log_end.offset == files.log_begin + files[log].size(),
+                                   "kept a torn write");
 }
 
 // Rot is aimed at the offsets that these two check. Without any, that fault would test nothing.
@@ -131,12 +131,14 @@ Files::Files(const DiskImage& disk) {
     for (std::size_t i = 0; i < file_count; ++i)
         files_[i].assign(disk.files[i].begin(), disk.files[i].end());
     files_.log_begin = disk.log_begin;
-    if (const auto found = recovered_from(files_)) incarnation_ = found->log_end.incarnation;
 }
 
 // Each recovery reads everything, so the checks get rarer while the files grow.
 void Files::check(const Step& step) {
-    if (step.input == nullptr) saves_chunks(step, image_of(files_)[FileId::snapshot]);
+    if (step.input == nullptr) {
+        cuts_torn_tail(step, files_);
+        saves_chunks(step, image_of(files_)[FileId::snapshot]);
+    }
     const auto* sync = std::get_if<Synced>(step.input);
     if (sync != nullptr) history(sync->file).end_sync();
     for (const FileWrite& each : step.effects.writes) write(step, each);
@@ -156,8 +158,6 @@ void Files::check(const Step& step) {
     const Rule rule{step, "recovery"};
     const std::optional<Recovered> found = recovered_from(files_);
     if (!found || !is_state_of(step.raft, found)) rule.fail("would restart with another state");
-    rule.require(!histories_[log].was_synced || found->log_end.incarnation > incarnation_,
-                 "would restart with an incarnation that it has used");
     if (histories_[meta].was_synced) rot_in_meta(step, files_);
     if (histories_[log].was_extended) rot_in_log(step, files_);
     lost_files(step);

@@ -18,11 +18,12 @@ ConsensusFailure impossible(std::string sentence) {
 
 }  // namespace
 
-std::optional<Corruption> Disk::recover(const DiskImage& image) {
+std::optional<Corruption> Disk::recover(const DiskImage& image, Effects& effects) {
     auto found = raft::recover(image);
     if (const auto* corruption = std::get_if<Corruption>(&found)) return *corruption;
     auto& recovered = std::get<Recovered>(found);
     storage_ = Storage(recovered);
+    effects.log_end = recovered.log_end.offset;
     hard_state_ = recovered.hard_state;
     log_ = std::move(recovered.log);
     return std::nullopt;

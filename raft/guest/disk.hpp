@@ -17,7 +17,7 @@ namespace whitewater::raft::guest {
 class Disk {
   public:
     // Reads what survived. Returns the reason if the files are corrupt.
-    std::optional<Corruption> recover(const DiskImage& image);
+    std::optional<Corruption> recover(const DiskImage& image, Effects& effects);
 
     // Writes the entry that every disk holds before the first start.
     void write_first_entry(const ww_entry& entry, Effects& effects);

@@ -75,7 +75,7 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     effects_ = &effects;
     clock_offset_ = std::max<std::int64_t>(0, 1 - now.us);
     set_clock(now);
-    if (disk_.recover(disk).has_value()) {
+    if (disk_.recover(disk, effects).has_value()) {
         effects.halted = true;
         return;
     }

@@ -24,7 +24,6 @@ struct FileRecord {
     std::uint32_t checksum = 0;
     std::uint32_t previous = 0;
     std::uint64_t log_end = 0;
-    std::uint32_t incarnation = 0;
     LogFile::Record contents;
     std::size_t size = 0;  // of the whole record
 };
@@ -55,7 +54,6 @@ std::optional<FileRecord> record_at(const Tail& file, std::uint64_t offset) {
     record.contents.meta = from.u64();
     record.contents.hard_state.term = {from.u64()};
     record.contents.hard_state.vote = {from.u32()};
-    record.incarnation = from.u32();
     record.contents.entries = rest.subspan(header_size, size);
     return record;
 }
@@ -92,20 +90,12 @@ bool apply(LogFile::Record record, LogFile::Contents& contents) {
     return reader.ok();
 }
 
-// The statements of the intact records after the end of the chain.
-struct Rest {
-    std::uint64_t durable = 0;           // the largest offset that any of them calls durable
-    std::uint32_t next_incarnation = 0;  // one more than their last incarnation
-};
-Rest rest_of(const Tail& file, std::uint64_t offset) {
-    Rest rest;
-    for (std::uint64_t at = offset; at < file.begin + file.bytes.size(); at += alignment) {
-        const auto record = record_at(file, at);
-        if (!record) continue;
-        rest.durable = std::max(rest.durable, record->log_end);
-        rest.next_incarnation = std::max(rest.next_incarnation, record->incarnation + 1);
-    }
-    return rest;
+// Returns the largest offset that an intact record from `offset` on calls durable.
+std::uint64_t durable_according_to(const Tail& file, std::uint64_t offset) {
+    std::uint64_t durable = 0;
+    for (std::uint64_t at = offset; at < file.begin + file.bytes.size(); at += alignment)
+        if (const auto record = record_at(file, at)) durable = std::max(durable, record->log_end);
+    return durable;
 }
 
 }  // namespace
@@ -120,7 +110,7 @@ FileWrite LogFile::append(const Record& record, Bytes& out) {
     to.u64(durable_);
     to.u64(record.meta);
     to.u64(record.hard_state.term.value);
-    to.u64(record.hard_state.vote.value | std::uint64_t{end_.incarnation} << 32);
+    to.u64(record.hard_state.vote.value);
     to.raw(record.snapshot);
     to.raw(record.entries);
     FixedWriter head(out.data() + begin);
@@ -147,14 +137,12 @@ std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::ui
                               "a record has a valid checksum but impossible contents"};
         contents.hard_state = record->contents.hard_state;
         contents.meta = std::max(contents.meta, record->contents.meta);
-        const std::uint32_t next_incarnation = std::max(end.incarnation, record->incarnation + 1);
-        end = {end.offset + record->size, record->checksum, next_incarnation};
+        end = {end.offset + record->size, record->checksum};
     }
     if (begin > 0 && contents.snapshot.bytes().empty())
         return Corruption{FileId::log, begin, "the snapshot is damaged"};
-    const Rest rest = rest_of({file, begin}, end.offset);
-    end.incarnation = std::max(end.incarnation, rest.next_incarnation);
-    if (std::max(durable, rest.durable) > end.offset)
+    const std::uint64_t vouched_for = durable_according_to({file, begin}, end.offset);
+    if (std::max(durable, vouched_for) > end.offset)
         return Corruption{FileId::log, end.offset, "a record that was durable is damaged"};
     return contents;
 }

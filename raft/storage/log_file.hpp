@@ -26,8 +26,7 @@ namespace whitewater::raft {
 //     log_end u64      how much of this file was known to be durable when the record was written
 //     meta u64         the version of the file `meta` that was known to be durable then
 //     term u64         the hard state. It is here so that a step that changes both the hard state
-//     vote u32         and the log needs only one write to one file
-//     incarnation u32  one more than the largest one in the file when the server started
+//     vote u64         and the log needs only one write to one file
 //     entries          as in raft/entry.hpp, then zeros up to a multiple of 8 bytes
 //
 // A record with a snapshot also has all entries after it, so it replaces all earlier records. A
@@ -36,8 +35,8 @@ namespace whitewater::raft {
 //
 // How a reader interprets the file:
 // - The log ends where the chain ends: before the first record that is damaged or doesn't name the
-//   previous record. The next record will be written there. Old records may follow, but they can
-//   never continue the chain again, because the new record has another incarnation.
+//   previous record. The server cuts the file there before it does anything else. Otherwise, a
+//   later write and a second crash could complete a torn record, or link an old one to the chain.
 // - A torn record at the end is not an error: its write never finished, so the server promised
 //   nothing that depends on it.
 // - A crash can break the chain only where writes were not durable. If `meta` or a record after
@@ -48,7 +47,6 @@ class LogFile {
     struct End {
         std::uint64_t offset = 0;
         std::uint32_t chain = 0;  // the checksum of the last record
-        std::uint32_t incarnation = 0;
     };
     struct Contents {
         Log log;

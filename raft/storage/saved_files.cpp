@@ -23,6 +23,11 @@ void apply(const FileWrite& write, ByteView bytes, SavedFiles& files) {
     std::copy(bytes.begin(), bytes.end(), file.data() + at);
 }
 
+void cut_log(const Effects& effects, SavedFiles& files) {
+    Bytes& log = files[static_cast<std::size_t>(FileId::log)];
+    if (effects.log_end) log.resize(static_cast<std::size_t>(*effects.log_end - files.log_begin));
+}
+
 SavedFiles files_with(Term term, const std::vector<Term>& log) {
     Log entries;
     for (const Term each : log) entries.append({each, EntryKind::noop, {}});

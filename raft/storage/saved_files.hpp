@@ -20,6 +20,9 @@ DiskImage image_of(const SavedFiles& files);
 // Writes `bytes` where `write` says. The file grows if necessary.
 void apply(const FileWrite& write, ByteView bytes, SavedFiles& files);
 
+// Cuts the file `log` if the effects of start() say so.
+void cut_log(const Effects& effects, SavedFiles& files);
+
 // Returns the files of a server that has saved `term` without a vote, and a log whose entries have
 // the terms `log`. The entries are no-ops, so an index and a term always stand for the same entry.
 // REQUIRES: the terms never decrease, and none is greater than `term`.
