@@ -68,6 +68,7 @@ void Client::attempt() {
     command.op = task.op;
     command.client = machine_.id();
     command.sequence = sequence_;
+    command.session = session_;
     command.attempt = attempts_;
     command.kind = task.request.kind;
     command.key = task.request.key;
@@ -104,8 +105,10 @@ NodeId Client::choose_server() const {
 void Client::receive(NodeId from, ByteView bytes) {
     const std::optional<Reply> reply = decode_reply(bytes);
     if (!reply.has_value() || queue_.empty() || reply->op != queue_.front().op) return;
-    if (reply->status == ReplyStatus::refused) return handle_refusal(*reply);
+    if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
+        return handle_refusal(*reply);
     leader_ = from;
+    if (reply->status != ReplyStatus::done) return handle_session(*reply);
     OperationResult result;
     result.ending = OperationResult::Ending::answered;
     result.response = reply->response;
@@ -126,9 +129,23 @@ void Client::handle_refusal(const Reply& reply) {
         return finish(result);
     }
     const bool is_redirect = reply.leader != nobody && reply.leader != target_;
-    leader_ = is_redirect ? reply.leader : nobody;
+    leader_ = is_redirect || reply.status == ReplyStatus::busy ? reply.leader : nobody;
     if (is_redirect) return attempt();
     pause();
+}
+
+// An operation must stay in one session, or it could be executed twice. So only the next one gets a
+// new session (§6.3).
+void Client::handle_session(const Reply& reply) {
+    if (reply.status == ReplyStatus::expired) {
+        session_ = 0;
+        OperationResult unknown;
+        unknown.ending = OperationResult::Ending::timed_out;
+        return finish(unknown);
+    }
+    if (session_ != 0) return;
+    session_ = static_cast<std::uint32_t>(reply.index);
+    attempt();
 }
 
 void Client::pause() {

@@ -64,6 +64,8 @@ class Client : public sim::Process {
     void synced(std::uint8_t, sim::Ticket, sim::SyncResult) override {}
 
     void submit(Task task);
+    // Tells the client whom it can ask after a membership change, as a directory would (§6.1).
+    void use_servers(NodeSet servers) { settings_.servers = servers; }
     bool is_idle() const { return queue_.empty(); }
     // Drops the current operation and all queued ones. Their outcome stays unknown.
     void abandon_all();
@@ -73,6 +75,7 @@ class Client : public sim::Process {
     void attempt();
     NodeId choose_server() const;
     void handle_refusal(const Reply& reply);
+    void handle_session(const Reply& reply);
     void pause();
     void finish(const OperationResult& result);
     Key key() const;
@@ -82,6 +85,7 @@ class Client : public sim::Process {
     ClientSettings settings_;
     std::deque<Task> queue_;  // the front is the current operation
     std::uint64_t sequence_ = 0;
+    std::uint32_t session_ = 0;
     std::uint32_t attempts_ = 0;  // of the current operation
     std::uint32_t refused_ = 0;   // refused attempts
     NodeId target_;               // of the latest attempt

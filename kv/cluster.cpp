@@ -35,16 +35,19 @@ std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
 
 Cluster::Cluster(const ClusterSettings& settings)
     : settings_(settings),
-      servers_(NodeSet::first(settings.nodes)),
+      servers_(NodeSet::first(settings.nodes + settings.learners + settings.spares)),
+      membership_(raft::Configuration(NodeSet::first(settings.nodes),
+                                      NodeSet::first(settings.nodes + settings.learners))),
       replicas_(max_addresses, nullptr),
       client_of_(max_addresses, nullptr),
-      safety_(servers_),
+      safety_(configuration().voters(), configuration().learners()),
       world_(complete(settings.world, settings.seed)),
       emitter_(world_) {
     safety_.findings().ignore(settings.known);
     world_.recorder().attach(settings.trace);
     settings_.client.seed = settings.seed;
     settings_.client.servers = servers_;
+    if (configuration().voters() != servers_) members_changed();
     note_failures([this] {
         for (const NodeId id : servers_) add_server(id);
     });
@@ -58,12 +61,15 @@ Cluster::~Cluster() {
 void Cluster::add_server(NodeId id) {
     raft::Settings raft = settings_.raft;
     raft.self = id;
-    raft.voters = servers_;
+    raft.voters = configuration().voters();
+    raft.learners = configuration().learners();
+    raft.spares = servers_ - configuration().members();
     raft.seed = settings_.seed;
-    const ReplicaSettings store{raft.reads};
+    const ReplicaSettings store{raft.reads, settings_.session_expiry};
     const auto program = [this, id, raft, store](sim::Machine& machine) {
         raft::Settings settings = raft;
         settings.incarnation = machine.incarnation();
+        settings.joins_after = joins_after_[id];
         auto replica =
             std::make_unique<Replica>(machine, settings_.consensus(settings), *this, store);
         replicas_[id.value] = replica.get();
@@ -92,10 +98,6 @@ void Cluster::step() {
     note_failures([this] { world_.step(); });
 }
 
-void Cluster::take_snapshot(NodeId node) {
-    world_.call_process(node, [&] { replicas_[node.value]->take_snapshot(); });
-}
-
 // -- Reports of servers ---------------------------------------------------------------------------
 
 void Cluster::on_observation(const raft::Observation& said) {
@@ -109,8 +111,12 @@ void Cluster::on_observation(const raft::Observation& said) {
     } else {
         views_.follow(said);
     }
-    if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader)
+    if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
+        last_led_ = std::max(last_led_, said.term);
+        if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
+    }
+    if (membership_.follow(said, view)) members_changed();
     safety_.observe(said, world_.now(), event);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
 }
@@ -179,6 +185,7 @@ void Cluster::on_stopped(NodeId node) {
     const ServerState before = view;
     view.went_down();
     emitter_.emit_change(node, before, view);
+    leases_.erase(node);
     safety_.crashed(node);
 }
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "kv/client.hpp"
+#include "kv/membership.hpp"
 #include "kv/operation_tracker.hpp"
 #include "kv/replica.hpp"
 #include "kv/server_view.hpp"
@@ -29,12 +30,15 @@ using ConsensusFactory =
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings);
 
 struct ClusterSettings {
-    std::uint32_t nodes = 5;    // voters n1.., 1..63
-    std::uint32_t clients = 1;  // c1.., 0..63
+    std::uint32_t nodes = 5;     // voters n1.., 1..63
+    std::uint32_t learners = 0;  // numbered after the voters
+    std::uint32_t spares = 0;    // numbered after the learners
+    std::uint32_t clients = 1;   // c1.., 0..63
     std::uint64_t seed = 1;
-    raft::Settings raft;       // `self`, `voters` and `seed` are filled in
-    ClientSettings client;     // `seed` and `servers` are filled in
-    sim::WorldSettings world;  // `seed`, `message_kinds`, and `rot_targets` are filled in
+    std::uint64_t session_expiry = 0;  // see Store
+    raft::Settings raft;               // the servers and `seed` are filled in
+    ClientSettings client;             // `seed` and `servers` are filled in
+    sim::WorldSettings world;          // `seed`, `message_kinds`, and `rot_targets` are filled in
     ConsensusFactory consensus = our_raft;
     // The files that servers find when they start for the first time. Only our own Raft reads them.
     std::map<NodeId, raft::SavedFiles> disks;
@@ -76,8 +80,16 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // messages and fired faults can change without it.
     std::uint64_t changes() const { return changes_; }
 
-    // REQUIRES: the server is up, and it isn't paused.
+    // -- Administration ---------------------------------------------------------------------------
+    // REQUIRES for these two: the server is up, and it isn't paused.
     void take_snapshot(NodeId node);
+    void ask(NodeId node, const raft::Input& request);
+    // Starts an empty server with the ID of one that has lost its disk, unless some leader could
+    // still count on the old one.
+    void replace(NodeId node);
+    // Calls `actor` after each election and each committed configuration. May be null.
+    void notify(sim::Actor* actor) { notified_ = actor; }
+    const ClusterSettings& settings() const { return settings_; }
 
     // -- Clients ----------------------------------------------------------------------------------
     // `ordinal` is 1 for c1.
@@ -90,7 +102,13 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::uint32_t add_probe_client();
 
     // -- Queries of conditions --------------------------------------------------------------------
-    NodeSet servers() const { return servers_; }
+    NodeSet servers() const { return servers_; }  // members or not
+    const Membership& membership() const { return membership_; }
+    // Returns the latest committed configuration.
+    const raft::Configuration& configuration() const {
+        return membership_.committed().configuration;
+    }
+    NodeSet running_members() const { return up() & configuration().members(); }
     NodeSet clients() const { return clients_; }
     NodeSet up() const;
     const ServerView& view(NodeId node) const { return views_[node]; }
@@ -104,7 +122,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool has_committed(NodeId node, std::string_view value) const;
     // Returns null while the node is down.
     const Store* store(NodeId node) const;
-    // Returns true if there is one leader, and all running servers have the same term, log, and
+    // Returns true if there is one leader, and all running members have the same term, log, and
     // state and have committed and applied everything.
     bool is_converged() const;
 
@@ -126,12 +144,20 @@ class Cluster final : public ReplicaListener, public ClientListener {
                     Store::Taken taken) override;
     void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
     void on_election_due(NodeId node, LocalTime due) override;
+    void on_lease(NodeId node, std::optional<LocalTime> end) override;
     void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 
   private:
+    struct Lease {
+        LocalTime end;
+        Time reported;
+    };
+
+    void report_lease(NodeId node, Time end);
+    void members_changed();
     void add_server(NodeId id);
     void add_client(NodeId id);
     void report_new_violations();
@@ -140,6 +166,11 @@ class Cluster final : public ReplicaListener, public ClientListener {
     NodeSet servers_;
     NodeSet clients_;
     ServerViews views_;
+    Membership membership_;
+    std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
+    std::map<NodeId, Lease> leases_;
+    raft::Term last_led_;  // the highest term that had a leader
+    sim::Actor* notified_ = nullptr;
     std::vector<Replica*> replicas_;  // by NodeId; null while down
     std::vector<Client*> client_of_;  // by NodeId
     OperationTracker operations_;

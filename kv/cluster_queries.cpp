@@ -50,20 +50,21 @@ const Store* Cluster::store(NodeId node) const {
 }
 
 bool Cluster::is_converged() const {
-    if (leader_count() != 1) return false;
-    const ServerView& model = view(*leader(servers_));
-    for (const NodeId id : up()) {
+    const std::optional<NodeId> leading = leader(configuration().voters());
+    if (!leading || membership_.is_changing()) return false;
+    const ServerView& model = view(*leading);
+    for (const NodeId id : running_members()) {
         const ServerView& other = view(id);
         const bool agrees = other.term == model.term && other.last == model.last &&
                             other.committed == other.last && other.applied == other.last &&
                             other.hash == model.hash;
-        if (!agrees) return false;
+        if (!agrees || (id != *leading && is_leader(id))) return false;
     }
     return true;
 }
 
 void Cluster::check_converged() {
-    safety_.converged(up(), world_.now(), emitter_.emit_converged());
+    safety_.converged(running_members(), world_.now(), emitter_.emit_converged());
     report_new_violations();
 }
 

@@ -27,7 +27,7 @@ void encode(const Command& command, Bytes& out) {
     to.u8(address(command.client));
     to.u8(static_cast<std::uint8_t>(command.kind));
     to.u32(command.attempt);
-    to.u64(command.sequence);
+    to.u64(command.sequence | std::uint64_t{command.session} << 32);
     for (const std::string_view text : {command.key, command.argument, command.expected})
         write_text(text, to);
 }
@@ -39,7 +39,8 @@ std::optional<Command> decode_command(ByteView bytes) {
     command.client = NodeId{reader.u8()};
     const std::uint8_t kind = reader.u8();
     command.attempt = reader.u32();
-    command.sequence = reader.u64();
+    command.sequence = reader.u32();
+    command.session = reader.u32();
     command.key = as_text(reader.blob());
     command.argument = as_text(reader.blob());
     command.expected = as_text(reader.blob());
@@ -79,7 +80,7 @@ std::optional<Reply> decode_reply(ByteView bytes) {
     const std::uint8_t has_value = reader.u8();
     const std::string_view value = as_text(reader.blob());
     if (!reader.ok() || !reader.at_end()) return std::nullopt;
-    if (status > static_cast<std::uint8_t>(ReplyStatus::refused)) return std::nullopt;
+    if (status > static_cast<std::uint8_t>(ReplyStatus::expired)) return std::nullopt;
     if (outcome > static_cast<std::uint8_t>(Outcome::not_done)) return std::nullopt;
     reply.status = static_cast<ReplyStatus>(status);
     reply.response.outcome = static_cast<Outcome>(outcome);

@@ -27,6 +27,7 @@ struct Command {
     std::string_view key;
     std::string_view argument;  // put, append, cas: the value to write
     std::string_view expected;  // cas: the expected value
+    std::uint32_t session = 0;  // 0: the client has none, which matters only if sessions expire
 };
 
 void encode(const Command& command, Bytes& out);
@@ -37,6 +38,9 @@ enum class ReplyStatus : std::uint8_t {
     done,     // executed; see `response`
     refused,  // not the leader, or another entry replaced the attempt's, and the attempt had no
               // effect on it
+    busy,     // the leader is overloaded, or hands over to another one; try again later
+    opened,   // not executed, because the client needs a session; `index` is the ID to use
+    expired,  // the session is gone, so nobody knows whether an earlier attempt was executed
 };
 
 // A replica's answer to one attempt.

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "kv/membership.hpp"
 #include "kv/operation_tracker.hpp"
 #include "kv/server_view.hpp"
 #include "kv/trace_schema.hpp"
@@ -61,6 +62,8 @@ std::optional<Observation> ObservationDecoder::observation(const sim::Record& ev
     said.token = raft::Token{event.b};
     said.role = static_cast<raft::Role>(event.label);
     said.detail = event.label;
+    if (said.kind == ObservationKind::configured)
+        said.configuration = parse_configuration(state_->trace.text_of(event.seq));
     state_->views.follow(said);
     return said;
 }
@@ -70,8 +73,8 @@ namespace {
 // Checks one trace, event by event.
 class OfflineJudge {
   public:
-    explicit OfflineJudge(const sim::Trace& trace)
-        : trace_(trace), decoder_(trace), safety_(servers_of(trace)) {
+    OfflineJudge(const sim::Trace& trace, const raft::Configuration& first)
+        : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
         safety_.findings().ignore({trace.known.begin(), trace.known.end()});
     }
 
@@ -90,15 +93,6 @@ class OfflineJudge {
     }
 
   private:
-    // Returns the voters, which are all nodes that ever started.
-    static NodeSet servers_of(const sim::Trace& trace) {
-        NodeSet servers;
-        for (const sim::Record& event : trace.records)
-            if (event.kind == static_cast<sim::Kind>(TraceKind::recovered) && is_node(event.node))
-                servers.insert(event.node);
-        return servers;
-    }
-
     void add(const sim::Record& event, std::string_view text) {
         if (const auto said = decoder_.observation(event)) {
             ++judgement_.observations;
@@ -120,7 +114,9 @@ class OfflineJudge {
         if (is(event, TraceKind::invoke)) add_call(event, text);
         if (is(event, TraceKind::proposed)) operation_in_.emplace(entry_of(event), event.op);
         if (is(event, TraceKind::result)) add_result(event, text);
-        if (is(event, TraceKind::converged)) safety_.converged(up_, event.time, event.seq);
+        if (is(event, TraceKind::converged))
+            safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
+                              event.seq);
     }
 
     static bool is(const sim::Record& event, TraceKind kind) {
@@ -193,7 +189,7 @@ class OfflineJudge {
 }  // namespace
 
 OfflineJudgement judge_offline(const sim::Trace& trace) {
-    return OfflineJudge(trace).judge();
+    return OfflineJudge(trace, configuration_at(trace, 0)).judge();
 }
 
 }  // namespace whitewater::kv

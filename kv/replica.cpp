@@ -14,8 +14,8 @@ namespace {
 
 constexpr auto log_file = static_cast<std::uint8_t>(raft::FileId::log);
 
-Store store_in(ByteView snapshot) {
-    std::optional<Store> store = Store::restore(snapshot);
+Store store_in(ByteView snapshot, const ReplicaSettings& settings) {
+    std::optional<Store> store = Store::restore(snapshot, settings.session_expiry);
     CHECK(store.has_value(), "a snapshot holds no store");
     return std::move(*store);
 }
@@ -27,7 +27,8 @@ Replica::Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consens
     : machine_(machine),
       consensus_(std::move(consensus)),
       listener_(listener),
-      settings_(settings) {}
+      settings_(settings),
+      store_(settings.session_expiry) {}
 
 Replica::~Replica() {
     listener_.on_stopped(machine_.id());
@@ -73,6 +74,10 @@ void Replica::execute_effects() {
     for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
+    if (effects_.lease_end != lease_end_ && !machine_.is_dying()) {
+        lease_end_ = effects_.lease_end;
+        listener_.on_lease(machine_.id(), lease_end_);
+    }
     for (const raft::FileWrite& write : effects_.writes) {
         const sim::WriteResult result = machine_.write(static_cast<std::uint8_t>(write.file),
                                                        write.offset, effects_.view(write.bytes));
@@ -98,12 +103,12 @@ void Replica::execute_effects() {
 void Replica::take_snapshot() {
     const Bytes state = store_.snapshot();
     listener_.on_snapshot(state.size());
-    step(raft::Compact{applied_, state, store_in(state).hash()});
+    step(raft::Compact{applied_, state, store_in(state, settings_).hash()});
 }
 
 // A snapshot doesn't say which entries it covers. So clients that wait for them must retry.
 void Replica::restore(const raft::Restore& snapshot) {
-    store_ = store_in(snapshot.state);
+    store_ = store_in(snapshot.state, settings_);
     applied_ = snapshot.last.index;
     pending_.clear();
     raft::Observation seen = observation(raft::ObservationKind::restored);

@@ -33,6 +33,8 @@ class ReplicaListener {
     // The replica starts an election at `due` on its clock if it hears nothing until then. Called
     // after the observations of each step. never(): no election timer is running, or it is unknown.
     virtual void on_election_due(NodeId node, LocalTime due) = 0;
+    // The lease of the replica now ends at another time on its clock, or it has none.
+    virtual void on_lease(NodeId, std::optional<LocalTime>) {}
     // The replica has written its store as this many bytes.
     virtual void on_snapshot(std::uint64_t) {}
     // The process has ended, because of a crash or at the end of the run.
@@ -41,6 +43,7 @@ class ReplicaListener {
 
 struct ReplicaSettings {
     raft::ReadMode reads = raft::ReadMode::index;
+    std::uint64_t session_expiry = 0;  // see Store
 };
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only
@@ -60,6 +63,8 @@ class Replica : public sim::Process {
 
     // Lets consensus replace the log that was applied so far by a snapshot of the store.
     void take_snapshot();
+    // Passes an input to consensus, and executes its effects. Administrators call this, too.
+    void step(const raft::Input& input);
 
     const Store& store() const { return store_; }
     raft::Index applied() const { return applied_; }
@@ -90,7 +95,6 @@ class Replica : public sim::Process {
         raft::Index at;            // serve the read once this index is applied
     };
 
-    void step(const raft::Input& input);
     void execute_effects();
     void restore(const raft::Restore& snapshot);
     void transmit();
@@ -117,6 +121,7 @@ class Replica : public sim::Process {
     ReplicaSettings settings_;
     Store store_;
     raft::Index applied_;
+    std::optional<LocalTime> lease_end_;
     raft::Effects effects_;
     HeldMessages held_;
     Fifo<Pending> pending_;  // by increasing index

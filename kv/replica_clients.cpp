@@ -31,6 +31,9 @@ void Replica::note_proposal(NodeId client, const Command& command) {
     const raft::Proposed& proposed = *effects_.proposed;
     if (proposed.answer == raft::Proposed::Answer::not_leader)
         return refuse(client, command.op, command.attempt, proposed.leader);
+    if (proposed.answer == raft::Proposed::Answer::busy)
+        return answer(client,
+                      {command.op, command.attempt, ReplyStatus::busy, {}, 0, 0, proposed.leader});
     if (proposed.answer == raft::Proposed::Answer::later) {
         std::erase_if(unplaced_, [&](const Unplaced& one) { return one.op == command.op; });
         unplaced_.push_back({{proposals_}, client, command.op, command.attempt});
@@ -69,6 +72,10 @@ Effect effect_of(Store::Taken taken) {
             return Effect::executed;
         case Store::Taken::duplicate:
             return Effect::duplicate;
+        case Store::Taken::opened:
+            return Effect::opened;
+        case Store::Taken::expired:
+            return Effect::expired;
         case Store::Taken::outdated:
             break;
     }
@@ -120,6 +127,8 @@ void Replica::answer_pending(const Store::Result& result) {
     reply.op = waiting.op;
     reply.attempt = waiting.attempt;
     reply.status = ReplyStatus::done;
+    if (result.taken == Store::Taken::opened) reply.status = ReplyStatus::opened;
+    if (result.taken == Store::Taken::expired) reply.status = ReplyStatus::expired;
     reply.response = result.response;
     reply.index = result.index;
     reply.entry_term = result.term;

@@ -98,6 +98,11 @@ void ServerView::follow(const Observation& said, const raft::TermRuns& applied_l
         case ObservationKind::ack_sent:
         case ObservationKind::read_confirmed:
         case ObservationKind::snapshot_taken:
+        case ObservationKind::configured:
+        case ObservationKind::transferring:
+        case ObservationKind::leased:
+        case ObservationKind::overloaded:
+        case ObservationKind::replaced:
         case ObservationKind::dropped:
         case ObservationKind::unreported:
             break;

@@ -31,6 +31,7 @@ Store::Session& Store::session_of(NodeId client) {
 
 const Store::Result& Store::apply(const Command& command, std::uint64_t index, std::uint64_t term) {
     Session& session = session_of(command.client);
+    if (session_expiry_ > 0 && !keep_alive(command, session, index)) return passing_;
     if (command.sequence < session.sequence) return passing_ = {Taken::outdated, {}, index, term};
     if (command.sequence == session.sequence) {
         session.result.taken = Taken::duplicate;
@@ -45,8 +46,32 @@ const Store::Result& Store::apply(const Command& command, std::uint64_t index, s
     return session.result;
 }
 
+void Store::expire_sessions(std::uint64_t index) {
+    for (Session& each : session_by_client_) {
+        if (index - each.used <= session_expiry_) continue;
+        hash_ ^= each.word;
+        each = {};
+    }
+}
+
+// Returns true if the command's session is open. Otherwise, passing_ is the result. A command can't
+// both open a session and be executed, because it may be the retry of one in an expired session.
+bool Store::keep_alive(const Command& command, Session& session, std::uint64_t index) {
+    expire_sessions(index);
+    if (command.session != 0 && command.session != session.id) {
+        passing_ = {Taken::expired, {}, index, 0};
+        return false;
+    }
+    if (session.id == 0) session.id = static_cast<std::uint32_t>(index);
+    session.used = index;
+    update_hash(command.client, session);
+    passing_ = {Taken::opened, {}, session.id, 0};
+    return command.session != 0;
+}
+
 void Store::update_hash(NodeId client, Session& session) {
-    const std::uint64_t word = session_word(client, session.sequence, session.result);
+    std::uint64_t word = session_word(client, session.sequence, session.result);
+    if (session.id != 0) word = mix(combine(combine(word, session.id), session.used));
     hash_ ^= session.word ^ word;
     session.word = word;
 }
@@ -112,12 +137,15 @@ Bytes Store::snapshot() const {
         to.u8(static_cast<std::uint8_t>(result.response.outcome));
         to.u8(result.response.value ? 1 : 0);
         if (result.response.value) to.blob(as_bytes(*result.response.value));
+        if (session_expiry_ == 0) continue;
+        to.u32(session.id);
+        to.u64(session.used);
     }
     return bytes;
 }
 
-std::optional<Store> Store::restore(ByteView snapshot) {
-    Store store;
+std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_expiry) {
+    Store store(session_expiry);
     Reader from(snapshot);
     for (std::uint64_t left = from.u64(); left > 0 && from.ok(); --left) {
         const std::string_view key = as_text(from.blob());
@@ -130,7 +158,11 @@ std::optional<Store> Store::restore(ByteView snapshot) {
         session.result.term = from.u64();
         session.result.response.outcome = static_cast<Outcome>(from.u8());
         if (from.u8() != 0) session.result.response.value = std::string(as_text(from.blob()));
-        if (session.sequence > 0) store.update_hash(client(ordinal), session);
+        if (session_expiry > 0) {
+            session.id = from.u32();
+            session.used = from.u64();
+        }
+        if (session.sequence > 0 || session.id != 0) store.update_hash(client(ordinal), session);
     }
     if (!from.ok()) return std::nullopt;
     return store;

@@ -15,11 +15,18 @@ namespace whitewater::kv {
 // Deterministic: the same commands in the same order lead to the same state, hash, and responses.
 class Store {
   public:
+    Store() = default;
+    // A session expires when this many log entries have passed without a command of its client; 0:
+    // never. Unlike a clock, the log is the same on every replica (§6.3).
+    explicit Store(std::uint64_t session_expiry) : session_expiry_(session_expiry) {}
+
     // How a session handled a command. It executes each one at most once (§6.3).
     enum class Taken : std::uint8_t {
         executed,
         duplicate,  // a retry of the session's last command: the response is repeated
         outdated,   // older than the session's last command: the client no longer waits for it
+        opened,     // it names no session, so it only opened one, whose ID is the result's index
+        expired,    // its session no longer exists
     };
 
     struct Result {
@@ -38,7 +45,7 @@ class Store {
     // Returns all keys, values, and sessions as bytes. Equal stores give equal bytes.
     Bytes snapshot() const;
     // Returns the store that gave these bytes; nullopt if they are malformed.
-    static std::optional<Store> restore(ByteView snapshot);
+    static std::optional<Store> restore(ByteView snapshot, std::uint64_t session_expiry = 0);
 
     // Returns a hash of all keys, values, and sessions, in O(1).
     std::uint64_t hash() const { return hash_; }
@@ -49,6 +56,8 @@ class Store {
         std::uint64_t sequence = 0;  // of its last command; clients count from 1
         Result result;               // of that command
         std::uint64_t word = 0;      // the session's part of the hash
+        std::uint32_t id = 0;        // if sessions expire: the index at which it was opened
+        std::uint64_t used = 0;      // and that of its last command
     };
 
     struct Held {
@@ -68,12 +77,15 @@ class Store {
     };
     using Values = std::map<std::string, Held, KeyOrder>;
 
+    void expire_sessions(std::uint64_t index);
+    bool keep_alive(const Command& command, Session& session, std::uint64_t index);
     void execute(const Command& command, Response& response);
     void set(Values::iterator found, std::string_view key, std::string_view value);
     void remove(Values::iterator found);
     void update_hash(NodeId client, Session& session);
     Session& session_of(NodeId client);
 
+    std::uint64_t session_expiry_ = 0;
     Values values_;
     std::vector<Session> session_by_client_;  // indexed by the client's address - 65
     Result passing_;                          // the last result that no session keeps

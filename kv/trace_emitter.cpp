@@ -39,6 +39,8 @@ sim::Seq TraceEmitter::emit(const Observation& said) {
     event.b = field_b(said);
     event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
                                                              : said.detail;
+    if (said.kind == ObservationKind::configured) [[unlikely]]
+        return world_.recorder().record(std::move(event), describe(said.configuration));
     return world_.recorder().record(std::move(event));
 }
 
@@ -103,6 +105,17 @@ sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId 
 
 sim::Seq TraceEmitter::emit_step(std::string_view text, int line) {
     return world_.recorder().record_from_line(record(TraceKind::step, nobody), text, line);
+}
+
+sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
+    sim::Record event = record(TraceKind::members, nobody);
+    event.term = committed.id.term.value;
+    event.a = committed.id.index.value;
+    return world_.recorder().record(std::move(event), describe(committed.configuration));
+}
+
+sim::Seq TraceEmitter::emit_request(std::string_view text) {
+    return world_.recorder().record(record(TraceKind::requested, nobody), text);
 }
 
 sim::Seq TraceEmitter::emit_converged() {

@@ -6,6 +6,7 @@
 #include "kv/client.hpp"
 #include "kv/server_view.hpp"
 #include "kv/trace_schema.hpp"
+#include "raft/configuration_log.hpp"
 #include "raft/observation.hpp"
 #include "sim/world.hpp"
 
@@ -29,6 +30,8 @@ class TraceEmitter {
     // Records that `node` appended an operation to its log as `entry`.
     sim::Seq emit_proposed(NodeId node, OperationId op, raft::EntryId entry);
     sim::Seq emit_step(std::string_view text, int line);
+    sim::Seq emit_members(const raft::ConfigurationEntry& committed);
+    sim::Seq emit_request(std::string_view text);
     sim::Seq emit_converged();
     sim::Seq emit_violation(std::string_view text);
 

@@ -64,6 +64,13 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(row(TraceKind::snapshot_taken, "snapshot_taken", "index", "state_hash"));
     kinds.push_back(row(TraceKind::snapshot_loaded, "snapshot_loaded", "index", "log_hash"));
     kinds.push_back(row(TraceKind::restored, "restored", "index", "state_hash"));
+    kinds.push_back(row(TraceKind::configured, "configured", "index"));
+    kinds.push_back(row(TraceKind::transferring, "transferring"));
+    kinds.push_back(row(TraceKind::leased, "leased", "", "until"));
+    kinds.push_back(row(TraceKind::overloaded, "overloaded"));
+    kinds.push_back(row(TraceKind::replaced, "replaced"));
+    kinds.push_back(row(TraceKind::members, "members", "index"));
+    kinds.push_back(row(TraceKind::requested, "requested"));
 }
 
 // Sets the words of a label list, and adds the list if it doesn't exist.
@@ -94,10 +101,11 @@ sim::Schema trace_schema() {
               {"malformed", "stale_term", "stale_reply", "not_a_member", "sticky", "rival_leader",
                "contradicts_commit"});
     set_words(schema, "entry", {"noop", "command", "configuration"});
-    set_words(schema, "effect", {"nothing", "executed", "duplicate", "outdated"});
+    set_words(schema, "effect",
+              {"nothing", "executed", "duplicate", "outdated", "opened", "expired"});
     set_words(schema, "evidence",
               {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
-               "votes_received", "acks_sent", "matches"});
+               "votes_received", "acks_sent", "matches", "configurations"});
     set_words(schema, "operation", {"get", "put", "delete", "append", "cas"});
     set_words(schema, "result",
               {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none",

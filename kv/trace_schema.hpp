@@ -44,6 +44,15 @@ enum class TraceKind : std::uint8_t {
     snapshot_taken,   // node, b = hash of the state
     snapshot_loaded,  // node, peer = sender (0: from disk), b = hash of the log
     restored,         // node, b = hash of the state
+    configured,       // node, text = the configuration that it uses, term and a = its entry
+    transferring,     // a leader, term, peer = its successor (0: it gives up)
+    leased,           // node, term, b = the time at which its lease ends (0: it has none)
+    overloaded,       // a leader, term
+    replaced,         // node
+    // No observations:
+    members,    // text = the committed configuration, term and a = its entry. Before the first one,
+                //   all servers are voters
+    requested,  // text = a request of the administrator, as a step: "remove n2 for 300ms"
 };
 
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the
@@ -56,13 +65,13 @@ constexpr TraceKind trace_kind(raft::ObservationKind kind) {
 constexpr std::optional<raft::ObservationKind> observation_kind(sim::Kind kind) {
     const auto own = static_cast<TraceKind>(kind);
     int number = static_cast<int>(kind) - static_cast<int>(TraceKind::recovered);
-    if (own >= TraceKind::unreported && own <= TraceKind::restored)
+    if (own >= TraceKind::unreported && own <= TraceKind::replaced)
         number -= static_cast<int>(TraceKind::unreported) - static_cast<int>(TraceKind::invoke);
     else if (number < 0 || own >= TraceKind::invoke)
         return std::nullopt;
     return static_cast<raft::ObservationKind>(number);
 }
-static_assert(trace_kind(raft::ObservationKind::restored) == TraceKind::restored);
+static_assert(trace_kind(raft::ObservationKind::replaced) == TraceKind::replaced);
 static_assert(trace_kind(raft::ObservationKind::dropped) == TraceKind::ignored);
 static_assert(trace_kind(raft::ObservationKind::applied) == TraceKind::applied);
 
@@ -72,6 +81,8 @@ enum class Effect : std::uint8_t {
     executed,   // its command was executed
     duplicate,  // skipped, as a retry of an executed command
     outdated,   // skipped, because its client has sent later commands
+    opened,     // it only opened a session for its client
+    expired,    // skipped, because its session has expired
 };
 
 // The fields of a server's state that a trace records as facts.

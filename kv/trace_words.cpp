@@ -132,4 +132,12 @@ std::optional<Response> response_of(ResultWord word, std::string_view text) {
     return std::nullopt;
 }
 
+NodeSet nodes_in(std::string_view text) {
+    const std::string words = " " + std::string(text) + " ";
+    NodeSet nodes;
+    for (const NodeId id : NodeSet::first(max_nodes))
+        if (words.find(" " + name_of(id) + " ") != std::string::npos) nodes.insert(id);
+    return nodes;
+}
+
 }  // namespace whitewater::kv

@@ -31,6 +31,9 @@ std::string word_of(std::string_view text);
 // The inverse of words_of(). Returns nullopt if the text isn't an operation.
 std::optional<Request> parse_request(std::string_view words);
 
+// Returns the servers whose names are words of the text.
+NodeSet nodes_in(std::string_view text);
+
 ResultWord word_for(OperationKind kind, const OperationResult& result);
 // Returns the response that the client received; nullopt for `refused` and `timeout`. `text` is the
 // text of the `result` event.

@@ -21,6 +21,8 @@ enum class Tag : std::uint32_t {
     append_stale_term,
     install_snapshot,
     install_snapshot_reply,
+    timeout_now,
+    request_vote_in_transfer,
 };
 
 constexpr std::size_t envelope_size = 4 + 4;  // checksum, tag
@@ -30,6 +32,7 @@ constexpr std::size_t words_of(Tag tag) {
     switch (tag) {
         case Tag::request_vote:
         case Tag::pre_vote:
+        case Tag::request_vote_in_transfer:
         case Tag::append_accepted:
             return 3;
         case Tag::vote_granted:
@@ -37,6 +40,7 @@ constexpr std::size_t words_of(Tag tag) {
         case Tag::pre_vote_granted:
         case Tag::pre_vote_refused:
         case Tag::append_stale_term:
+        case Tag::timeout_now:
             return 1;
         case Tag::append_entries:
         case Tag::append_conflict:
@@ -121,9 +125,10 @@ M& create(std::optional<Message>& message) {
 
 // Each of these functions reads one message. It returns false if a number is too large.
 
-bool request_vote(WordReader& from, VoteKind kind, std::optional<Message>& message) {
+bool request_vote(WordReader& from, Tag tag, std::optional<Message>& message) {
     auto& m = create<RequestVote>(message);
-    m.kind = kind;
+    m.kind = tag == Tag::pre_vote ? VoteKind::pre_vote : VoteKind::vote;
+    m.is_transfer = tag == Tag::request_vote_in_transfer;
     m.term = from.term();
     m.last = from.entry_id();
     return from.ok();
@@ -209,9 +214,9 @@ bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
     WordReader from(fields.data());
     switch (tag) {
         case Tag::request_vote:
-            return request_vote(from, VoteKind::vote, message);
+        case Tag::request_vote_in_transfer:
         case Tag::pre_vote:
-            return request_vote(from, VoteKind::pre_vote, message);
+            return request_vote(from, tag, message);
         case Tag::vote_granted:
             return request_vote_reply(from, VoteKind::vote, VoteAnswer::granted, message);
         case Tag::vote_refused:
@@ -232,6 +237,9 @@ bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
             return install_snapshot(from, fields.subspan(8 * words_of(tag)), message);
         case Tag::install_snapshot_reply:
             return install_snapshot_reply(from, message);
+        case Tag::timeout_now:
+            message = TimeoutNow{from.term()};
+            return from.ok();
     }
     return false;  // an unknown tag
 }
@@ -239,7 +247,8 @@ bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
 }  // namespace
 
 void encode(const RequestVote& m, Bytes& out) {
-    Envelope(out, m.kind == VoteKind::vote ? Tag::request_vote : Tag::pre_vote)
+    const Tag vote = m.is_transfer ? Tag::request_vote_in_transfer : Tag::request_vote;
+    Envelope(out, m.kind == VoteKind::vote ? vote : Tag::pre_vote)
         .words(m.term.value, m.last.term.value, m.last.index.value);
 }
 
@@ -278,6 +287,10 @@ void encode(const InstallSnapshot& m, Bytes& out) {
 void encode(const InstallSnapshotReply& m, Bytes& out) {
     Envelope(out, Tag::install_snapshot_reply)
         .words(m.term.value, m.read_round, m.snapshot, m.offset, m.received);
+}
+
+void encode(const TimeoutNow& m, Bytes& out) {
+    Envelope(out, Tag::timeout_now).words(m.term.value);
 }
 
 std::optional<Message> decode(ByteView bytes) {

@@ -21,6 +21,7 @@ void encode(const AppendEntries& m, Bytes& out);
 void encode(const AppendEntriesReply& m, Bytes& out);
 void encode(const InstallSnapshot& m, Bytes& out);
 void encode(const InstallSnapshotReply& m, Bytes& out);
+void encode(const TimeoutNow& m, Bytes& out);
 
 // Returns nullopt unless `bytes` are exactly one well-formed message. Checks the checksum, the
 // size, all tags and kinds, that terms never decrease within the entries or exceed the message's

@@ -7,6 +7,27 @@
 
 namespace whitewater::raft {
 
+namespace {
+
+// The first configuration is in the settings of every server, so it takes no bytes.
+Bytes metadata_with(const ConfigurationEntry& entry) {
+    Bytes bytes;
+    if (entry.id == EntryId{}) return bytes;
+    Writer to(bytes);
+    to.u64(entry.id.term.value);
+    to.u64(entry.id.index.value);
+    to.blob(entry.configuration.bytes());
+    return bytes;
+}
+
+ConfigurationEntry configuration_in(const Snapshot& snapshot, const Settings& settings) {
+    Reader from(snapshot.metadata());
+    const Configuration first(settings.voters, settings.learners);
+    return {{{from.u64()}, {from.u64()}}, Configuration::read(from.blob()).value_or(first)};
+}
+
+}  // namespace
+
 // -- Every server ---------------------------------------------------------------------------------
 
 bool Raft::wants_snapshot() const {
@@ -14,12 +35,14 @@ bool Raft::wants_snapshot() const {
     return settings_.snapshot_every > 0 && commit_.value - last.value >= settings_.snapshot_every;
 }
 
-// §5.1. Each server takes its snapshots by itself, and only of committed entries.
+// §5.1. Each server takes its snapshots by itself, and only of committed entries. So a snapshot
+// has the configuration at its index, which may not be the latest one.
 void Raft::take_snapshot(const Compact& request) {
     const Index index = request.applied;
     CHECK(index <= commit_, "a snapshot at index {}, which is not committed", index.value);
     if (index <= snapshot_.last().index) return;
-    snapshot_ = Snapshot(log_.id_at(index), log_.hash_at(index), request.state);
+    const Bytes metadata = metadata_with(configurations_.compact_up_to(index));
+    snapshot_ = Snapshot(log_.id_at(index), log_.hash_at(index), request.state, metadata);
     snapshot_changed_ = true;
     Observation& taken = observe(ObservationKind::snapshot_taken);
     taken.entry = snapshot_.last();
@@ -65,9 +88,8 @@ void Raft::send_chunk(Leader& leading, NodeId to, std::uint64_t size) {
 // These replies count for CheckQuorum and for reads, because a transfer can take long.
 void Raft::handle_install_snapshot_reply(NodeId from, const InstallSnapshotReply& m) {
     update_term(m.term);
-    if (drop_stale_reply(from, m.term)) return;
-    auto* leading = std::get_if<Leader>(&role_);
-    if (leading == nullptr) return drop(from, DropReason::stale_reply);
+    Leader* leading = accept_reply(from, m.term);
+    if (leading == nullptr) return;
     if (m.read_round > leading->round) return drop(from, DropReason::malformed);
 
     Progress& receiver = leading->followers[from.value];
@@ -126,6 +148,10 @@ void Raft::load_snapshot() {
     loaded.peer = leader();
     loaded.entry = snapshot_.last();
     loaded.hash = snapshot_.log_hash();
+
+    const ConfigurationEntry before = configurations_.latest();
+    configurations_ = ConfigurationLog(configuration_in(snapshot_, settings_));
+    if (configurations_.latest() != before) use_latest_configuration();
 }
 
 }  // namespace whitewater::raft

@@ -66,7 +66,17 @@ struct Compact {  // replace the log up to `applied` by this state, which is val
     ByteView state;
     std::uint64_t state_hash = 0;  // for the checkers
 };
-using Input = std::variant<DeadlinePassed, Packet, Synced, Propose, ReadRequest, Compact>;
+// These two get no answer. Repeat them until they have taken effect.
+struct ChangeMembers {  // take the next step towards this configuration, which isn't joint
+    enum class Method : std::uint8_t { single_server, joint };  // §4.1, §4.3
+    Configuration target;
+    Method method{};
+};
+struct TransferLeadership {
+    NodeId to;
+};
+using Input = std::variant<DeadlinePassed, Packet, Synced, Propose, ReadRequest, Compact,
+                           ChangeMembers, TransferLeadership>;
 
 // -- Outputs --------------------------------------------------------------------------------------
 
@@ -113,6 +123,7 @@ struct Proposed {
     enum class Answer : std::uint8_t {
         appended,
         not_leader,
+        busy,   // it leads, but takes no commands for the moment
         later,  // Effects::refused or Effects::applied will tell
     };
     Answer answer{};
@@ -174,8 +185,9 @@ struct Effects {
     // When the server starts an election if it hears nothing until then, for traces. never(): it
     // has no election timer, such as a leader, or it doesn't tell.
     LocalTime election_due = LocalTime::never();
-    bool wants_snapshot = false;  // step with Compact
-    bool halted = false;          // the disk has failed, and the server must stop
+    std::optional<LocalTime> lease_end;  // until then, it answers reads without asking anybody
+    bool wants_snapshot = false;         // step with Compact
+    bool halted = false;                 // the disk has failed, and the server must stop
 
     void clear();
     ByteView view(ByteRange range) const {

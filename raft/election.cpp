@@ -27,7 +27,7 @@ void Raft::become_pre_candidate() {
 
 // §3.4: "a follower increments its current term and transitions to candidate state. It then votes
 // for itself". persisted() counts this vote once it is durable.
-void Raft::become_candidate() {
+void Raft::become_candidate(Occasion occasion) {
     hard_state_ = {next(hard_state_.term), settings_.self};
     hard_state_changed_ = true;
     role_ = Candidate{{}, hard_state_token()};
@@ -37,22 +37,23 @@ void Raft::become_candidate() {
     timeouts_drawn_ = 0;
     draw_election_timeout();
     restart_election_timer();
-    request_votes(VoteKind::vote);
+    request_votes(VoteKind::vote, occasion);
 }
 
 // A candidate asks for votes only after its own vote is durable. If it crashed and forgot that
 // vote, it could vote for another candidate in the same term.
-void Raft::request_votes(VoteKind kind) {
+void Raft::request_votes(VoteKind kind, Occasion occasion) {
     const bool is_vote = kind == VoteKind::vote;
     const Term term = is_vote ? hard_state_.term : next(hard_state_.term);
     const Token after = is_vote ? hard_state_token() : Token{};
-    for (NodeId peer : peers_) send<RequestVote>(peer, after) = {kind, term, log_.last()};
+    for (NodeId peer : (peers_ & configuration().voters()))
+        send<RequestVote>(peer, after) = {kind, term, log_.last(), occasion == Occasion::transfer};
 }
 
 void Raft::count_pre_vote(NodeId voter) {
     NodeSet& votes = std::get<PreCandidate>(role_).votes;
     votes.insert(voter);
-    if (configuration_.is_met_by(votes)) become_candidate();
+    if (configuration().is_met_by(votes)) become_candidate();
 }
 
 void Raft::count_vote(NodeId voter) {
@@ -60,7 +61,7 @@ void Raft::count_vote(NodeId voter) {
     if (votes.contains(voter)) return;  // the network delivered it twice
     votes.insert(voter);
     observe(ObservationKind::vote_received).peer = voter;
-    if (configuration_.is_met_by(votes)) become_leader();
+    if (configuration().is_met_by(votes)) become_leader();
 }
 
 // §3.4. The new leader appends a no-op immediately. With it, the leader can commit entries of
@@ -68,12 +69,8 @@ void Raft::count_vote(NodeId voter) {
 // client.
 void Raft::become_leader() {
     Leader leading;
-    std::uint32_t slots = 0;
-    for (NodeId peer : peers_) slots = peer.value + 1;
-    leading.followers.resize(slots);
-    const Index first_to_send = next(log_.last().index);
-    for (NodeId peer : peers_)
-        leading.followers[peer.value] = Progress(first_to_send, now_, settings_.inflight);
+    add_followers(leading, peers_);
+    leading.lease = Lease(settings_);
     leading.heartbeat_due = peers_.is_empty() ? LocalTime::never() : now_ + settings_.heartbeat;
     role_ = std::move(leading);
     observe(ObservationKind::role_changed).peer = settings_.self;
@@ -102,8 +99,7 @@ void Raft::handle_request_vote_reply(NodeId from, const RequestVoteReply& m) {
 // -- The voter's side -----------------------------------------------------------------------------
 
 void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
-    if (m.term > hard_state_.term && hears_current_leader(from, m.kind))
-        return drop(from, DropReason::sticky);
+    if (ignores(from, m)) return drop(from, DropReason::sticky);
     if (m.kind == VoteKind::vote) update_term(m.term);
 
     if (!can_grant_vote(from, m)) {
@@ -134,6 +130,15 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
     promise(Promise::Kind::vote);
 }
 
+// A lease relies on more than §4.2.3: the server must stay silent even if it has restarted or heard
+// of a later term since.
+bool Raft::ignores(NodeId candidate, const RequestVote& m) const {
+    if (m.is_transfer) return false;
+    if (settings_.reads == ReadMode::lease && now_ - lease_granted_ < settings_.election_min)
+        return true;
+    return m.term > hard_state_.term && hears_current_leader(candidate, m.kind);
+}
+
 // §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of
 // hearing from a current leader, it does not update its term or grant its vote". The same holds for
 // pre-votes (§9.6).
@@ -152,8 +157,10 @@ bool Raft::hears_current_leader(NodeId candidate, VoteKind kind) const {
 // One vote per term, first come, first served (§3.4), and only for a candidate whose log is at
 // least as up to date as the voter's own (§3.6.1). A pre-vote usually asks about a later term, in
 // which the server can't have voted.
+//
+// Learners vote, too. They may have been promoted without knowing it.
 bool Raft::can_grant_vote(NodeId candidate, const RequestVote& m) const {
-    if (m.term < hard_state_.term) return false;
+    if (m.term < hard_state_.term || m.last < settings_.joins_after) return false;
     const bool has_vote_left =
         m.term > hard_state_.term || hard_state_.vote == nobody || hard_state_.vote == candidate;
     return has_vote_left && is_up_to_date(m.last, log_.last());

@@ -19,7 +19,8 @@ enum class VoteKind : std::uint8_t { vote, pre_vote };
 struct RequestVote {
     VoteKind kind{};
     Term term;
-    EntryId last;  // the last entry of the candidate's log
+    EntryId last;              // the last entry of the candidate's log
+    bool is_transfer = false;  // the leader asked for this election, so nobody ignores it (§4.2.3)
     friend bool operator==(const RequestVote&, const RequestVote&) = default;
 };
 
@@ -81,8 +82,13 @@ struct InstallSnapshotReply {
     friend bool operator==(const InstallSnapshotReply&, const InstallSnapshotReply&) = default;
 };
 
+// §3.10. The leader tells its successor to start an election at once.
+struct TimeoutNow {
+    Term term;
+};
+
 using Message = std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply,
-                             InstallSnapshot, InstallSnapshotReply>;
+                             InstallSnapshot, InstallSnapshotReply, TimeoutNow>;
 
 constexpr MessageKind kind_of(const RequestVote& m) {
     return m.kind == VoteKind::vote ? MessageKind::request_vote : MessageKind::pre_vote;
@@ -102,6 +108,9 @@ constexpr MessageKind kind_of(const InstallSnapshot&) {
 constexpr MessageKind kind_of(const InstallSnapshotReply&) {
     return MessageKind::install_snapshot_reply;
 }
+constexpr MessageKind kind_of(const TimeoutNow&) {
+    return MessageKind::timeout_now;
+}
 
 // Returns the last index that the message carries or is about; 0 if there is none.
 constexpr Index index_of(const RequestVote& m) {
@@ -120,6 +129,9 @@ constexpr Index index_of(const InstallSnapshot& m) {
     return m.last.index;
 }
 constexpr Index index_of(const InstallSnapshotReply&) {
+    return {};
+}
+constexpr Index index_of(const TimeoutNow&) {
     return {};
 }
 

@@ -43,6 +43,16 @@ const char* name_of(ObservationKind kind) {
             return "snapshot_loaded";
         case ObservationKind::restored:
             return "restored";
+        case ObservationKind::configured:
+            return "configured";
+        case ObservationKind::transferring:
+            return "transferring";
+        case ObservationKind::leased:
+            return "leased";
+        case ObservationKind::overloaded:
+            return "overloaded";
+        case ObservationKind::replaced:
+            return "replaced";
         case ObservationKind::unreported:
             return "unreported";
     }

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "raft/configuration.hpp"
 #include "raft/types.hpp"
 
 namespace whitewater::raft {
@@ -34,6 +35,12 @@ enum class ObservationKind : std::uint8_t {
     snapshot_loaded,  // a snapshot is now the whole log, and committed: entry = its last, hash = of
                       //   the log up to it, peer = the leader that sent it (nobody: from disk)
     restored,         // the state machine was replaced by a snapshot: entry, hash = of the state
+    configured,    // the server now uses `configuration`, which is from `entry`. After `recovered`,
+                   //   it uses the first one of the cluster
+    transferring,  // a leader hands over to peer (nobody: it has given up); term
+    leased,        // its lease ends at the true time `hash`, in microseconds (0: it has none); term
+    overloaded,    // a leader refused a command, because too much is uncommitted; term
+    replaced,      // a new server with an empty disk takes this ID
 };
 
 // The information about a server that checks need. Our own Raft reports everything. Of other
@@ -50,8 +57,9 @@ enum class Evidence : std::uint8_t {
     votes_received,  // vote_received
     acks_sent,       // ack_sent
     matches,         // match_advanced
+    configurations,  // configured, as soon as an entry is appended
 };
-inline constexpr std::size_t evidence_count = 11;
+inline constexpr std::size_t evidence_count = 12;
 
 enum class DropReason : std::uint8_t {
     malformed,
@@ -73,12 +81,13 @@ struct Observation {
     EntryId entry;
     std::uint64_t hash = 0;  // of the log up to an entry, or of the state machine
     Token token;
+    Configuration configuration{};
 };
 
 // Returns true if the observation is about the term of its entry, and not that of the server.
 constexpr bool is_about_entry(ObservationKind kind) {
     return kind == ObservationKind::appended || kind == ObservationKind::applied ||
-           kind >= ObservationKind::snapshot_taken;
+           (kind >= ObservationKind::snapshot_taken && kind <= ObservationKind::configured);
 }
 
 const char* name_of(ObservationKind kind);

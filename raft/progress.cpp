@@ -5,13 +5,13 @@
 
 namespace whitewater::raft {
 
-void Progress::sent(Index last) {
+void Progress::sent(Index last, std::uint64_t bytes) {
     if (state_ != State::replicating) {
         probe_sent_ = true;
         return;  // next_ moves with the reply
     }
     if (last < next_) return;  // a heartbeat
-    inflight_.sent(last);
+    inflight_.sent(last, bytes);
     next_ = raft::next(last);
 }
 

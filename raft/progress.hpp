@@ -2,49 +2,69 @@
 #pragma once
 
 #include <cstdint>
-#include <vector>
+#include <optional>
 
 #include "raft/message.hpp"
 #include "raft/types.hpp"
+#include "sim/base/fifo.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater::raft {
 
-// The AppendEntries messages in flight: those that carry entries and have no reply yet. Each is
-// stored as the last index that it carries. The window is bounded, so that a slow follower is not
-// flooded.
+// The AppendEntries messages in flight: those that carry entries and have no reply yet. The window
+// is bounded by count and by bytes, so that a slow follower is not flooded. The last message may
+// exceed the bytes, or a large entry could never leave.
 class InflightWindow {
   public:
     InflightWindow() = default;
-    // REQUIRES: capacity > 0.
-    explicit InflightWindow(std::uint32_t capacity) : last_(capacity) {}
+    // REQUIRES: both are at least 1.
+    explicit InflightWindow(std::uint32_t max_count, std::uint64_t max_bytes = UINT64_MAX)
+        : max_count_(max_count), max_bytes_(max_bytes) {}
 
-    bool is_full() const { return count_ == last_.size(); }
-    std::size_t size() const { return count_; }
+    bool is_full() const { return size() >= max_count_ || bytes_ >= max_bytes_; }
+    std::size_t size() const { return messages_.size(); }
     // REQUIRES: !is_full(), and `last` is larger than in all earlier calls since clear().
-    void sent(Index last) {
-        last_[in_ring(oldest_ + count_)] = last;
-        ++count_;
+    void sent(Index last, std::uint64_t bytes) {
+        messages_.push_back({last, bytes});
+        bytes_ += bytes;
     }
     // Removes all messages up to `match`. One reply also confirms the messages before it, so lost
     // replies leave nothing behind in the window.
     void answered(Index match) {
-        while (count_ > 0 && last_[oldest_] <= match) {
-            oldest_ = in_ring(oldest_ + 1);
-            --count_;
-        }
+        for (; !messages_.empty() && messages_.front().last <= match; messages_.pop_front())
+            bytes_ -= messages_.front().bytes;
     }
-    void clear() { count_ = 0; }
+    void clear() { answered({number_limit}); }
 
   private:
-    // REQUIRES: place < 2 * last_.size().
-    std::size_t in_ring(std::size_t place) const {
-        return place < last_.size() ? place : place - last_.size();
-    }
+    struct Sent {
+        Index last;
+        std::uint64_t bytes = 0;
+    };
+    Fifo<Sent> messages_;
+    std::uint64_t bytes_ = 0;
+    std::uint32_t max_count_ = 0;
+    std::uint64_t max_bytes_ = 0;
+};
 
-    std::vector<Index> last_;  // a ring buffer
-    std::size_t oldest_ = 0;
-    std::size_t count_ = 0;
+// Measures how far a learner is behind, in rounds (§4.2.1, Figure 4.5). A round ends when the
+// learner has everything that the leader had when the round began.
+class CatchUp {
+  public:
+    // Records a reply. `last` is the end of the leader's log.
+    void answered(Index match, Index last, LocalTime now) {
+        if (match < goal_) return;
+        has_all_of_ = match == last ? now : began_;
+        began_ = now;
+        goal_ = last;
+    }
+    // Returns true if the learner is known to have all that the leader had at `time`.
+    bool has_reached(LocalTime time) const { return has_all_of_ >= time; }
+
+  private:
+    Index goal_;
+    std::optional<LocalTime> began_;
+    std::optional<LocalTime> has_all_of_;
 };
 
 // The state of one follower, as its leader sees it.
@@ -62,8 +82,8 @@ class Progress {
 
     Progress() = default;
     // Starts with a new leader that was elected at `elected` and whose log ends before `next`.
-    Progress(Index next, LocalTime elected, std::uint32_t inflight)
-        : next_(next), heard_(elected), inflight_(inflight) {}
+    Progress(Index next, LocalTime elected, InflightWindow inflight)
+        : next_(next), heard_(elected), inflight_(std::move(inflight)) {}
 
     Index match() const { return match_; }  // the follower has the leader's log up to here, on disk
     Index next() const { return next_; }    // the next entry to send
@@ -79,7 +99,7 @@ class Progress {
     void allow_probe() { probe_sent_ = false; }
 
     // Records a sent message whose last entry is at `last`; next() - 1 if it has no entries.
-    void sent(Index last);
+    void sent(Index last, std::uint64_t bytes = 0);
 
     // Records a reply of any kind, which arrived at `now` and answers read round `round`.
     void answered(LocalTime now, std::uint64_t round);
@@ -104,7 +124,13 @@ class Progress {
     void received(const InstallSnapshotReply& reply);
 
     // Moves the remembered times back, because the clock was set back by `by`.
-    void rewind(Duration by) { heard_ = heard_ - by; }
+    void rewind(Duration by) {
+        heard_ = heard_ - by;
+        catch_up_ = {};
+    }
+
+    CatchUp& catch_up() { return catch_up_; }
+    const CatchUp& catch_up() const { return catch_up_; }
 
   private:
     Index match_;
@@ -117,6 +143,7 @@ class Progress {
     InflightWindow inflight_;
     Snapshot snapshot_;  // empty in the other states
     std::uint64_t offset_ = 0;
+    CatchUp catch_up_;  // only of learners
 };
 
 }  // namespace whitewater::raft

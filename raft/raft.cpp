@@ -13,12 +13,13 @@ namespace whitewater::raft {
 
 Raft::Raft(const Settings& settings, HardState hard_state, Log log)
     : settings_(settings),
-      configuration_(settings.voters),
-      peers_(settings.voters - NodeSet::of(settings.self)),
+      configurations_({{}, Configuration(settings.voters, settings.learners)}),
+      peers_(configuration().members() - NodeSet::of(settings.self)),
       hard_state_(hard_state),
       log_(std::move(log)),
       durability_(log_.last().index),
       commit_(log_.base().index) {
+    CHECK(!settings.voters.is_empty(), "a cluster needs a voter");
     CHECK(settings.batch > 0 && settings.inflight > 0, "batch and inflight must be at least 1");
 }
 
@@ -31,17 +32,15 @@ void Raft::start(LocalTime now, Output& out) {
     out.clear();
     out_ = &out;
     now_ = now;
+    lease_granted_ = now;
     Observation& recovered = observe(ObservationKind::recovered);
     recovered.peer = hard_state_.vote;
     recovered.entry = log_.last();
     recovered.hash = log_.hash_at(log_.last().index);
     if (snapshot_.last().index > Index{}) load_snapshot();
-    for (Index i = next(log_.base().index); i <= log_.last().index; i = next(i)) {
-        Observation& appended = observe(ObservationKind::appended);
-        appended.entry = log_.id_at(i);
-        appended.hash = log_.hash_at(i);
-        appended.detail = static_cast<std::uint8_t>(log_.at(i).kind);
-    }
+    for (Index i = next(log_.base().index); i <= log_.last().index; i = next(i))
+        note_entry(log_.id_at(i), log_.at(i));
+    if (settings_.learners.contains(settings_.self)) use_latest_configuration();
     draw_election_timeout();
     restart_election_timer();
 }
@@ -57,13 +56,17 @@ void Raft::step(LocalTime now, const Event& event, Output& out) {
                    [this](const Propose& p) { client_request(p.command); },
                    [this](const ReadRequest& r) { read_request(r.id); },
                    [this](const Compact& c) { take_snapshot(c); },
+                   [this](const ChangeMembers& c) { change_members(c); },
+                   [this](const TransferLeadership& t) { transfer_leadership(t.to); },
                },
                event);
     persist();
 }
 
+// §4.1: servers process requests "without consulting their current configurations". The sender may
+// have a newer one.
 void Raft::receive(NodeId from, const Message& message) {
-    if (!peers_.contains(from)) return drop(from, DropReason::not_a_member);
+    if (!is_node(from) || from == settings_.self) return drop(from, DropReason::not_a_member);
     std::visit(Overloaded{
                    [&](const RequestVote& m) { handle_request_vote_request(from, m); },
                    [&](const RequestVoteReply& m) { handle_request_vote_reply(from, m); },
@@ -71,6 +74,7 @@ void Raft::receive(NodeId from, const Message& message) {
                    [&](const AppendEntriesReply& m) { handle_append_entries_reply(from, m); },
                    [&](const InstallSnapshot& m) { handle_install_snapshot_request(from, m); },
                    [&](const InstallSnapshotReply& m) { handle_install_snapshot_reply(from, m); },
+                   [&](const TimeoutNow& m) { handle_timeout_now(from, m); },
                },
                message);
 }
@@ -98,6 +102,16 @@ bool Raft::drop_stale_reply(NodeId from, Term term) {
     if (term >= hard_state_.term) return false;
     drop(from, DropReason::stale_reply);
     return true;
+}
+
+// Returns the role if the server leads this term, and the sender is its follower. A follower may
+// have replaced the entries that it acknowledged in an earlier term.
+Leader* Raft::accept_reply(NodeId from, Term term) {
+    if (drop_stale_reply(from, term)) return nullptr;
+    auto* leading = std::get_if<Leader>(&role_);
+    if (leading != nullptr && peers_.contains(from)) return leading;
+    drop(from, DropReason::stale_reply);
+    return nullptr;
 }
 
 // Becomes a follower in the current term. A running election timer keeps running.
@@ -137,11 +151,19 @@ void Raft::persisted(Token token) {
 EntryId Raft::append_to_log(const Entry& entry) {
     const EntryId id = log_.append(entry);
     if (appended_from_ == Index{}) appended_from_ = id.index;
+    note_entry(id, entry);
+    return id;
+}
+
+// §4.1: a configuration takes effect as soon as it is in the log.
+void Raft::note_entry(EntryId id, const Entry& entry) {
     Observation& appended = observe(ObservationKind::appended);
     appended.entry = id;
     appended.hash = log_.hash_at(id.index);
     appended.detail = static_cast<std::uint8_t>(entry.kind);
-    return id;
+    if (entry.kind != EntryKind::configuration) return;
+    configurations_.append({id, Configuration::read(entry.command).value_or(configuration())});
+    use_latest_configuration();
 }
 
 void Raft::truncate_log_from(Index first) {
@@ -149,6 +171,9 @@ void Raft::truncate_log_from(Index first) {
     observe(ObservationKind::truncated).entry = log_.id_at(first);
     log_.truncate_from(first);
     durability_.truncate_from(first);
+    if (configurations_.latest().id.index < first) return;
+    configurations_.truncate_from(first);
+    use_latest_configuration();
 }
 
 // Moves the commit index forward; it never goes back.
@@ -197,7 +222,9 @@ void Raft::set_clock(LocalTime now) {
         const bool has_heartbeat = leading != nullptr && !peers_.is_empty();
         const LocalTime before = has_heartbeat ? std::max(now_, leading->heartbeat_due) : now_;
         const Duration by = before - now;
-        if (election_due_ != LocalTime::never()) election_due_ = election_due_ - by;
+        election_due_ = election_due_ - by;
+        lease_granted_ = lease_granted_ - by;
+        if (leading != nullptr) leading->lease.interrupt();
         if (auto* following = std::get_if<Follower>(&role_))
             following->heard = following->heard - by;
         if (has_heartbeat) {
@@ -217,10 +244,9 @@ void Raft::set_clock(LocalTime now) {
 //     handle_request_vote_request      it granted its vote; being asked is not enough
 //     accept_leader                    the current leader is alive
 //
-// A new term brings a new timeout but doesn't restart the timer. A server that is not a voter never
-// starts an election (§4.2.1).
+// A new term brings a new timeout but doesn't restart the timer.
 void Raft::restart_election_timer() {
-    if (configuration_.voters().contains(settings_.self)) election_due_ = now_ + election_timeout_;
+    election_due_ = now_ + election_timeout_;
 }
 
 // Draws a random timeout, so that split votes are rare and don't repeat (§3.4). The draw depends on
@@ -242,12 +268,14 @@ Token Raft::hard_state_token() const {
 
 LocalTime Raft::deadline() const {
     const auto* leading = std::get_if<Leader>(&role_);
-    return leading != nullptr ? leading->heartbeat_due : election_due_;
+    if (leading != nullptr) return leading->heartbeat_due;
+    return may_stand() ? election_due_ : LocalTime::never();
 }
 
 Role Raft::role() const {
     constexpr std::array names = {Role::follower, Role::pre_candidate, Role::candidate,
                                   Role::leader};
+    if (is_learner_ && std::holds_alternative<Follower>(role_)) return Role::learner;
     return names[role_.index()];  // in the order of the variant
 }
 

@@ -5,12 +5,12 @@
 #include <variant>
 #include <vector>
 
-#include "raft/configuration.hpp"
+#include "raft/configuration_log.hpp"
 #include "raft/durability.hpp"
 #include "raft/log.hpp"
 #include "raft/message.hpp"
 #include "raft/output.hpp"
-#include "raft/progress.hpp"
+#include "raft/roles.hpp"
 
 namespace whitewater::raft {
 
@@ -23,44 +23,8 @@ struct Received {
 struct Persisted {
     Token token;
 };
-using Event = std::variant<DeadlinePassed, Received, Persisted, Propose, ReadRequest, Compact>;
-
-// -- Roles: each holds only the data that it needs ------------------------------------------------
-
-struct Follower {
-    NodeId leader;    // nobody: the leader of this term is still unknown
-    LocalTime heard;  // the time of the leader's last message; meaningless without a leader
-};
-
-// Asks whether it could win an election before it starts one (§9.6).
-struct PreCandidate {
-    NodeSet votes;  // a set, so that a vote that arrives twice counts once
-};
-
-struct Candidate {
-    NodeSet votes;
-    Token own_vote;  // the candidate's own vote counts only after this write is durable
-};
-
-// A read that waits until a majority has confirmed that this server was still the leader when the
-// read arrived.
-struct PendingRead {
-    ReadId id;
-    Index index;              // must be committed and applied before the read is served
-    std::uint64_t round = 0;  // the first round whose messages were all sent after the read arrived
-};
-
-struct Leader {
-    std::vector<Progress> followers;  // indexed by NodeId::value; slots of other nodes are unused
-    Index first_own;                  // the no-op that the leader appended when it was elected
-    LocalTime heartbeat_due;
-    std::vector<PendingRead> reads;  // oldest first; rounds and indexes never decrease
-    // The current read round. Messages carry it, and replies return it. A server leads a term at
-    // most once and rounds only count up, so (term, round) is unique.
-    std::uint64_t round = 0;
-};
-
-// -- The core -------------------------------------------------------------------------------------
+using Event = std::variant<DeadlinePassed, Received, Persisted, Propose, ReadRequest, Compact,
+                           ChangeMembers, TransferLeadership>;
 
 // Section and figure numbers, such as §3.4, refer to Ongaro's dissertation, "Consensus: Bridging
 // Theory and Practice" (https://github.com/ongardie/dissertation), not to the shorter paper.
@@ -74,9 +38,6 @@ struct Leader {
 // Persist before you send (§3.8): a message that grants a vote or acknowledges entries names the
 // write that makes this durable, and leaves only after that write. AppendEntries requests promise
 // nothing. They leave at once, while the leader writes to its own disk (§10.2.1).
-//
-// Not supported yet: membership changes and lease reads. With ReadMode::lease, the core
-// uses ReadIndex.
 class Raft {
   public:
     // Starts from what the disk held. REQUIRES: settings.batch > 0, settings.inflight > 0,
@@ -106,6 +67,10 @@ class Raft {
     const PartialSnapshot& partial_snapshot() const { return partial_; }
     bool wants_snapshot() const;       // true: step() wants a Compact event
     std::uint64_t read_round() const;  // 0 unless this server leads
+    // Returns the latest configuration in the log, committed or not (§4.1).
+    const Configuration& configuration() const { return configurations_.latest().configuration; }
+    const ConfigurationLog& configurations() const { return configurations_; }
+    std::optional<LocalTime> lease_end() const;
     // Returns what this leader knows about a follower; null if this server isn't the leader.
     const Progress* progress(NodeId follower) const;
 
@@ -114,10 +79,12 @@ class Raft {
     void receive(NodeId from, const Message& message);
     void update_term(Term term);
     bool drop_stale_reply(NodeId from, Term term);
+    Leader* accept_reply(NodeId from, Term term);
     void become_follower(NodeId leader);
     void deadline_passed();
     void persisted(Token token);
     EntryId append_to_log(const Entry& entry);
+    void note_entry(EntryId id, const Entry& entry);
     void truncate_log_from(Index first);
     void commit_up_to(Index index);
     void persist();
@@ -144,18 +111,22 @@ class Raft {
     // election.cpp: §3.4, §3.6.1, §4.2.3, §9.6
     void timeout();
     void become_pre_candidate();
-    void become_candidate();
-    void request_votes(VoteKind kind);
+    enum class Occasion : std::uint8_t { timeout, transfer };
+    void become_candidate(Occasion occasion = Occasion::timeout);
+    void request_votes(VoteKind kind, Occasion occasion = Occasion::timeout);
     void count_pre_vote(NodeId voter);
     void count_vote(NodeId voter);
     void become_leader();
     void handle_request_vote_request(NodeId from, const RequestVote& m);
     void handle_request_vote_reply(NodeId from, const RequestVoteReply& m);
+    bool ignores(NodeId candidate, const RequestVote& m) const;
     bool hears_current_leader(NodeId candidate, VoteKind kind) const;
     bool can_grant_vote(NodeId candidate, const RequestVote& m) const;
 
     // replication.cpp: §3.5, §3.6.2, §6.2, §10.2.1
     void client_request(ByteView command);
+    bool refuses_commands(const Leader& leading);
+    void add_followers(Leader& leading, NodeSet added);
     void replicate(Leader& leading, NodeId to);
     void append_entries(Leader& leading, NodeId to, EntryBatch entries);
     void heartbeat(Leader& leading);
@@ -170,11 +141,12 @@ class Raft {
     Index append_new_entries(const AppendEntries& m);
     Token ack_token(Index match) const;
     void handle_append_entries_reply(NodeId from, const AppendEntriesReply& m);
-    void match_advanced(const Leader& leading, NodeId follower);
+    void match_advanced(Leader& leading, NodeId follower);
     Index next_index_after(const AppendEntriesReply& conflict) const;
 
     // reads.cpp: §6.4
     void read_request(ReadId id);
+    void next_round(Leader& leading) const;
     void start_round(Leader& leading);
     void confirm_reads(Leader& leading);
     std::uint64_t confirmed_round(const Leader& leading) const;
@@ -191,9 +163,26 @@ class Raft {
     void install(const Snapshot& snapshot);
     void load_snapshot();
 
+    // membership.cpp: §4
+    void change_members(const ChangeMembers& request);
+    bool is_settled(const Leader& leading) const;
+    bool have_caught_up(const Leader& leading, NodeSet learners) const;
+    void append_configuration(Leader& leading, const Configuration& next);
+    void leave_joint_configuration(Leader& leading);
+    void retire(Leader& leading);
+    void use_latest_configuration();
+    bool may_stand() const;
+
+    // transfer.cpp: §3.10
+    void transfer_leadership(NodeId to);
+    void hand_over(Leader& leading);
+    void limit_transfer(Leader& leading);
+    void handle_timeout_now(NodeId from, const TimeoutNow& m);
+
     Settings settings_;
-    Configuration configuration_;
-    NodeSet peers_;  // the other voters
+    ConfigurationLog configurations_;
+    NodeSet peers_;  // the other members
+    bool is_learner_ = false;
 
     HardState hard_state_;
     Log log_;
@@ -205,8 +194,9 @@ class Raft {
 
     LocalTime now_;
     LocalTime election_due_ = LocalTime::never();  // unused by leaders
-    Duration election_timeout_;                    // the current random timeout
-    std::uint64_t timeouts_drawn_ = 0;             // in this term
+    LocalTime lease_granted_;           // when it last heard from any leader, or may have
+    Duration election_timeout_;         // the current random timeout
+    std::uint64_t timeouts_drawn_ = 0;  // in this term
 
     // The changes of this step; persist() turns it into one write.
     bool hard_state_changed_ = false;

@@ -1,4 +1,4 @@
-// ReadIndex (§6.4): reads without a log entry. The leader first confirms that it still leads.
+// Reads without a log entry (§6.4). The leader confirms that it still leads, unless it has a lease.
 #include <algorithm>
 
 #include "raft/raft.hpp"
@@ -6,7 +6,7 @@
 
 namespace whitewater::raft {
 
-// §6.4, in three steps:
+// ReadIndex, in three steps:
 //
 // 1. The read gets the commit index at its arrival, but at least the index of the leader's first
 //    entry, its no-op: before that is committed, a new leader doesn't know what else is.
@@ -25,6 +25,7 @@ void Raft::read_request(ReadId id) {
         return;
     }
     if (settings_.reads == ReadMode::local) return answer_read(id, commit_);
+    if (now_ < lease_end()) return answer_read(id, commit_);
 
     const Index read_index = std::max(commit_, leading->first_own);
     leading->reads.push_back({id, read_index, leading->round + 1});
@@ -36,8 +37,19 @@ std::uint64_t Raft::read_round() const {
     return leading != nullptr ? leading->round : 0;
 }
 
+// A lease replaces step 2, but not step 1.
+std::optional<LocalTime> Raft::lease_end() const {
+    const auto* leading = std::get_if<Leader>(&role_);
+    if (leading == nullptr || commit_ < leading->first_own) return std::nullopt;
+    return leading->lease.end();
+}
+
+void Raft::next_round(Leader& leading) const {
+    leading.lease.sent(++leading.round, now_);
+}
+
 void Raft::start_round(Leader& leading) {
-    ++leading.round;
+    next_round(leading);
     for (NodeId peer : peers_) {
         if (leading.followers[peer.value].state() == Progress::State::snapshot)
             send_chunk(leading, peer, 0);
@@ -48,7 +60,7 @@ void Raft::start_round(Leader& leading) {
 
 // Returns the newest round that a majority has answered.
 std::uint64_t Raft::confirmed_round(const Leader& leading) const {
-    return configuration_.reached([&](NodeId voter) {
+    return configuration().reached([&](NodeId voter) {
         return voter == settings_.self ? leading.round
                                        : leading.followers[voter.value].round_acked();
     });
@@ -57,12 +69,14 @@ std::uint64_t Raft::confirmed_round(const Leader& leading) const {
 // Answers the reads whose round is confirmed. Starts the next round if reads wait for it and no
 // other round is in progress.
 void Raft::confirm_reads(Leader& leading) {
-    if (leading.reads.empty()) return;
+    if (leading.reads.empty() && !leading.lease.is_wanted()) return;
     std::uint64_t confirmed = confirmed_round(leading);
-    if (leading.reads.back().round > leading.round && confirmed == leading.round) {
+    const bool needs_round = !leading.reads.empty() && leading.reads.back().round > leading.round;
+    if (needs_round && confirmed == leading.round) {
         start_round(leading);
         confirmed = confirmed_round(leading);  // a leader without peers confirms its own round
     }
+    leading.lease.confirmed(confirmed);
     auto read = leading.reads.begin();
     for (; read != leading.reads.end(); ++read) {
         if (read->round > confirmed || read->index > commit_) break;

@@ -16,12 +16,35 @@ void Raft::client_request(ByteView command) {
         out_->proposed = Proposed{Proposed::Answer::not_leader, {}, leader()};
         return;
     }
+    if (refuses_commands(*leading)) {
+        out_->proposed = Proposed{Proposed::Answer::busy, {}, settings_.self};
+        return;
+    }
     const EntryId id = append_to_log({hard_state_.term, EntryKind::command, command});
     out_->proposed = Proposed{Proposed::Answer::appended, id, settings_.self};
     // If reads wait for the next round, these messages can start it: they leave after the reads
     // arrived.
-    if (!leading->reads.empty() && leading->reads.back().round > leading->round) ++leading->round;
+    if (!leading->reads.empty() && leading->reads.back().round > leading->round)
+        next_round(*leading);
     for (NodeId peer : peers_) replicate(*leading, peer);
+}
+
+// During a transfer, the successor must be able to catch up (§3.10). And a leader that can't commit
+// must not fill its memory. Its no-op and its configurations are exempt, because they may end that.
+bool Raft::refuses_commands(const Leader& leading) {
+    if (leading.transfer) return true;
+    if (log_.last().index.value - commit_.value < settings_.uncommitted) return false;
+    observe(ObservationKind::overloaded);
+    return true;
+}
+
+// Call it just before an entry is appended, which will be their first probe.
+void Raft::add_followers(Leader& leading, NodeSet added) {
+    const InflightWindow window(settings_.inflight, settings_.inflight_bytes);
+    for (NodeId peer : added) {
+        while (leading.followers.size() <= peer.value) leading.followers.emplace_back();
+        leading.followers[peer.value] = Progress(next(log_.last().index), now_, window);
+    }
 }
 
 // Sends entries as long as the follower's window has room, or else a chunk of a snapshot.
@@ -47,7 +70,7 @@ void Raft::append_entries(Leader& leading, NodeId to, EntryBatch entries) {
     m.commit = commit_;  // even if the follower has fewer entries: it compares with its own log
     m.read_round = leading.round;
     m.entries = entries;
-    follower.sent({prev.value + entries.count});
+    follower.sent({prev.value + entries.count}, entries.bytes.size());
 }
 
 // §3.4: heartbeats keep followers from starting elections. They also detect lost messages, because
@@ -57,21 +80,24 @@ void Raft::heartbeat(Leader& leading) {
     // round of heartbeats to a majority of its cluster".
     if (settings_.check_quorum == Switch::on && !hears_from_quorum(leading))
         return become_follower(nobody);
+    if (is_settled(leading) && !configuration().voters().contains(settings_.self))
+        return retire(leading);
     leading.heartbeat_due = now_ + settings_.heartbeat;
-    if (!leading.reads.empty()) ++leading.round;  // the last round may have been lost
+    leave_joint_configuration(leading);
+    limit_transfer(leading);
+    // The last round of reads may have been lost.
+    if (!leading.reads.empty() || leading.lease.is_wanted()) next_round(leading);
     for (NodeId peer : peers_) {
         Progress& follower = leading.followers[peer.value];
-        if (follower.state() != Progress::State::replicating) {
-            follower.allow_probe();
-            replicate(leading, peer);
-        } else {
-            append_entries(leading, peer, {});
-        }
+        if (follower.state() == Progress::State::replicating) append_entries(leading, peer, {});
+        follower.allow_probe();
+        replicate(leading, peer);
     }
+    confirm_reads(leading);
 }
 
 bool Raft::hears_from_quorum(const Leader& leading) const {
-    const LocalTime heard = configuration_.reached([&](NodeId voter) {
+    const LocalTime heard = configuration().reached([&](NodeId voter) {
         return voter == settings_.self ? now_ : leading.followers[voter.value].heard();
     });
     return now_ - heard < settings_.election_max;
@@ -94,7 +120,7 @@ bool Raft::hears_from_quorum(const Leader& leading) const {
 //
 // The leader, too, counts its own copy only after that copy is durable.
 void Raft::advance_commit_index(const Leader& leading) {
-    const Index replicated = configuration_.reached([&](NodeId voter) {
+    const Index replicated = configuration().reached([&](NodeId voter) {
         return voter == settings_.self ? durability_.log() : leading.followers[voter.value].match();
     });
     if (replicated <= commit_) return;
@@ -107,10 +133,8 @@ void Raft::advance_commit_index(const Leader& leading) {
 void Raft::handle_append_entries_reply(NodeId from, const AppendEntriesReply& m) {
     update_term(m.term);
     if (m.outcome == AppendOutcome::stale_term) return;
-    // A follower may have replaced the entries that it acknowledged in an earlier term.
-    if (drop_stale_reply(from, m.term)) return;
-    auto* leading = std::get_if<Leader>(&role_);
-    if (leading == nullptr) return drop(from, DropReason::stale_reply);  // it has stepped down
+    Leader* leading = accept_reply(from, m.term);
+    if (leading == nullptr) return;
     if (m.read_round > leading->round || m.match > log_.last().index)
         return drop(from, DropReason::malformed);
 
@@ -121,16 +145,19 @@ void Raft::handle_append_entries_reply(NodeId from, const AppendEntriesReply& m)
     } else {
         follower.rejected(m.rejected, next_index_after(m));
     }
+    if (configuration().learners().contains(from))
+        follower.catch_up().answered(follower.match(), log_.last().index, now_);
     replicate(*leading, from);
     confirm_reads(*leading);
 }
 
-void Raft::match_advanced(const Leader& leading, NodeId follower) {
+void Raft::match_advanced(Leader& leading, NodeId follower) {
     const Index match = leading.followers[follower.value].match();
     Observation& advanced = observe(ObservationKind::match_advanced);
     advanced.peer = follower;
     advanced.entry = log_.id_if_known(match);
     if (match > commit_) advance_commit_index(leading);
+    if (leading.transfer && leading.transfer->to == follower) hand_over(leading);
 }
 
 // Conflict backtracking (§3.5): returns the next index to try after a conflict. It skips the whole
@@ -158,6 +185,7 @@ bool Raft::accept_leader(NodeId from, Term term) {
     }
     become_follower(from);
     restart_election_timer();
+    lease_granted_ = now_;
     return true;
 }
 

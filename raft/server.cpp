@@ -61,10 +61,7 @@ void Server::step(LocalTime now, const Input& input, Effects& effects) {
     std::visit(Overloaded{
                    [&](const Packet& packet) { receive(now, packet, effects); },
                    [&](const Synced& sync) { synced(now, sync, effects); },
-                   [&](const DeadlinePassed& event) { core_step(now, event, effects); },
-                   [&](const Propose& event) { core_step(now, event, effects); },
-                   [&](const Compact& event) { core_step(now, event, effects); },
-                   [&](const ReadRequest& event) { core_step(now, event, effects); },
+                   [&](const auto& event) { core_step(now, event, effects); },
                },
                input);
     conclude(effects);
@@ -147,6 +144,7 @@ void Server::conclude(Effects& effects) const {
     effects.committed = raft_->commit();
     effects.durable = raft_->durable();
     effects.wants_snapshot = raft_->wants_snapshot();
+    effects.lease_end = raft_->lease_end();
     effects.deadline = raft_->deadline();
     if (raft_->role() != Role::leader) effects.election_due = effects.deadline;
 }

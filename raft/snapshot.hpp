@@ -14,13 +14,13 @@ namespace whitewater::raft {
 inline constexpr std::uint64_t max_backlog = 100'000;
 
 // A snapshot never changes, and copies share its memory. Its bytes are the same in messages and on
-// disk: the ID, the last entry's term and index, the hash of the log, and the size of the state,
-// each as a little-endian u64, and then the state.
+// disk. The ID, the last entry's term and index, and the hash of the log are little-endian u64s.
+// The sizes of the state and of the metadata are u32s. The metadata and the state follow.
 class Snapshot {
   public:
     // Replaces nothing, and has no bytes.
     Snapshot() = default;
-    Snapshot(EntryId last, std::uint64_t log_hash, ByteView state);
+    Snapshot(EntryId last, std::uint64_t log_hash, ByteView state, ByteView metadata = {});
     // Returns the snapshot at the beginning of `bytes`; nullopt if it is incomplete or damaged.
     static std::optional<Snapshot> read(ByteView bytes);
 
@@ -30,7 +30,9 @@ class Snapshot {
     std::uint64_t log_hash() const { return log_hash_; }
     ByteView bytes() const { return bytes_ ? ByteView(*bytes_) : ByteView(); }
     // REQUIRES: last().index > 0.
-    ByteView state() const { return bytes().subspan(header_size); }
+    ByteView state() const { return bytes().subspan(header_size + metadata_size_); }
+    // Returns what consensus needs for itself, which is the configuration. REQUIRES: the same.
+    ByteView metadata() const { return bytes().subspan(header_size, metadata_size_); }
 
   private:
     static constexpr std::size_t header_size = std::size_t{5} * 8;
@@ -38,6 +40,7 @@ class Snapshot {
     std::uint64_t id_ = 0;
     EntryId last_;
     std::uint64_t log_hash_ = 0;
+    std::size_t metadata_size_ = 0;
     std::shared_ptr<const Bytes> bytes_;
 };
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "sim/base/ids.hpp"
+#include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater::raft {
@@ -67,10 +68,15 @@ enum class ReadMode : std::uint8_t {
 
 enum class Switch : std::uint8_t { off, on };
 
-// The settings of one server. All but `self` are the same on all servers of a cluster.
+// The settings of one server. Most are the same on all servers of a cluster.
 struct Settings {
     NodeId self;
-    NodeSet voters;
+    NodeSet voters;  // when the cluster began; later configurations are in the log
+    NodeSet learners;
+    NodeSet spares;  // the other machines that exist
+    // If the server has the ID of one that lost its disk: an entry that was committed without that
+    // one. Logs that lack this entry still mean the old server, so the new one gives them no vote.
+    EntryId joins_after;
     std::uint64_t seed = 1;         // for the election timeouts
     std::uint64_t incarnation = 1;  // how often this server has started
     Duration election_min = milliseconds(150);
@@ -79,9 +85,12 @@ struct Settings {
     Switch pre_vote = Switch::on;      // §9.6
     Switch check_quorum = Switch::on;  // §6.2: a leader that hears from no majority steps down
     ReadMode reads = ReadMode::index;
-    std::uint32_t batch = 64;          // the most entries in one AppendEntries message
-    std::uint32_t inflight = 256;      // the most AppendEntries messages in flight to one follower
-    std::uint64_t snapshot_every = 0;  // committed entries between two snapshots; 0: never
+    Ratio drift_bound = Ratio::percent(1);  // for leases: how much the rates of clocks may differ
+    std::uint32_t batch = 64;               // the most entries in one AppendEntries message
+    std::uint32_t inflight = 256;  // the most AppendEntries messages in flight to one follower
+    std::uint64_t inflight_bytes = 32U << 20U;  // no further one leaves while they carry this much
+    std::uint64_t uncommitted = 100'000;  // a leader with this many such entries refuses commands
+    std::uint64_t snapshot_every = 0;     // committed entries between two snapshots; 0: never
     std::uint64_t keep = 100;      // entries that stay in memory although a snapshot covers them
     std::uint64_t chunk = 65'536;  // the most bytes of a snapshot in one message
     Switch audit = Switch::off;    // see audit/audited_server.hpp

@@ -69,9 +69,11 @@ NodeSet ChaosDraw::draw_nodes(const Victims& victims) const {
 // Returns as many of the fault's nodes as can lose their disks while a majority keeps them.
 NodeSet ChaosDraw::expendable(const OnMachines& on) const {
     const NodeSet lost = world.lost_disks().all() & targets;
-    const std::uint64_t minority = (targets.size() - 1) / 2;
-    const std::uint64_t more = minority - std::min<std::uint64_t>(minority, lost.size());
-    return (on.nodes & lost) | choose_nodes(on.nodes - lost, more, key.with("expendable"));
+    for (std::uint32_t count = (on.nodes - lost).size(); count > 0; --count) {
+        const NodeSet all = lost | choose_nodes(on.nodes - lost, count, key.with("expendable"));
+        if (can_lose ? can_lose(all) : all.size() * 2 < targets.size()) return on.nodes & all;
+    }
+    return on.nodes & lost;
 }
 
 std::vector<Fault> ChaosDraw::draw_faults(const ChaosOnMachines& chaos) const {

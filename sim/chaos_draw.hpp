@@ -15,10 +15,12 @@ Ratio draw(Key key, Range<Ratio> range);
 struct ChaosDraw {
     const World& world;
     NodeSet targets;
-    Key key;  // of this firing
+    Key key;                                  // of this firing
+    std::function<bool(NodeSet)> can_lose{};  // as in ChaosProfile
 
     // Returns the faults to inject, or none if there is nobody to hit now.
     std::vector<Fault> faults(const ChaosAction& action) const;
+    NodeSet draw_nodes(const Victims& victims) const;
 
   private:
     std::vector<Fault> draw_faults(const ChaosOnMachines& chaos) const;
@@ -26,7 +28,6 @@ struct ChaosDraw {
     std::vector<Fault> draw_faults(const ChaosPartition& chaos) const;
     std::vector<Fault> draw_faults(const ChaosCall&) const { return {}; }
 
-    NodeSet draw_nodes(const Victims& victims) const;
     NodeSet expendable(const OnMachines& on) const;
 };
 

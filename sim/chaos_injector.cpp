@@ -55,7 +55,8 @@ void ChaosInjector::fire(std::size_t clause) {
     const Duration rest = ends_ - world_.now();
     const Duration lasting =
         fired.lasting ? std::min(rest, draw(key.with("for"), *fired.lasting)) : rest;
-    const std::vector<Fault> faults = ChaosDraw{world_, profile_.targets, key}.faults(fired.action);
+    const std::vector<Fault> faults =
+        ChaosDraw{world_, profile_.targets, key, profile_.can_lose}.faults(fired.action);
     for (const Fault& fault : faults)
         drawn_.push_back({world_.now(), lasting, fault, clause, world_.inject(fault, lasting)});
     if (!faults.empty()) ++progress.fired;

@@ -71,6 +71,9 @@ struct ChaosProfile {
     NodeSet targets{};
     Duration lasting{};
     std::vector<ChaosClause> clauses{};
+    // Returns true if the system can do without all of these disks. Default: if they are a
+    // minority.
+    std::function<bool(NodeSet)> can_lose{};
 };
 
 // Fires each clause again and again. A clause first draws its victims and then drops those that

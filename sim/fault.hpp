@@ -60,9 +60,9 @@ struct LostDisks {
         if (std::holds_alternative<Wipe>(fault)) wiped = wiped | nodes;
         rotten = (rotten | nodes) - wiped;
     }
-    // Returns true if most of `servers` still have their disks.
-    bool spare_a_majority_of(NodeSet servers) const {
-        return (servers - all()).size() > servers.size() / 2;
+    void remove(NodeId id) {
+        wiped.erase(id);
+        rotten.erase(id);
     }
 };
 

@@ -1,6 +1,8 @@
 // The fingerprint, the Collector, and the simulator's schema.
 #include "sim/trace.hpp"
 
+#include <algorithm>
+
 #include <bit>
 
 #include "sim/base/shared_texts.hpp"
@@ -85,6 +87,12 @@ Schema simulator_schema() {
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     schema.labels = {{"message", {}}, {"file", {}}, drops, styles};
     return schema;
+}
+
+std::string_view Trace::text_of(Seq seq) const {
+    const auto found = std::partition_point(texts.begin(), texts.end(),
+                                            [seq](const TextOf& text) { return text.seq < seq; });
+    return found == texts.end() || found->seq != seq ? std::string_view() : found->text;
 }
 
 }  // namespace whitewater::sim

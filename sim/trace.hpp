@@ -160,6 +160,7 @@ struct Trace {
     };
 
     // Adds the text of event `of`. REQUIRES: no later event has a text.
+    std::string_view text_of(Seq seq) const;  // empty if the event has none
     void add_text(Seq of, std::string_view text) { texts.emplace_back(of, keep(text)); }
     // Returns an equal text that is valid as long as this trace or a copy of it.
     std::string_view keep(std::string_view text);

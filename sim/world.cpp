@@ -35,11 +35,8 @@ void World::add_machine(NodeId id, Program program, std::span<const Bytes> files
                                                Disk(s.settings.seed, id, s.settings.disk));
     s.machines.insert(id);
     Host& host = *s.hosts[id.value];
-    for (std::size_t i = 0; i < files.size(); ++i)
-        host.disk.install(static_cast<std::uint8_t>(i), files[i]);
     if (!is_client(id)) s.set_up_clock(host);
-    s.boot(host);
-    s.destroy_crashed();
+    s.first_boot(host, files);
 }
 
 bool World::is_up(NodeId id) const {
@@ -52,6 +49,25 @@ bool World::is_paused(NodeId id) const {
 
 Process* World::process(NodeId id) {
     return is_up(id) ? state_->host(id).process.get() : nullptr;
+}
+
+void World::replace_machine(NodeId id, std::span<const Bytes> files,
+                            const std::function<void()>& between) {
+    State& s = *state_;
+    Host& host = s.host(id);
+    s.wipe(host);
+    s.destroy_crashed();
+    s.lost_disks.remove(id);
+    host.replaced_at = recorder().last();
+    between();
+    s.first_boot(host, files);
+}
+
+void World::State::first_boot(Host& host, std::span<const Bytes> files) {
+    for (std::size_t i = 0; i < files.size(); ++i)
+        host.disk.install(static_cast<std::uint8_t>(i), files[i]);
+    boot(host);
+    destroy_crashed();
 }
 
 void World::call_process(NodeId id, const std::function<void()>& act) {

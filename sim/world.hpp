@@ -86,6 +86,10 @@ class World {
     // Adds a machine and starts its program now. Its disk already holds `files`, by number. Clock
     // faults don't affect clients.
     void add_machine(NodeId id, Program program, std::span<const Bytes> files = {});
+    // Starts a new machine in place of one that has lost its disk. Nobody accepts messages of the
+    // old one anymore. Calls `between` when the old one has stopped.
+    void replace_machine(NodeId id, std::span<const Bytes> files,
+                         const std::function<void()>& between);
     bool is_up(NodeId id) const;  // running or paused, not crashed
     bool is_paused(NodeId id) const;
     Process* process(NodeId id);  // null while the machine is down

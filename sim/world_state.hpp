@@ -94,6 +94,7 @@ struct World::State {
             check_failed(__FILE__, __LINE__, "there is no such machine");
         return *hosts[id.value];
     }
+    void first_boot(Host& host, std::span<const Bytes> files);
     void boot(Host& host);
     void crash(Host& host, CrashStyle style, std::uint64_t ordinal);
     void destroy_crashed();  // destroys crashed processes unless a process is in a call

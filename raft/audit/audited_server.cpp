@@ -35,10 +35,13 @@ void AuditedServer::check(LocalTime now, const Input* input, const Effects& effe
     if (step.is<Packet>() && !step.message) return;
     if (step.is<Synced>() && step.after.durable == step.before.durable) return;
     keep_time(step);
+    step.was_transferring = transfers_.is_in_progress();
     elections_.check(step);
     replication_.check(step);
     snapshots_.check(step);
     reads_.check(step);
+    membership_.check(step);
+    transfers_.check(step);
     if (step.message && std::has_single_bit(++messages_)) drops_forgeries(step);
 }
 
@@ -60,7 +63,8 @@ void AuditedServer::decode_messages(Step& step) {
 // heartbeat is due, and any other server that no time has passed.
 void AuditedServer::keep_time(Step& step) {
     LocalTime reached = step.now;
-    if (step.now < now_) {
+    step.was_set_back = step.now < now_;
+    if (step.was_set_back) {
         const bool has_timer = step.before.deadline != LocalTime::never();
         reached = step.before.leads() && has_timer ? std::max(now_, step.before.deadline) : now_;
         if (has_timer) step.before.deadline = step.before.deadline - (reached - step.now);

@@ -44,6 +44,8 @@ class AuditedServer final : public Consensus {
     Replication replication_;
     Snapshots snapshots_;
     Reads reads_;
+    Membership membership_;
+    Transfers transfers_;
     std::optional<Files> files_;
 };
 

@@ -37,6 +37,7 @@ class Elections {
 
     // The uptime at the last message from its leader, or from each follower.
     std::array<Duration, max_nodes + 1> heard_{};
+    Duration heard_any_leader_;
 
     Duration timeout_;  // with which the election timer last started
     Term timeout_term_;
@@ -56,7 +57,9 @@ class Replication {
         bool is_probing = true;
         bool needs_probe = true;
         bool needs_snapshot = false;
-        Fifo<Index> inflight;  // the last index of each message
+        std::map<Index, std::uint64_t> inflight;  // the last index and the size of each message
+
+        bool has_room(const Settings& settings) const;
     };
 
     void consistency_check(const Step& step, const AppendEntries& request) const;
@@ -91,7 +94,32 @@ class Snapshots {
     std::uint64_t partial_size_ = 0;
 };
 
-// ReadIndex: each read gets one answer, neither too early nor too late.
+// A leader changes the members exactly when it may, and as it was asked to.
+class Membership {
+  public:
+    void check(const Step& step);
+
+  private:
+    void changes_members(const Step& step, const ChangeMembers& request) const;
+
+    std::map<NodeId, CatchUp> learners_;  // while the server leads
+};
+
+// Leadership transfers, and the other reason why a leader refuses commands.
+class Transfers {
+  public:
+    void check(const Step& step);
+    bool is_in_progress() const { return successor_ != nobody; }
+
+  private:
+    void transfer(const Step& step);
+    void takes_commands(const Step& step) const;
+
+    NodeId successor_;
+    std::int64_t heartbeats_ = 0;  // since the transfer began
+};
+
+// ReadIndex and leases: each read gets one answer, neither too early nor too late.
 class Reads {
   public:
     void check(const Step& step);
@@ -103,10 +131,14 @@ class Reads {
         std::uint64_t round;  // the first one after that
     };
 
+    void lease(const Step& step);
     void read_rounds(const Step& step) const;
     void read_index(const Step& step);
     bool is_confirmed(const Step& step, std::uint64_t round) const;
 
+    std::map<std::uint64_t, LocalTime> sent_;  // the rounds that could extend the lease
+    std::optional<LocalTime> lease_end_;
+    bool wants_lease_ = false;
     Fifo<Waiting> waiting_;
     std::array<std::uint64_t, max_nodes + 1> answered_{};  // the last round of each follower
 };

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/audit/auditors.hpp"
+#include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft::audit {
 
@@ -15,6 +16,7 @@ void adopts_higher_terms(const Step& step, const Message& message) {
     if (reply != nullptr && reply->kind == VoteKind::pre_vote &&
         reply->answer == VoteAnswer::granted)
         return;
+    if (step.got<TimeoutNow>() != nullptr && step.has_heard_leader()) return;  // see transfers.cpp
     const Term term = std::visit([](const auto& m) { return m.term; }, message);
     Rule{step, "adopts_higher_terms"}.require(step.after.term == std::max(step.before.term, term),
                                               "did not end in the higher of the two terms");
@@ -25,7 +27,7 @@ void starts_elections(const Step& step) {
     const bool has_pre_vote = step.settings.pre_vote == Switch::on;
     const MessageKind kind = has_pre_vote ? MessageKind::pre_vote : MessageKind::request_vote;
     Rule{step, "starts_elections"}.require(
-        step.receivers_of(kind) == step.peers(),
+        step.receivers_of(kind) == (step.peers() & step.after.configuration.voters()),
         has_pre_vote ? "did not ask everybody for a pre-vote" : "did not ask everybody for a vote");
 }
 
@@ -37,10 +39,11 @@ void answers_candidates(const Step& step, const RequestVote& request) {
     const State& voter = step.before;
     const bool is_free = voter.vote == nobody || voter.vote == step.from;
     const bool has_vote = request.term > voter.term || (request.term == voter.term && is_free);
-    const bool is_deserved = has_vote && request.last >= voter.last;
+    const bool is_deserved =
+        has_vote && request.last >= std::max(voter.last, step.settings.joins_after);
     rule.require((reply->answer == VoteAnswer::granted) == is_deserved,
                  is_deserved ? "refused a good candidate" : "granted a vote that it must refuse");
-    rule.require(!step.has_granted_vote() || step.after.role == Role::follower,
+    rule.require(!step.has_granted_vote() || step.after.follows(),
                  "granted its vote, but went on with its own election");
     rule.require(request.kind == VoteKind::vote || step.effects.messages.front().after == Token{},
                  "let the answer to a pre-vote wait for its disk");
@@ -62,12 +65,17 @@ void Elections::check(const Step& step) {
     if (step.has_timed_out() && step.before.leads()) check_quorum(step);
     timer(step);
 
-    if (step.was_elected()) heard_.fill(step.uptime);
+    if (step.after.leads())
+        for (const NodeId id : step.new_peers()) heard_[id.value] = step.uptime;
+    if (step.has_heard_leader()) heard_any_leader_ = step.uptime;
     if (step.has_heard_leader() || step.round_of_follower()) heard_[step.from.value] = step.uptime;
 }
 
 // §4.2.3. Without CheckQuorum, this holds only for pre-votes.
 bool Elections::must_ignore(const Step& step, const RequestVote& request) const {
+    if (request.is_transfer) return false;
+    const bool may_be_leased = step.uptime - heard_any_leader_ < step.settings.election_min;
+    if (step.settings.reads == ReadMode::lease && may_be_leased) return true;
     const NodeId leader = step.before.leader;
     const bool has_leader =
         step.before.leads() || (leader != nobody && leader != step.from &&
@@ -79,22 +87,28 @@ bool Elections::must_ignore(const Step& step, const RequestVote& request) const 
 // §6.2.
 void Elections::check_quorum(const Step& step) const {
     NodeSet in_contact = NodeSet::of(step.settings.self);
-    for (const NodeId peer : step.peers())
+    for (const NodeId peer : step.before.configuration.voters())
         if (step.uptime - heard_[peer.value] < step.settings.election_max) in_contact.insert(peer);
-    const bool may_stay = step.settings.check_quorum == Switch::off || step.is_majority(in_contact);
+    const bool has_quorum = step.settings.check_quorum == Switch::off ||
+                            is_majority(in_contact, step.before.configuration);
+    if (has_quorum && step.must_retire())
+        return Rule{step, "retires"}.require(!step.after.leads() && !step.sent.empty(),
+                                             "did not hand over after its removal");
     Rule{step, "check_quorum"}.require(
-        step.after.leads() == may_stay,
-        may_stay ? "stepped down without a reason" : "went on without a quorum");
+        step.after.leads() == has_quorum,
+        has_quorum ? "stepped down without a reason" : "went on without a quorum");
 }
 
 // §3.4. A timer that restarts too often delays elections, and one that restarts too rarely causes
 // them.
 void Elections::timer(const Step& step) {
     const Rule rule{step, "timer"};
-    if (step.after.leads() && step.peers().is_empty()) return;
-    rule.require(step.after.deadline != LocalTime::never(), "had no timer");
+    const bool needs_timer = step.after.leads() ? !step.peers().is_empty() : step.may_stand();
+    rule.require((step.after.deadline != LocalTime::never()) == needs_timer,
+                 needs_timer ? "had no timer" : "had a needless timer");
+    if (!needs_timer) return;
     const bool has_new_job =
-        step.before.leads() != step.after.leads() ||
+        step.before.leads() != step.after.leads() || step.before.deadline == LocalTime::never() ||
         (step.after.role == Role::candidate && step.after.term > step.before.term);
     const bool restarts = step.input == nullptr || has_new_job || step.has_timed_out() ||
                           step.has_heard_leader() || step.has_granted_vote();
@@ -116,7 +130,7 @@ void Elections::timer(const Step& step) {
 void Elections::randomized_timeouts(const Step& step, Duration timeout) {
     const bool is_wide =
         step.settings.election_max - step.settings.election_min >= milliseconds(50);
-    if (is_wide && (step.after.term != timeout_term_ || step.after.role != Role::follower)) {
+    if (is_wide && (step.after.term != timeout_term_ || !step.after.follows())) {
         ++draws_;
         if (timeout == timeout_) ++equal_draws_;
     }

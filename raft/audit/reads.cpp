@@ -7,13 +7,42 @@ namespace whitewater::raft::audit {
 
 void Reads::check(const Step& step) {
     if (step.settings.reads == ReadMode::local) return;  // it promises nothing
-    if (step.was_elected()) answered_ = {};
+    for (const NodeId id : step.new_peers()) answered_[id.value] = 0;
     if (const auto round = step.round_of_follower())
         answered_[step.from.value] = std::max(answered_[step.from.value], *round);
+    lease(step);
+    const bool had_lease =
+        step.now < step.effects.lease_end && step.after.read_round == step.before.read_round;
+    if (step.is<ReadRequest>() && had_lease)
+        return Rule{step, "lease"}.require(step.effects.reads.size() == 1, "did not use its lease");
     if (const auto* read = std::get_if<ReadRequest>(step.input))
         waiting_.push_back({read->id, step.before.commit, step.before.read_round + 1});
     if (step.after.leads()) read_rounds(step);
     read_index(step);
+}
+
+// §6.4.1.
+void Reads::lease(const Step& step) {
+    const Settings& settings = step.settings;
+    const Rule rule{step, "lease"};
+    if (step.was_elected()) wants_lease_ = settings.reads == ReadMode::lease;
+    if (!step.after.leads() || !step.receivers_of(MessageKind::timeout_now).is_empty())
+        wants_lease_ = false;
+    if (!wants_lease_ || step.was_set_back) {
+        sent_.clear();
+        lease_end_.reset();
+    }
+    const bool knows_commits = step.raft.log().matches({step.after.term, step.after.commit});
+    if (wants_lease_ && step.after.read_round > step.before.read_round) {
+        rule.require(!step.is<ReadRequest>() || !knows_commits || step.now >= lease_end_,
+                     "did not use its lease");
+        sent_[step.after.read_round] = step.now;
+    }
+    const Duration margin = settings.election_min * settings.drift_bound.ppm / Ratio::one;
+    for (; !sent_.empty() && is_confirmed(step, sent_.begin()->first); sent_.erase(sent_.begin()))
+        lease_end_ = sent_.begin()->second + settings.election_min - margin;
+    rule.require(step.effects.lease_end == (knows_commits ? lease_end_ : std::nullopt),
+                 "was wrong about the end of its lease");
 }
 
 bool Reads::is_confirmed(const Step& step, std::uint64_t round) const {
@@ -29,8 +58,9 @@ void Reads::read_rounds(const Step& step) const {
     const Rule rule{step, "read_rounds"};
     const std::uint64_t round = step.before.read_round;
     const bool is_needed = !waiting_.empty() && waiting_.back().round > round;
-    const bool is_free = step.is<Propose>() || step.has_timed_out();
-    const bool is_due = is_needed && (is_free || is_confirmed(step, round));
+    const bool is_free = step.has_appended_command() || step.has_timed_out();
+    const bool is_due = (is_needed && (is_free || is_confirmed(step, round))) ||
+                        (wants_lease_ && step.has_timed_out());
     if (step.after.read_round == round) return rule.require(!is_due, "let reads wait for a round");
     const bool is_retry = !waiting_.empty() && step.has_timed_out();
     rule.require(is_due || is_retry, "started a needless round");

@@ -32,8 +32,8 @@ void Replication::check(const Step& step) {
     if (const auto* request = step.got<AppendEntries>()) consistency_check(step, *request);
 
     if (!step.after.leads()) return peers_.clear();
-    if (step.was_elected())
-        for (const NodeId id : step.peers()) peers_[id].next = next(step.before.last.index);
+    std::erase_if(peers_, [&step](const auto& each) { return !step.peers().contains(each.first); });
+    for (const NodeId id : step.new_peers()) peers_[id].next = next(step.before.last.index);
     if (step.has_timed_out())
         for (auto& [id, peer] : peers_) peer.needs_probe = peer.is_probing;
     if (const AppendEntriesReply* reply = step.answer_of_follower()) follow(step, *reply);
@@ -82,8 +82,7 @@ void Replication::follow(const Step& step, const AppendEntriesReply& reply) {
         peer.match = reply.match;
         if (peer.is_probing || peer.next <= peer.match) peer.next = next(peer.match);
         peer.is_probing = false;
-        while (!peer.inflight.empty() && peer.inflight.front() <= peer.match)
-            peer.inflight.pop_front();
+        peer.inflight.erase(peer.inflight.begin(), peer.inflight.upper_bound(peer.match));
         return;
     }
     const bool is_stale = reply.rejected <= peer.match || reply.rejected >= peer.next ||
@@ -93,6 +92,13 @@ void Replication::follow(const Step& step, const AppendEntriesReply& reply) {
                            reply.rejected);
     peer.is_probing = peer.needs_probe = true;
     peer.inflight.clear();
+}
+
+bool Replication::Peer::has_room(const Settings& settings) const {
+    if (inflight.size() >= settings.inflight) return false;
+    std::uint64_t bytes = 0;
+    for (const auto& message : inflight) bytes += message.second;
+    return bytes < settings.inflight_bytes;
 }
 
 // §10.2.2. A leader sends one probe at a time. After that, it sends each entry once, as soon as the
@@ -111,16 +117,16 @@ void Replication::flow_control(const Step& step) {
             peer.needs_probe = false;
         } else {
             peer.next = next(index_of(*m));
-            peer.inflight.push_back(index_of(*m));
-            rule.require(peer.inflight.size() <= step.settings.inflight, "exceeded its window");
+            rule.require(peer.has_room(step.settings), "exceeded its window");
+            peer.inflight[index_of(*m)] = m->entries.bytes.size();
         }
     }
     for (const auto& [id, peer] : peers_) {
         rule.require(
             (step.raft.progress(id)->state() == Progress::State::snapshot) == peer.needs_snapshot,
             "was wrong about whether a follower needs a snapshot");
-        const bool has_room = !peer.is_probing && peer.inflight.size() < step.settings.inflight;
-        rule.require(!peer.needs_probe && !(has_room && peer.next <= step.after.last.index),
+        const bool is_behind = !peer.is_probing && peer.next <= step.after.last.index;
+        rule.require(!peer.needs_probe && !(is_behind && peer.has_room(step.settings)),
                      "held back entries that a follower needs");
     }
 }

@@ -75,6 +75,9 @@ void other_effects(const Step& step) {
 
 void Reports::check(const Step& step) {
     const Rule rule{step, "observations"};
+    if (step.input == nullptr)
+        told_.configuration = Configuration(step.settings.voters, step.settings.learners);
+    for (const NodeId id : step.new_peers()) matches_[id.value] = {};
     for (const Observation& said : step.effects.observations) follow(rule, said);
     const State& real = step.after;
     rule.require(told_.role == real.role && told_.leader == real.leader,
@@ -84,9 +87,11 @@ void Reports::check(const Step& step) {
     rule.require(told_.last.index == real.last.index && told_.commit == real.commit &&
                      told_.snapshot == real.snapshot,
                  "did not report its log, its snapshot, or its commit index");
+    rule.require(told_.configuration == real.configuration && told_.configured == real.configured,
+                 "did not report its configuration");
     if (step.is<Packet>()) {
         const Progress* sender = step.raft.progress(step.from);
-        rule.require(real.leads()
+        rule.require(real.leads() && step.peers().contains(step.from)
                          ? sender != nullptr && sender->match() == matches_[step.from.value]
                          : sender == nullptr,
                      "did not report the sender's match index");
@@ -107,6 +112,13 @@ void Reports::follow(const Rule& rule, const Observation& said) {
     if (said.kind == snapshot_loaded) {
         rule.require(said.peer == rule.step.from, "reported the wrong source of a snapshot");
         told_.commit = told_.last.index = said.entry.index;
+    }
+    if (said.kind == configured) {
+        const bool is_news = said.entry.index != told_.configured || rule.step.input == nullptr ||
+                             rule.step.has_said(snapshot_loaded);
+        rule.require(is_news, "reported a configuration twice");
+        told_.configuration = said.configuration;
+        told_.configured = said.entry.index;
     }
     if (said.kind == truncated) told_.last.index = previous(said.entry.index);
     if (said.kind == commit_advanced || said.kind == match_advanced) {

@@ -69,8 +69,10 @@ void Snapshots::receives_chunks(const Step& step, const InstallSnapshot& request
 // A transfer begins again if the follower has made other progress, or if the log has moved on.
 void Snapshots::follow_transfers(const Step& step) {
     const auto* reply = step.round_of_follower() ? step.got<InstallSnapshotReply>() : nullptr;
+    receivers_ = receivers_ & step.peers();
     std::erase_if(transfers_, [&step](const auto& each) {
-        return step.raft.progress(each.first)->match() != each.second.match ||
+        return !step.peers().contains(each.first) ||
+               step.raft.progress(each.first)->match() != each.second.match ||
                each.second.snapshot.last().index < step.after.base;
     });
     for (const NodeId id : step.peers()) {

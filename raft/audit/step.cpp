@@ -3,6 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "raft/safety/checkers.hpp"
+
 namespace whitewater::raft::audit {
 
 namespace {
@@ -14,6 +18,8 @@ std::string occasion_of(const Step& step) {
     if (step.is<Propose>()) return "it got a command";
     if (step.is<ReadRequest>()) return "it got a read";
     if (step.is<Compact>()) return "it took a snapshot";
+    if (step.is<ChangeMembers>()) return "it was asked to change the members";
+    if (step.is<TransferLeadership>()) return "it was asked to transfer its leadership";
     if (!step.message) return "it got a damaged message from " + name_of(step.from);
     const auto describe = [&step](const auto& m) {
         return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
@@ -35,20 +41,23 @@ State State::of(const Raft& raft) {
             raft.read_round(),
             raft.deadline(),
             raft.log().base().index,
-            raft.snapshot().last().index};
+            raft.snapshot().last().index,
+            raft.configuration(),
+            raft.configurations().latest().id.index};
 }
 
 const AppendEntriesReply* Step::answer_of_follower() const {
     const auto* m = got<AppendEntriesReply>();
-    const bool counts = m != nullptr && after.leads() && m->term == after.term &&
-                        m->outcome != AppendOutcome::stale_term;
+    const bool counts = m != nullptr && after.leads() && peers().contains(from) &&
+                        m->term == after.term && m->outcome != AppendOutcome::stale_term;
     return counts ? m : nullptr;
 }
 
 std::optional<std::uint64_t> Step::round_of_follower() const {
     if (const AppendEntriesReply* m = answer_of_follower()) return m->read_round;
     const auto* m = got<InstallSnapshotReply>();
-    if (m != nullptr && after.leads() && m->term == after.term) return m->read_round;
+    if (m != nullptr && after.leads() && peers().contains(from) && m->term == after.term)
+        return m->read_round;
     return std::nullopt;
 }
 
@@ -64,11 +73,42 @@ NodeSet Step::receivers_of(MessageKind kind) const {
     return receivers;
 }
 
+NodeSet Step::new_peers() const {
+    return was_elected() ? peers() : peers() - before.configuration.members();
+}
+
+bool Step::is_majority(NodeSet nodes) const {
+    return raft::is_majority(nodes, after.configuration);
+}
+
+bool Step::may_stand() const {
+    NodeSet needed = after.configuration.voters();
+    if (after.configured > after.commit)
+        needed =
+            needed | raft.configurations().at(previous(after.configured)).configuration.voters();
+    return needed.contains(settings.self) && after.last >= settings.joins_after;
+}
+
+bool Step::was_settled() const {
+    return before.leads() && before.commit >= before.configured &&
+           raft.log().matches({before.term, before.commit});
+}
+
+bool Step::must_retire() const {
+    return was_settled() && !before.configuration.voters().contains(settings.self);
+}
+
+bool Step::has_said(ObservationKind kind) const {
+    return std::any_of(effects.observations.begin(), effects.observations.end(),
+                       [kind](const Observation& said) { return said.kind == kind; });
+}
+
 bool Step::has_timed_out() const {
     return is<DeadlinePassed>() && now >= before.deadline;
 }
 
 bool Step::has_heard_leader() const {
+    if (const auto* m = got<TimeoutNow>()) return m->term >= before.term;
     if (const auto* m = got<InstallSnapshot>()) return m->term >= before.term;
     const auto* m = got<AppendEntries>();
     return m != nullptr && m->term >= before.term;

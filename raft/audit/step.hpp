@@ -13,6 +13,7 @@ namespace whitewater::raft::audit {
 struct State {
     static State of(const Raft& raft);
     bool leads() const { return role == Role::leader; }
+    bool follows() const { return role == Role::follower || role == Role::learner; }
 
     Role role{};
     Term term;
@@ -25,6 +26,8 @@ struct State {
     LocalTime deadline;
     Index base;
     Index snapshot;
+    Configuration configuration;
+    Index configured;  // the index of its entry
 };
 
 struct Step {
@@ -36,6 +39,8 @@ struct Step {
     State after;
     LocalTime now;
     Duration uptime{};                 // never goes back, even if the clock does
+    bool was_set_back = false;         // the clock
+    bool was_transferring = false;     // its leadership
     NodeId from{};                     // the sender of a packet
     std::optional<Message> message{};  // its content, unless it is damaged
     std::span<const Message> sent{};   // the content of effects.messages
@@ -62,9 +67,15 @@ struct Step {
     bool has_asked_all_followers() const;
     NodeSet receivers_of(MessageKind kind) const;
 
-    NodeSet peers() const { return settings.voters - NodeSet::of(settings.self); }
-    // Doesn't ask the core's Configuration, so that a mistake there can't hide itself.
-    bool is_majority(NodeSet nodes) const { return nodes.size() * 2 > settings.voters.size(); }
+    NodeSet peers() const { return after.configuration.members() - NodeSet::of(settings.self); }
+    NodeSet new_peers() const;  // the followers that a leader didn't have before the step
+    bool is_majority(NodeSet nodes) const;
+    bool may_stand() const;
+    // Returns true if the server led, and had committed its no-op and its configuration.
+    bool was_settled() const;
+    bool must_retire() const;
+    bool has_said(ObservationKind kind) const;
+    bool has_appended_command() const { return is<Propose>() && after.last != before.last; }
 
     bool has_timed_out() const;
     bool was_elected() const { return after.leads() && !before.leads(); }

@@ -149,6 +149,8 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                        effects_->proposed = Proposed{Proposed::Answer::later, {}, nobody};
                        accept({WW_PROPOSE, proposal.command, event_id(proposal.id)});
                    },
+                   [](const ChangeMembers&) {},
+                   [](const TransferLeadership&) {},
                    [](const Compact&) {},  // it never asks for one
                    [this](const ReadRequest& read) {
                        accept({WW_READ, {}, event_id(read.id)});

@@ -29,6 +29,7 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::match_advanced:
             return match_advanced(s, o);
         case ObservationKind::persisting:
+            latest_configuration(s);
             return s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
         case ObservationKind::persisted:
             return s.disk.persisted(o.token);
@@ -42,9 +43,17 @@ void Checkers::observe(const Observation& o) {
             return snapshot_loaded(s, o);
         case ObservationKind::restored:
             return restored(s, o);
+        case ObservationKind::configured:
+            return configured(s, o);
+        case ObservationKind::replaced:
+            return replaced(s);
+        case ObservationKind::leased:
+            return leased(s, Time{static_cast<std::int64_t>(o.hash)});
         case ObservationKind::unreported:
             return findings_.skip_without(static_cast<Evidence>(o.detail));
         case ObservationKind::read_confirmed:  // covered by the linearizability checker
+        case ObservationKind::transferring:
+        case ObservationKind::overloaded:
         case ObservationKind::dropped:
             return;
     }

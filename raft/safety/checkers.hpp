@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/configuration_log.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/entries.hpp"
 #include "raft/safety/findings.hpp"
@@ -22,8 +23,12 @@ namespace whitewater::raft {
 // a check compares, reports a violation if there is one, and changes nothing else.
 class Checkers {
   public:
-    explicit Checkers(NodeSet voters) : voters_(voters), servers_(max_nodes + 1) {
-        for (NodeId id : NodeSet::first(max_nodes)) servers_[id.value].self = id;
+    explicit Checkers(const Configuration& first)
+        : configurations_{{{}, first}}, servers_(max_nodes + 1) {
+        for (NodeId id : NodeSet::first(max_nodes)) {
+            server(id).self = id;
+            server(id).configuration = first;
+        }
     }
 
     // Sets the time and event number of the violations that are found from now on.
@@ -141,13 +146,25 @@ class Checkers {
     void durability_at_acknowledgement(const AcknowledgedWrite& write);
     void durability_at_convergence(const ObservedServer& s);
     void acknowledged_before_durable(EntryId entry, NodeId by);
-    NodeSet durable_holders(EntryId entry) const;
+    NodeSet durable_holders(EntryId entry, NodeSet among) const;
     std::string remaining_copies(EntryId entry) const;
 
+    // -- configurations.cpp: who the members are
+    void configured(ObservedServer& s, const Observation& o);
+    void replaced(ObservedServer& s);
+    void overlapping_quorums(const ObservedServer& s, const Configuration& before);
+    void one_change_at_a_time(const ObservedServer& s, EntryId before);
+    void latest_configuration(const ObservedServer& s);
+    const ConfigurationEntry& configuration_at(const TermRuns& log, Index index) const;
+    const Configuration& configuration_of(const ObservedServer& s) const {
+        return configuration_at(s.log, s.log.last().index).configuration;
+    }
+
+    // -- leases.cpp
+    void leased(ObservedServer& s, Time end);
+    void exclusive_lease(const ObservedServer& s, const ObservedServer& other);
+
     // -- checkers.cpp
-    // Returns true if `nodes` include a majority of the voters. This deliberately doesn't use the
-    // core's raft/configuration.hpp: a mistake there would then hide itself from the checkers.
-    bool is_majority(NodeSet nodes) const { return (nodes & voters_).size() * 2 > voters_.size(); }
     // Returns the first election of that term, or nullptr if there was none.
     const Election* election_in(Term term) const;
     EntryId committed_at(Index index) const { return {committed_.term_at(index), index}; }
@@ -160,8 +177,9 @@ class Checkers {
     }
     void add_violation(Check check, ViolationDetails details);
 
-    NodeSet voters_;
-    std::vector<ObservedServer> servers_;  // by node
+    std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID
+    NodeSet lease_holders_;                           // past and present
+    std::vector<ObservedServer> servers_;             // by node
     EntryTable entries_;
     TermRuns committed_;     // the committed log, as the leaders that committed it had it
     TermRuns committed_in_;  // for each index, the term in which it was committed
@@ -176,6 +194,18 @@ class Checkers {
     Time now_;
     std::uint64_t event_ = 0;
 };
+
+// Deliberately doesn't ask Configuration::is_met_by(), so that a mistake there can't hide itself.
+inline bool is_majority(NodeSet nodes, const Configuration& of) {
+    const auto has_most_of = [nodes](NodeSet set) { return (nodes & set).size() * 2 > set.size(); };
+    return has_most_of(of.new_voters()) && (!of.is_joint() || has_most_of(of.old_voters()));
+}
+
+// Returns "n1, n2 and n3", or "n1 and n2 (old) and n3 (new)".
+inline std::string voters_in(const Configuration& c) {
+    if (!c.is_joint()) return list_of(c.voters());
+    return fmt::format("{} (old) and {} (new)", list_of(c.old_voters()), list_of(c.new_voters()));
+}
 
 inline EntryId entry_at(const TermRuns& log, Index index) {
     return {log.term_at(index), index};

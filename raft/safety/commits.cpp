@@ -79,18 +79,19 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
 // leader's own log if that is durable. Cost: O(voters).
 void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::quorum_recount);
+    const Configuration& members = configuration_of(s);
     NodeSet holders;
-    for (NodeId voter : voters_) {
+    for (NodeId voter : members.voters()) {
         const bool holds =
             voter == s.self ? s.disk.holds(entry) : s.followers[voter.value].durable >= entry.index;
         if (holds) holders.insert(voter);
     }
-    if (is_majority(holders)) return;
+    if (is_majority(holders, members)) return;
     report(Check::quorum_recount, [&]() -> ViolationDetails {
         return {fmt::format(
                     "{}, leader of term {}, committed entry {} without a majority: of the voters "
                     "{}, {} had confirmed it as durable.",
-                    name_of(s.self), s.term.value, text(entry), list_of(voters_), only(holders)),
+                    name_of(s.self), s.term.value, text(entry), voters_in(members), only(holders)),
                 "a leader committed without a majority of durable acknowledgements",
                 {s.self}};
     });

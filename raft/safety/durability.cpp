@@ -117,17 +117,21 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
 }
 
 // acknowledged_before_durable (§3.5, §3.8): the leader answers a client once the entry is
-// committed, which means that a majority has it on disk. Cost: O(voters).
+// committed, which means that a majority has it on disk. The leader may have had a later
+// configuration than the entry. Cost: O(voters) for each of those, and nearly always one.
 void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     count_comparison(Check::acknowledged_before_durable);
-    const NodeSet holders = durable_holders(entry);
-    if (is_majority(holders)) return;
+    const ConfigurationEntry& own = configuration_at(committed_, entry.index);
+    for (auto c = configurations_.rbegin(); c != configurations_.rend() && c->id >= own.id; ++c)
+        if (is_majority(durable_holders(entry, c->configuration.voters()), c->configuration))
+            return;
+    const NodeSet holders = durable_holders(entry, own.configuration.voters());
     report(Check::acknowledged_before_durable, [&]() -> ViolationDetails {
         return {
             fmt::format("{} acknowledged a write (entry {}) to a client without a majority: of the "
                         "voters {}, {} had it on disk. A crash can lose it.",
-                        is_node(by) ? name_of(by) : "A server", text(entry), list_of(voters_),
-                        only(holders)),
+                        is_node(by) ? name_of(by) : "A server", text(entry),
+                        voters_in(own.configuration), only(holders)),
             "a write was acknowledged before a majority had it on disk",
             {by}};
     });
@@ -136,15 +140,15 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
 // Returns a sentence that says where a lost write is still on disk, or "" if that is unknown.
 std::string Checkers::remaining_copies(EntryId entry) const {
     if (!findings_.has({Evidence::disk})) return {};
-    const NodeSet holders = durable_holders(entry);
+    const NodeSet holders = durable_holders(entry, configurations_.back().configuration.voters());
     return holders.is_empty()
                ? " The write is now on no voter's disk."
                : fmt::format(" The write is now on disk only at {}.", list_of(holders));
 }
 
-NodeSet Checkers::durable_holders(EntryId entry) const {
+NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {
     NodeSet holders;
-    for (NodeId voter : voters_) {
+    for (NodeId voter : among) {
         if (servers_[voter.value].disk.holds(entry)) holders.insert(voter);
     }
     return holders;

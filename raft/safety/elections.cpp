@@ -66,11 +66,13 @@ void Checkers::quorum_recount_of_votes(const ObservedServer& s) {
     count_comparison(Check::quorum_recount);
     NodeSet votes = s.votes.term == s.term ? s.votes.durable : NodeSet{};
     if (s.disk.term() == s.term && s.disk.vote() == s.self) votes.insert(s.self);
-    if (is_majority(votes)) return;
+    const Configuration& members = configuration_of(s);
+    if (is_majority(votes, members)) return;
     report(Check::quorum_recount, [&]() -> ViolationDetails {
         return {fmt::format("{} became leader of term {} without a majority: of the voters {}, {} "
                             "had given it a durable vote in that term.",
-                            name_of(s.self), s.term.value, list_of(voters_), only(votes & voters_)),
+                            name_of(s.self), s.term.value, voters_in(members),
+                            only(votes & members.voters())),
                 "a leader without a majority of durable votes",
                 {s.self}};
     });

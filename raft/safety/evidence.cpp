@@ -30,14 +30,15 @@ constexpr std::array needs = {
     Need{Check::durability, committed_log},
     Need{Check::exactly_once, {states}},
     Need{Check::persisted_before_sent, {log, disk, votes_sent, acks_sent}},
-    Need{Check::quorum_recount, committed_log | EvidenceSet{disk, votes_sent, acks_sent}},
+    Need{Check::quorum_recount,
+         committed_log | EvidenceSet{disk, votes_sent, acks_sent, configurations}},
     Need{Check::counts_votes_sent, {roles, votes_sent, votes_received}},
     Need{Check::match_is_acknowledged, {roles, acks_sent, matches}},
     Need{Check::commits_own_term_only, committed_log},
     Need{Check::leader_commits_first, committed_log},
     Need{Check::commit_within_log, {log, commits}},
     Need{Check::apply_within_commit, {commits, states}},
-    Need{Check::acknowledged_before_durable, {log, disk}},
+    Need{Check::acknowledged_before_durable, {log, disk, configurations}},
     Need{Check::contiguous_log, {log}},
     Need{Check::removes_only_conflicts, {roles, log}},
     Need{Check::keeps_committed, {log, commits}},
@@ -45,6 +46,9 @@ constexpr std::array needs = {
     Need{Check::monotonic_commit, {commits}},
     Need{Check::monotonic_match, {roles, matches}},
     Need{Check::vote_once_per_term, {votes}},
+    Need{Check::overlapping_quorums, {log}},
+    Need{Check::one_change_at_a_time, committed_log},
+    Need{Check::latest_configuration, {log, configurations}},
 };
 
 // In the order of Evidence.
@@ -60,6 +64,7 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
     "counted votes are unknown",
     "sent acknowledgements are unknown",
     "match indexes are unknown",
+    "configurations take effect when they are applied",
 };
 
 }  // namespace

@@ -34,8 +34,12 @@ constexpr std::array<std::string_view, check_count> names = {
     "monotonic_commit",
     "monotonic_match",
     "vote_once_per_term",
+    "overlapping_quorums",
+    "one_change_at_a_time",
+    "latest_configuration",
+    "exclusive_lease",
 };
-static_assert(static_cast<std::size_t>(Check::vote_once_per_term) + 1 == check_count);
+static_assert(static_cast<std::size_t>(Check::exclusive_lease) + 1 == check_count);
 
 }  // namespace
 

@@ -39,9 +39,13 @@ enum class Check : std::uint8_t {
     monotonic_commit,             // Figure 3.1: commitIndex never decreases
     monotonic_match,              // Figure 3.1: matchIndex never decreases
     vote_once_per_term,           // §3.4: a server votes for at most one candidate per term
+    overlapping_quorums,          // §4.1: majorities of neighboring configurations share a server
+    one_change_at_a_time,         // §4.1: a configuration is committed before the next one begins
+    latest_configuration,         // §4.1: a server uses the latest configuration in its log
+    exclusive_lease,              // §6.4.1: no two servers have a lease at the same time
 };
 
-inline constexpr std::size_t check_count = 25;
+inline constexpr std::size_t check_count = 29;
 inline constexpr Check first_rule_check = Check::persisted_before_sent;
 
 std::string_view name_of(Check check);

@@ -38,6 +38,8 @@ struct ObservedServer {
     Index snapshot;  // the last index in its newest one
     TermRuns log;    // includes what the snapshot covers
     DurableState disk;
+    Configuration configuration;  // that it says it uses
+    Time lease_end;
 
     CastVote vote;       // the latest, durable or not
     CastVote vote_sent;  // the latest that was sent

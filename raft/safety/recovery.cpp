@@ -13,6 +13,8 @@ void Checkers::crashed(ObservedServer& s) {
     s.commit = {};
     s.applied = {};
     s.requested_in = {};
+    s.lease_end = {};
+    s.configuration = configurations_.front().configuration;
     s.log.restart({});
     const bool is_sent_later = s.vote_sent.term >= s.disk.term();
     const CastVote durable{s.disk.term(), s.disk.vote()};

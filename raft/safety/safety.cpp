@@ -6,7 +6,8 @@
 
 namespace whitewater::raft {
 
-SafetyChecker::SafetyChecker(NodeSet voters) : checkers_(std::make_unique<Checkers>(voters)) {}
+SafetyChecker::SafetyChecker(NodeSet voters, NodeSet learners)
+    : checkers_(std::make_unique<Checkers>(Configuration(voters, learners))) {}
 SafetyChecker::~SafetyChecker() = default;
 SafetyChecker::SafetyChecker(SafetyChecker&&) noexcept = default;
 SafetyChecker& SafetyChecker::operator=(SafetyChecker&&) noexcept = default;

@@ -59,6 +59,8 @@ struct SentMessage {
 //                             monotonic_commit
 //     states.cpp              state_machine_safety, apply_within_commit
 //     snapshots.cpp           state_machine_safety (of snapshots)
+//     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration
+//     leases.cpp              exclusive_lease
 //     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
 //     recovery.cpp            durable_state_recovered
 //     durability.cpp          durability, acknowledged_before_durable
@@ -69,13 +71,10 @@ struct SentMessage {
 // An observation costs some tens of nanoseconds and, in the long run, no allocation. Memory grows
 // by 48 bytes per log entry, however many servers have the entry, until all voters have it in a
 // snapshot or you call prune().
-//
-// Not supported yet: membership changes, because no observation reports them.
 class SafetyChecker {
   public:
-    // A quorum is a majority of `voters`, which can't change. Other servers may take part as
-    // learners.
-    explicit SafetyChecker(NodeSet voters);
+    // Takes the first configuration. The observation `configured` reports later ones.
+    explicit SafetyChecker(NodeSet voters, NodeSet learners = {});
     ~SafetyChecker();
     SafetyChecker(SafetyChecker&&) noexcept;
     SafetyChecker& operator=(SafetyChecker&&) noexcept;

@@ -79,7 +79,8 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
 void Checkers::forget_what_snapshots_cover() {
     constexpr std::uint64_t margin = 4'096;
     Index covered = committed_.last().index;
-    for (const NodeId id : voters_) covered = std::min(covered, server(id).snapshot);
+    for (const NodeId id : configurations_.back().configuration.members())
+        covered = std::min(covered, server(id).snapshot);
     if (covered.value <= margin) return;
     entries_.prune({covered.value - margin});
     states_.prune({covered.value - margin});

@@ -16,6 +16,10 @@ class CostMeter : public sim::Sink {
     CostMeter(const CostMeter&) = delete;
 
     void on_record(const sim::Record& event, std::string_view text) override {
+        // The meters assume that all servers vote, and that nobody asks for an election.
+        is_over_ = is_over_ || meters::is(event, kv::TraceKind::members) ||
+                   (meters::is(event, kv::TraceKind::requested) && !text.starts_with("snapshot"));
+        if (is_over_) return;
         if (event.node != nobody && !is_client(event.node)) {
             elections_.follow(event);
             replication_.follow(event);
@@ -27,6 +31,7 @@ class CostMeter : public sim::Sink {
     const Costs& costs() const { return situation_.costs; }
 
   private:
+    bool is_over_ = false;
     meters::Situation situation_;
     meters::Elections elections_{situation_};
     meters::Replication replication_{situation_};

@@ -54,6 +54,7 @@ void Replication::on_request(const Record& event) {
     ++healthy_requests_;
     // A small window makes requests wait on purpose, and a new leader first repairs the logs.
     const bool is_ready = at_.setup.raft.inflight >= 4 * std::uint64_t{at_.setup.clients} &&
+                          at_.setup.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
                           now_ - server.role_began >= at_.setup.raft.election.max;
     // Until it is proposed, it counts as a read. That may have to wait for the round before its
     // own.

@@ -45,12 +45,20 @@ struct ChaosPartition {
     friend bool operator==(const ChaosPartition&, const ChaosPartition&) = default;
 };
 
-// "transfer leadership": to a random voter.
-struct ChaosTransfer {
-    friend bool operator==(const ChaosTransfer&, const ChaosTransfer&) = default;
+// A random request of an administrator.
+struct ChaosRequest {
+    enum class Kind {
+        transfer,     // "transfer leadership": to a random voter
+        one_member,   // "members by one": adds, promotes, demotes, or removes a server
+        any_members,  // "members any": changes to random voters by joint consensus
+        snapshot,     // "snapshot 1..2 nodes"
+    };
+    Kind kind{};
+    Victims who = Range<std::uint32_t>(1);  // snapshot only
+    friend bool operator==(const ChaosRequest&, const ChaosRequest&) = default;
 };
 
-using ChaosAction = std::variant<ChaosOnMachines, ChaosOnLinks, ChaosPartition, ChaosTransfer>;
+using ChaosAction = std::variant<ChaosOnMachines, ChaosOnLinks, ChaosPartition, ChaosRequest>;
 
 // One line of a chaos block. It first fires one draw of `every` after the block begins.
 struct ChaosClause {

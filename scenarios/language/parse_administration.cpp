@@ -8,17 +8,17 @@ Administration parse_administration(Cursor& line, std::string_view statement) {
         line.expect("leadership", "transfer leadership to n2");
         line.expect("to", "transfer leadership to n2");
     }
-    Selector who = parse_selector(line, Naming::nodes, {"as"});
-    if (statement == "transfer") return Transfer{std::move(who)};
-    if (statement == "add") {
-        if (!line.accept("as")) return AddMember{std::move(who), AddMember::As::voter};
-        line.expect("learner", "add n6 as learner");
-        return AddMember{std::move(who), AddMember::As::learner};
-    }
-    if (statement == "promote") return Promote{std::move(who)};
-    if (statement == "remove") return RemoveMember{std::move(who)};
-    if (statement == "members") return ChangeMembers{std::move(who)};
-    return TakeSnapshot{std::move(who)};
+    using enum Administration::Kind;
+    Administration request{snapshot, parse_selector(line, Naming::nodes, {"as", "for"})};
+    if (statement == "snapshot") return request;
+    if (statement == "transfer") request.kind = transfer;
+    if (statement == "promote") request.kind = promote;
+    if (statement == "remove") request.kind = remove;
+    if (statement == "members") request.kind = members;
+    if (statement == "add") request.kind = line.accept("as") ? add_learner : add;
+    if (request.kind == add_learner) line.expect("learner", "add n6 as learner");
+    if (line.accept("for")) request.lasting = line.duration();
+    return request;
 }
 
 }  // namespace whitewater::scenarios

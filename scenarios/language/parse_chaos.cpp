@@ -87,12 +87,20 @@ ChaosAction parse_chaos_action(Cursor& line) {
     if (line.accept("slow")) return parse_slow(line);
     if (line.accept("transfer")) {
         line.expect("leadership", "transfer leadership every 2s..5s");
-        return ChaosTransfer{};
+        return ChaosRequest{ChaosRequest::Kind::transfer};
     }
-    line.fail_choice("a clause of chaos",
-                     {"crash", "pause", "wipe", "partition", "cut", "slow", "drop", "delay",
-                      "duplicate", "hold", "damage", "clock", "disk", "transfer"});
-    return ChaosTransfer{};
+    if (line.accept("snapshot"))
+        return ChaosRequest{ChaosRequest::Kind::snapshot, parse_victims(line, {"every"})};
+    if (line.accept("members")) {
+        if (line.accept("any")) return ChaosRequest{ChaosRequest::Kind::any_members};
+        if (!line.accept("by") || !line.accept("one"))
+            line.fail_here("write 'members any' or 'members by one'");
+        return ChaosRequest{ChaosRequest::Kind::one_member};
+    }
+    line.fail_choice("a clause of chaos", {"crash", "pause", "wipe", "partition", "cut", "slow",
+                                           "drop", "delay", "duplicate", "hold", "damage", "clock",
+                                           "disk", "transfer", "members", "snapshot"});
+    return {};
 }
 
 }  // namespace

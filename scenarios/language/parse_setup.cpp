@@ -163,18 +163,23 @@ class SetupParser {
         } else if (part("keep", Setting::raft_keep)) {
             raft.keep = line_.count("the number of entries to keep", {0, unlimited});
         } else if (part("chunk", Setting::raft_chunk)) {
-            const Spot at = line_.peek().at;
-            raft.chunk = line_.size("the size of a chunk, such as 64KiB");
-            if (!line_.failed() && raft.chunk == 0) line_.fail(at, "a chunk must be at least 1B");
+            raft.chunk = size_of("a chunk");
         } else if (part("batch", Setting::raft_batch)) {
             raft.batch = line_.count("the batch size", {1, max_in_flight});
         } else if (part("inflight", Setting::raft_inflight)) {
             raft.inflight = line_.count("the number of messages in flight", {1, max_in_flight});
+        } else if (part("inflight-bytes", Setting::raft_inflight_bytes)) {
+            raft.inflight_bytes = size_of("a window");
+        } else if (part("uncommitted", Setting::raft_uncommitted)) {
+            raft.uncommitted = line_.count("the number of uncommitted entries", {1, unlimited});
+        } else if (part("session-expiry", Setting::raft_session_expiry)) {
+            raft.session_expiry =
+                line_.accept("off") ? 0 : line_.count("the number of entries", {1, unlimited});
         } else {
-            line_.fail_choice(
-                "a Raft setting",
-                {"election", "heartbeat", "pre-vote", "check-quorum", "audit", "reads",
-                 "snapshot-every", "keep", "chunk", "batch", "inflight", "drift-bound"});
+            line_.fail_choice("a Raft setting",
+                              {"election", "heartbeat", "pre-vote", "check-quorum", "audit",
+                               "reads", "snapshot-every", "keep", "chunk", "batch", "inflight",
+                               "inflight-bytes", "uncommitted", "session-expiry", "drift-bound"});
         }
     }
 
@@ -221,6 +226,14 @@ class SetupParser {
         if (!line_.accept("off"))
             line_.fail_here(fmt::format("expected 'on' or 'off', but found {}", line_.here()));
         return false;
+    }
+
+    std::uint64_t size_of(std::string_view what) {
+        const Spot at = line_.peek().at;
+        const std::uint64_t size = line_.size(fmt::format("the size of {}, such as 64KiB", what));
+        if (!line_.failed() && size == 0)
+            line_.fail(at, fmt::format("{} must be at least 1B", what));
+        return size;
     }
 
     Ratio drift_bound() {

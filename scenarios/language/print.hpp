@@ -40,7 +40,9 @@ std::string print_outcomes(const std::vector<Outcome>& outcomes);
 
 Phrase phrase_of(const Action& action);
 Phrase phrase_of(const FaultStep& fault);
-Phrase phrase_of(const Administration& administration);
+Phrase phrase_of(const Administration& request);
+std::string print_request(Administration::Kind kind, const std::string& who,
+                          std::optional<Duration> lasting);
 
 // A clause of a chaos block, split into the parts that the printer aligns.
 struct ChaosPhrase {

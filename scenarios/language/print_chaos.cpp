@@ -48,8 +48,11 @@ std::string text_of(const ChaosPartition& partition) {
     return "";
 }
 
-std::string text_of(const ChaosTransfer&) {
-    return "transfer leadership";
+std::string text_of(const ChaosRequest& request) {
+    using enum ChaosRequest::Kind;
+    if (request.kind == snapshot) return "snapshot " + print_victims(request.who);
+    if (request.kind == transfer) return "transfer leadership";
+    return request.kind == one_member ? "members by one" : "members any";
 }
 
 }  // namespace

@@ -59,30 +59,21 @@ Phrase phrase_of(const FaultStep& step) {
     return phrase;
 }
 
-Phrase phrase_of(const Administration& administration) {
-    return std::visit(
-        Overloaded{
-            [](const Transfer& a) {
-                return Phrase{"transfer", "leadership to " + print_selector(a.to), ""};
-            },
-            [](const AddMember& a) {
-                const bool as_learner = a.as == AddMember::As::learner;
-                return Phrase{"add", print_selector(a.who) + (as_learner ? " as learner" : ""), ""};
-            },
-            [](const Promote& a) {
-                return Phrase{"promote", print_selector(a.who), ""};
-            },
-            [](const RemoveMember& a) {
-                return Phrase{"remove", print_selector(a.who), ""};
-            },
-            [](const ChangeMembers& a) {
-                return Phrase{"members", print_selector(a.who), ""};
-            },
-            [](const TakeSnapshot& a) {
-                return Phrase{"snapshot", print_selector(a.who), ""};
-            },
-        },
-        administration);
+std::string print_request(Administration::Kind kind, const std::string& who,
+                          std::optional<Duration> lasting) {
+    constexpr const char* forms[] = {"transfer leadership to {}",
+                                     "add {}",
+                                     "add {} as learner",
+                                     "promote {}",
+                                     "remove {}",
+                                     "members {}",
+                                     "snapshot {}"};
+    return fmt::format(fmt::runtime(forms[static_cast<int>(kind)]), who) +
+           (lasting ? " for " + to_text(*lasting) : "");
+}
+
+Phrase phrase_of(const Administration& request) {
+    return split(print_request(request.kind, print_selector(request.who), request.lasting));
 }
 
 }  // namespace whitewater::scenarios

@@ -29,94 +29,67 @@ std::string print_must(const std::optional<MustViolate>& must) {
     return fmt::format("violate {} within {} seeds", properties, must->seeds);
 }
 
-std::string print_snapshot_interval(std::uint64_t entries) {
-    return entries == 0 ? "snapshot-every off" : fmt::format("snapshot-every {}", entries);
+std::string count_or_off(std::uint64_t count) {
+    return count == 0 ? "off" : std::to_string(count);
 }
 
-// Prints one setting without the first word of its line.
+struct Form {
+    std::string_view statement;          // the first word of the line
+    std::string (*print)(const Setup&);  // the rest
+};
+
+// In the order of Setting.
+constexpr Form forms[] = {
+    {"nodes", [](const Setup& s) { return std::to_string(s.nodes); }},
+    {"learners", [](const Setup& s) { return std::to_string(s.learners); }},
+    {"spares", [](const Setup& s) { return std::to_string(s.spares); }},
+    {"clients", [](const Setup& s) { return std::to_string(s.clients); }},
+    {"client", [](const Setup& s) { return "attempt " + to_text(s.attempt); }},
+    {"client", [](const Setup& s) { return "timeout " + to_text(s.timeout); }},
+    {"limit", [](const Setup& s) { return to_text(s.limit); }},
+    {"seed", [](const Setup& s) { return std::to_string(s.seed); }},
+    {"raft", [](const Setup& s) { return "election " + to_text(s.raft.election); }},
+    {"raft", [](const Setup& s) { return "heartbeat " + to_text(s.raft.heartbeat); }},
+    {"raft", [](const Setup& s) { return fmt::format("pre-vote {}", on_or_off(s.raft.pre_vote)); }},
+    {"raft",
+     [](const Setup& s) { return fmt::format("check-quorum {}", on_or_off(s.raft.check_quorum)); }},
+    {"raft", [](const Setup& s) { return fmt::format("audit {}", on_or_off(s.raft.audit)); }},
+    {"raft", [](const Setup& s) { return fmt::format("reads {}", word_for(s.raft.reads)); }},
+    {"raft",
+     [](const Setup& s) { return "snapshot-every " + count_or_off(s.raft.snapshot_every); }},
+    {"raft", [](const Setup& s) { return fmt::format("keep {}", s.raft.keep); }},
+    {"raft", [](const Setup& s) { return "chunk " + size_to_text(s.raft.chunk); }},
+    {"raft", [](const Setup& s) { return fmt::format("batch {}", s.raft.batch); }},
+    {"raft", [](const Setup& s) { return fmt::format("inflight {}", s.raft.inflight); }},
+    {"raft",
+     [](const Setup& s) { return "inflight-bytes " + size_to_text(s.raft.inflight_bytes); }},
+    {"raft", [](const Setup& s) { return fmt::format("uncommitted {}", s.raft.uncommitted); }},
+    {"raft",
+     [](const Setup& s) { return "session-expiry " + count_or_off(s.raft.session_expiry); }},
+    {"raft", [](const Setup& s) { return "drift-bound " + to_text(s.raft.drift_bound); }},
+    {"network", [](const Setup& s) { return print_latency(s.network); }},
+    {"network", [](const Setup& s) { return "loss " + to_text(s.network.loss); }},
+    {"network", [](const Setup& s) { return "duplicate " + to_text(s.network.duplicate); }},
+    {"network", [](const Setup& s) { return "reorder " + to_text(s.network.reorder); }},
+    {"disk", [](const Setup& s) { return "sync " + to_text(s.disk.sync); }},
+    {"disk", [](const Setup& s) { return fmt::format("crash {}", word_for(s.disk.crash)); }},
+    {"clock", [](const Setup& s) { return "offset " + to_text(s.clock.offset); }},
+    {"clock", [](const Setup& s) { return "drift " + to_text(s.clock.drift); }},
+    {"liveness", [](const Setup& s) { return std::string(word_for(s.liveness)); }},
+    {"mutation", [](const Setup& s) { return s.mutation ? print_text(*s.mutation) : ""; }},
+    {"must", [](const Setup& s) { return print_must(s.must); }},
+    {"log", [](const Setup&) { return std::string(); }},  // see log_phrase()
+};
+static_assert(std::size(forms) == static_cast<std::size_t>(Setting::log) + 1);
+
 std::string print_setting(const Setup& setup, Setting setting) {
-    const RaftSettings& raft = setup.raft;
-    switch (setting) {
-        case Setting::nodes:
-            return std::to_string(setup.nodes);
-        case Setting::learners:
-            return std::to_string(setup.learners);
-        case Setting::spares:
-            return std::to_string(setup.spares);
-        case Setting::clients:
-            return std::to_string(setup.clients);
-        case Setting::client_attempt:
-            return "attempt " + to_text(setup.attempt);
-        case Setting::client_timeout:
-            return "timeout " + to_text(setup.timeout);
-        case Setting::limit:
-            return to_text(setup.limit);
-        case Setting::seed:
-            return std::to_string(setup.seed);
-        case Setting::raft_election:
-            return "election " + to_text(raft.election);
-        case Setting::raft_heartbeat:
-            return "heartbeat " + to_text(raft.heartbeat);
-        case Setting::raft_pre_vote:
-            return fmt::format("pre-vote {}", on_or_off(raft.pre_vote));
-        case Setting::raft_check_quorum:
-            return fmt::format("check-quorum {}", on_or_off(raft.check_quorum));
-        case Setting::raft_audit:
-            return fmt::format("audit {}", on_or_off(raft.audit));
-        case Setting::raft_reads:
-            return fmt::format("reads {}", word_for(raft.reads));
-        case Setting::raft_snapshot_every:
-            return print_snapshot_interval(raft.snapshot_every);
-        case Setting::raft_keep:
-            return fmt::format("keep {}", raft.keep);
-        case Setting::raft_chunk:
-            return "chunk " + size_to_text(raft.chunk);
-        case Setting::raft_batch:
-            return fmt::format("batch {}", raft.batch);
-        case Setting::raft_inflight:
-            return fmt::format("inflight {}", raft.inflight);
-        case Setting::raft_drift_bound:
-            return "drift-bound " + to_text(raft.drift_bound);
-        case Setting::network_latency:
-            return print_latency(setup.network);
-        case Setting::network_loss:
-            return "loss " + to_text(setup.network.loss);
-        case Setting::network_duplicate:
-            return "duplicate " + to_text(setup.network.duplicate);
-        case Setting::network_reorder:
-            return "reorder " + to_text(setup.network.reorder);
-        case Setting::disk_sync:
-            return "sync " + to_text(setup.disk.sync);
-        case Setting::disk_crash:
-            return fmt::format("crash {}", word_for(setup.disk.crash));
-        case Setting::clock_offset:
-            return "offset " + to_text(setup.clock.offset);
-        case Setting::clock_drift:
-            return "drift " + to_text(setup.clock.drift);
-        case Setting::liveness:
-            return std::string(word_for(setup.liveness));
-        case Setting::mutation:
-            return setup.mutation ? print_text(*setup.mutation) : "";
-        case Setting::must:
-            return print_must(setup.must);
-        case Setting::log:  // see log_phrase()
-            return "";
-    }
-    return "";
+    return forms[static_cast<std::size_t>(setting)].print(setup);
 }
-
-// The first word of each setting's line, in the order of the enumeration.
-constexpr auto statements = std::to_array<std::string_view>(
-    {"nodes", "learners", "spares", "clients", "client",   "client",   "limit",   "seed",
-     "raft",  "raft",     "raft",   "raft",    "raft",     "raft",     "raft",    "raft",
-     "raft",  "raft",     "raft",   "raft",    "network",  "network",  "network", "network",
-     "disk",  "disk",     "clock",  "clock",   "liveness", "mutation", "must",    "log"});
-static_assert(statements.size() == static_cast<std::size_t>(Setting::log) + 1);
 
 }  // namespace
 
 std::string_view statement_of(Setting setting) {
-    return statements[static_cast<std::size_t>(setting)];
+    return forms[static_cast<std::size_t>(setting)].statement;
 }
 
 Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings) {
@@ -152,7 +125,7 @@ Phrase log_phrase(NodeSet owners, const std::vector<std::uint64_t>& terms) {
 std::vector<Setting> changed_settings(const Setup& setup) {
     const Setup defaults;
     std::vector<Setting> changed;
-    for (std::size_t i = 0; i < statements.size(); ++i) {
+    for (std::size_t i = 0; i < std::size(forms); ++i) {
         const auto setting = static_cast<Setting>(i);
         if (print_setting(setup, setting) != print_setting(defaults, setting)) {
             changed.push_back(setting);

@@ -45,6 +45,9 @@ struct RaftSettings {
     std::uint64_t chunk = 65'536;         // maximum bytes of a snapshot per message
     std::uint64_t batch = 64;             // maximum entries per message
     std::uint64_t inflight = 256;         // maximum unacknowledged append messages per follower
+    std::uint64_t inflight_bytes = 32U << 20U;  // the same limit, for the entries in them
+    std::uint64_t uncommitted = 100'000;        // entries from which on a leader is overloaded
+    std::uint64_t session_expiry = 0;  // entries for which a client may be silent; 0 ("off"): any
     Ratio drift_bound = Ratio::percent(1);
     bool audit = false;  // check each step of our own Raft
 
@@ -138,6 +141,9 @@ enum class Setting {
     raft_chunk,
     raft_batch,
     raft_inflight,
+    raft_inflight_bytes,
+    raft_uncommitted,
+    raft_session_expiry,
     raft_drift_bound,
     network_latency,
     network_loss,

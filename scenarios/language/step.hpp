@@ -75,45 +75,22 @@ struct Watch {
     friend bool operator==(const Watch&, const Watch&) = default;
 };
 
-// "transfer leadership to A".
-struct Transfer {
-    Selector to;
-    friend bool operator==(const Transfer&, const Transfer&) = default;
-};
-
-// "add A [as learner]".
-struct AddMember {
-    enum class As { voter, learner };
-    Selector who;
-    As as = As::voter;
-    friend bool operator==(const AddMember&, const AddMember&) = default;
-};
-
-struct Promote {
-    Selector who;
-    friend bool operator==(const Promote&, const Promote&) = default;
-};
-
-struct RemoveMember {
-    Selector who;
-    friend bool operator==(const RemoveMember&, const RemoveMember&) = default;
-};
-
-// "members A": changes the voters to exactly A by joint consensus.
-struct ChangeMembers {
-    Selector who;
-    friend bool operator==(const ChangeMembers&, const ChangeMembers&) = default;
-};
-
-// "snapshot A".
-struct TakeSnapshot {
-    Selector who;
-    friend bool operator==(const TakeSnapshot&, const TakeSnapshot&) = default;
-};
-
 // A request to the cluster, which is repeated until it takes effect.
-using Administration =
-    std::variant<Transfer, AddMember, Promote, RemoveMember, ChangeMembers, TakeSnapshot>;
+struct Administration {
+    enum class Kind {
+        transfer,     // "transfer leadership to A"
+        add,          // "add A"
+        add_learner,  // "add A as learner"
+        promote,      // "promote A"
+        remove,       // "remove A"
+        members,      // "members A": changes the voters to exactly A by joint consensus
+        snapshot,     // "snapshot A", which takes effect at once
+    };
+    Kind kind{};
+    Selector who;
+    std::optional<Duration> lasting{};  // "for 1s": doesn't wait for earlier requests, and may fail
+    friend bool operator==(const Administration&, const Administration&) = default;
+};
 
 // "c1 put x 1 [via A] [-> ok or timeout]" or "c1 put x 1 [via A] as NAME".
 struct ClientOperation {

@@ -90,7 +90,7 @@ bool Campaign::leads() const {
 NodeSet Campaign::reachable() const {
     const sim::World& world = cluster_.world();
     NodeSet reached = NodeSet::of(candidate_);
-    for (const NodeId id : others()) {
+    for (const NodeId id : (others() & cluster_.membership().used_by(candidate_).members())) {
         const bool runs = cluster_.view(id).is_up && !world.is_paused(id);
         if (runs && world.is_connected(candidate_, id) && world.is_connected(id, candidate_))
             reached.insert(id);
@@ -110,7 +110,7 @@ NodeSet Campaign::ahead_among(NodeSet voters) const {
 // Returns true if a majority can be reached, but too many of its members have better logs.
 bool Campaign::is_behind() const {
     const NodeSet voters = reachable();
-    const raft::Configuration cluster(cluster_.servers());
+    const raft::Configuration& cluster = cluster_.membership().used_by(candidate_);
     return cluster.is_met_by(voters) && !cluster.is_met_by(voters - ahead_among(voters));
 }
 
@@ -178,12 +178,13 @@ std::string Campaign::obstacle() const {
     if (!cluster_.view(candidate_).is_up) return "it is down";
     if (cluster_.world().is_paused(candidate_)) return "it is paused";
     const NodeSet voters = reachable();
-    const raft::Configuration cluster(cluster_.servers());
+    const raft::Configuration& cluster = cluster_.membership().used_by(candidate_);
+    if (!cluster.voters().contains(candidate_)) return "it is not a voter";
     if (!cluster.is_met_by(voters))
         return fmt::format("it can reach {}, but a majority is {} of {} nodes",
                            voters.size() == 1 ? "no other node"
                                               : "only " + list_of(voters - NodeSet::of(candidate_)),
-                           cluster.majority(), cluster_.servers().size());
+                           raft::majority_of(cluster.voters()), cluster.voters().size());
     const NodeSet ahead = ahead_among(voters);
     if (!cluster.is_met_by(voters - ahead)) return log_ends(ahead);
     // A leader ignores pre-votes, and without CheckQuorum it never steps down by itself (§9.6).

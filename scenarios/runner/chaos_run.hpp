@@ -7,6 +7,7 @@
 
 #include "kv/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/administrator.hpp"
 #include "scenarios/runner/fault_counts.hpp"
 #include "scenarios/runner/injector.hpp"
 #include "sim/chaos_injector.hpp"
@@ -16,9 +17,14 @@ namespace whitewater::scenarios {
 // Translates the clauses for the simulator. Their selectors are resolved again at each firing.
 class ChaosRun {
   public:
+    struct Targets {
+        kv::Cluster& cluster;
+        const Injector& injector;
+        Administrator& administrator;
+    };
     // Starts the chaos of `step` immediately. The arguments must outlive the run. Clauses whose
     // kind of fault is inert in `injector` have no effect.
-    ChaosRun(const Step& step, kv::Cluster& cluster, const Injector& injector, std::uint64_t seed);
+    ChaosRun(const Step& step, const Targets& on, std::uint64_t seed);
 
     bool is_over() const { return injector_->is_over(); }
     // Ends the chaos now and undoes its faults.

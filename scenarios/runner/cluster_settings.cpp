@@ -37,6 +37,9 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);
     raft.snapshot_every = setup.raft.snapshot_every;
+    raft.inflight_bytes = setup.raft.inflight_bytes;
+    raft.uncommitted = setup.raft.uncommitted;
+    raft.drift_bound = setup.raft.drift_bound;
     raft.keep = setup.raft.keep;
     raft.chunk = setup.raft.chunk;
     return raft;
@@ -72,7 +75,7 @@ std::map<NodeId, raft::SavedFiles> disks(const Setup& setup) {
     for (const auto& log : setup.logs) latest = std::max(latest, log.second.back());
     std::map<NodeId, raft::SavedFiles> disks;
     if (latest == 0) return disks;
-    for (const NodeId id : NodeSet::first(setup.nodes)) {
+    for (const NodeId id : NodeSet::first(setup.machines())) {
         std::vector<raft::Term> terms;
         if (const auto log = setup.logs.find(id); log != setup.logs.end())
             for (const std::uint64_t term : log->second) terms.push_back({term});
@@ -86,6 +89,9 @@ std::map<NodeId, raft::SavedFiles> disks(const Setup& setup) {
 kv::ClusterSettings cluster_settings(const Setup& setup, std::uint64_t seed) {
     kv::ClusterSettings cluster;
     cluster.nodes = setup.nodes;
+    cluster.learners = setup.learners;
+    cluster.spares = setup.spares;
+    cluster.session_expiry = setup.raft.session_expiry;
     cluster.clients = setup.clients;
     cluster.seed = seed;
     cluster.raft = raft_settings(setup);

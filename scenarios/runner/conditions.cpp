@@ -110,7 +110,8 @@ struct Evaluator {
     bool operator()(const MembersAre& test) const {
         const auto chosen = at.selection.choose({&test.who}, key);
         return !std::holds_alternative<Unmatched>(chosen) &&
-               std::get<0>(chosen).front() == at.cluster.servers();
+               !at.cluster.configuration().is_joint() &&
+               std::get<0>(chosen).front() == at.cluster.configuration().voters();
     }
     bool operator()(const MessageCount& test) const {
         NodeSet from = at.cluster.servers() | at.cluster.clients();
@@ -166,6 +167,8 @@ std::string describe(const kv::Cluster& cluster) {
                             raft::name_of(view.role), view.term.value, view.last.value,
                             view.committed.value, view.applied.value);
     }
+    if (cluster.configuration() != raft::Configuration(cluster.servers()))
+        text += "; members " + describe(cluster.configuration());
     return text;
 }
 

@@ -93,7 +93,7 @@ std::vector<EmptyStep> StepRunner::empty_steps() const {
         else
             inputs.needed(index, why_empty(i));
     }
-    std::vector<EmptyStep> empty;
+    std::vector<EmptyStep> empty = administrator_.empty_steps();
     for (const auto& [index, reason] : inputs.missing()) {
         const Step& step = scenario_.steps[index];
         if (is_precaution(step)) continue;

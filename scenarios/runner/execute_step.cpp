@@ -6,7 +6,6 @@
 #include "scenarios/runner/condition_input.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "scenarios/runner/what_it_saw.hpp"
-#include "sim/base/check.hpp"
 #include "sim/choose_nodes.hpp"
 
 namespace whitewater::scenarios {
@@ -106,22 +105,20 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
 }
 
 void StepRunner::execute(const Administration& request, const Step& step) {
-    const auto* snapshot = std::get_if<TakeSnapshot>(&request);
-    CHECK(snapshot != nullptr, "'{}' is not supported yet, but missing_features() didn't report it",
-          step.text);
-    const auto chosen = selection_.choose({&snapshot->who}, key_of(step));
+    const auto chosen = selection_.choose({&request.who}, key_of(step));
     if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
-    for (const NodeId id : std::get<0>(chosen).front()) {
-        const char* obstacle = nullptr;
-        if (cluster_.view(id).applied == raft::Index{}) obstacle = "has applied nothing";
-        if (cluster_.world().is_paused(id)) obstacle = "is paused";
-        if (!cluster_.view(id).is_up) obstacle = "is down";
-        if (obstacle != nullptr)
-            return fail(step, {snapshot->who.at,
-                               fmt::format("{} can't take a snapshot at {}: it {}", name_of(id),
-                                           to_text(cluster_.world().now()), obstacle)});
-        cluster_.take_snapshot(id);
-    }
+    const NodeSet who = std::get<0>(chosen).front();
+    const std::string now = to_text(cluster_.world().now());
+    if (request.kind == Administration::Kind::transfer && who.size() > 1)
+        return fail(step,
+                    {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
+                                                 step.text, list_of(who), now)});
+    if (request.kind != Administration::Kind::snapshot)
+        return administrator_.submit({request.kind, who, request.lasting, &step});
+    for (const NodeId id : who)
+        if (const char* obstacle = administrator_.take_snapshot(id))
+            return fail(step, {request.who.at, fmt::format("{} can't take a snapshot at {}: it {}",
+                                                           name_of(id), now, obstacle)});
 }
 
 std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, const Step& step) {
@@ -225,7 +222,8 @@ void StepRunner::execute(const StopLoad&, const Step& step) {
 
 void StepRunner::execute(const Chaos& chaos, const Step& step) {
     active_faults_.note(chaos, step);
-    chaos_runs_.push_back(std::make_unique<ChaosRun>(step, cluster_, injector_, seed()));
+    chaos_runs_.push_back(std::make_unique<ChaosRun>(
+        step, ChaosRun::Targets{cluster_, injector_, administrator_}, seed()));
 }
 
 // The sequence counts the rounds.

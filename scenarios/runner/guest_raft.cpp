@@ -7,24 +7,14 @@
 #include <memory>
 
 #include "raft/guest/guest.hpp"
+#include "scenarios/language/features.hpp"
 
 namespace whitewater::scenarios {
-
-namespace {
-
-bool writes(const Scenario& scenario, Setting setting) {
-    const auto& lines = scenario.source.setup;
-    return std::any_of(lines.begin(), lines.end(), [setting](const SetupLine& line) {
-        return line.settings.contains(setting);
-    });
-}
-
-}  // namespace
 
 bool asks_for_snapshots(const Scenario& scenario) {
     const auto takes_one = [](const Step& step) {
         const auto* request = std::get_if<Administration>(&step.action);
-        return request != nullptr && std::holds_alternative<TakeSnapshot>(*request);
+        return request != nullptr && request->kind == Administration::Kind::snapshot;
     };
     const std::uint64_t every = scenario.setup.raft.snapshot_every;
     const bool is_chosen =

@@ -28,10 +28,15 @@ Duration time_per_chunk(const Setup& setup) {
 
 }  // namespace
 
-LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed)
+LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
+                             std::uint64_t seed)
     : cluster_(cluster),
+      administrator_(administrator),
+      has_pre_vote_(setup.raft.pre_vote),
       began_(cluster.world().now()),
-      deadline_(cluster.world().delays_end() + time_to_recover(setup)),
+      deadline_(cluster.world().delays_end() +
+                time_to_recover(setup) *
+                    static_cast<std::int64_t>(1 + administrator.open_requests())),
       chunk_(setup.raft.chunk),
       time_per_chunk_(time_per_chunk(setup)) {
     prepare(setup, seed);
@@ -51,9 +56,13 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     world.heal_everything();
     NodeSet core = cluster_.servers();
     const sim::LostDisks& lost = world.lost_disks();
-    if (setup.liveness == LivenessScope::core) {
-        const std::uint32_t majority = raft::Configuration(core).majority();
-        core = sim::choose_nodes(core - lost.all(), majority, Key(seed).with("closing core"));
+    if (setup.liveness == LivenessScope::core) administrator_.give_up();
+    // During a change, no quorum is sure to suffice: a learner that doesn't know of its promotion
+    // can refuse each candidate, but never stands itself.
+    if (setup.liveness == LivenessScope::core && !cluster_.membership().is_changing()) {
+        const NodeSet voters = cluster_.configuration().voters();
+        core = sim::choose_nodes(voters - lost.all(), raft::majority_of(voters),
+                                 Key(seed).with("closing core"));
         const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
         if (!rest.is_empty()) world.inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
     }
@@ -61,6 +70,17 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     const NodeSet down = core - cluster_.up() - lost.wiped;
     if (!down.is_empty()) world.inject(sim::OnMachines{down, Restart{}});
     world.set_cause(0);
+}
+
+// §4.2.3. Without PreVote, they can raise the term whenever there is no leader, and so prevent one.
+void LivenessPhase::stop_removed_servers() {
+    if (has_pre_vote_) return;
+    for (const NodeId id : cluster_.servers() - cluster_.membership().possible_members() -
+                               administrator_.newcomers()) {
+        if (cluster_.view(id).role != raft::Role::candidate) continue;
+        required_.erase(id);
+        cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
+    }
 }
 
 void LivenessPhase::start_writes(std::uint64_t seed) {
@@ -88,7 +108,8 @@ void LivenessPhase::write(std::uint32_t ordinal, Key key, std::uint64_t attempt)
 }
 
 bool LivenessPhase::is_over() const {
-    return open_writes_ == 0 && cluster_.is_converged() && (required_ - cluster_.up()).is_empty();
+    return open_writes_ == 0 && administrator_.open_requests() == 0 && cluster_.is_converged() &&
+           (required_ - cluster_.up()).is_empty();
 }
 
 Finding LivenessPhase::failure() const {
@@ -104,6 +125,12 @@ Finding LivenessPhase::failure() const {
         fmt::format("all faults were healed at {}, but by {} the cluster {}{}: {}", to_text(began_),
                     to_text(deadline()), missing, why, describe(cluster_));
     finding.signature = fmt::format("recovery: {}", missing);
+    if (const Step* request = administrator_.unfinished(); request != nullptr && has_served) {
+        finding.sentence =
+            fmt::format("all faults were healed at {}, but by {}, '{}' had not taken effect: {}",
+                        to_text(began_), to_text(deadline()), request->text, describe(cluster_));
+        finding.signature = "recovery: a request had not taken effect";
+    }
     if (const NodeSet down = required_ - cluster_.up(); !down.is_empty()) {
         finding.sentence = fmt::format(
             "all faults were healed at {}, but {} refused to start, although no fault had "

@@ -5,6 +5,7 @@
 
 #include "kv/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/administrator.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -15,12 +16,16 @@ namespace whitewater::scenarios {
 // clients, a probe client writes.
 //
 // A server that has lost its disk may stay down, and is never in the quorum. All others must start.
+// Open requests of the administrator must take effect, except with `liveness core`.
 class LivenessPhase {
   public:
     // Starts the phase. The outcome of operations that are still open becomes unknown. `cluster`
     // must outlive this object. REQUIRES: a majority of the servers have intact disks.
-    LivenessPhase(const Setup& setup, kv::Cluster& cluster, std::uint64_t seed);
+    LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
+                  std::uint64_t seed);
 
+    // Shuts down removed servers if they could disrupt the cluster. Call it after each event.
+    void stop_removed_servers();
     // Returns true once the cluster has recovered.
     bool is_over() const;
     // The phase has failed if it is not over by this time.
@@ -36,6 +41,8 @@ class LivenessPhase {
     void write(std::uint32_t ordinal, Key key, std::uint64_t attempt);
 
     kv::Cluster& cluster_;
+    Administrator& administrator_;
+    bool has_pre_vote_;
     Time began_;
     Time deadline_;  // without the time to transfer snapshots
     std::uint64_t chunk_;

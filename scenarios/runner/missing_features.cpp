@@ -19,7 +19,7 @@ class Finder {
     explicit Finder(const Scenario& scenario) : scenario_(scenario) {}
 
     std::vector<Diagnostic> find() {
-        look_at_setup();
+        look_at_names();
         for (const Step& step : scenario_.steps)
             std::visit([this, &step](const auto& action) { look_at(action, step.at); },
                        step.action);
@@ -31,22 +31,6 @@ class Finder {
         if (told_.insert(feature).second)
             found_.push_back(
                 diagnostic_at(scenario_, at, fmt::format("{} are not supported yet", feature)));
-    }
-
-    // Returns the setup line that contains the setting; line 0 if there is none.
-    Spot line_of(Setting setting) const {
-        for (const SetupLine& line : scenario_.source.setup)
-            if (line.settings.contains(setting)) return line.at;
-        return {};
-    }
-
-    void look_at_setup() {
-        const Setup& setup = scenario_.setup;
-        if (setup.spares > 0) report("spares (membership changes)", line_of(Setting::spares));
-        if (setup.learners > 0) report("learners", line_of(Setting::learners));
-        if (setup.raft.reads == ReadMode::lease)
-            report("lease reads", line_of(Setting::raft_reads));
-        look_at_names();
     }
 
     void look_at_names() {
@@ -83,16 +67,6 @@ class Finder {
         return names;
     }
 
-    void look_at(const Administration& request, const Spot& at) {
-        if (std::holds_alternative<Transfer>(request)) return report("leadership transfers", at);
-        if (!std::holds_alternative<TakeSnapshot>(request)) report("membership changes", at);
-    }
-    void look_at(const Chaos& chaos, const Spot&) {
-        for (const ChaosClause& clause : chaos.clauses) {
-            if (std::holds_alternative<ChaosTransfer>(clause.action))
-                report("leadership transfers", clause.at);
-        }
-    }
     void look_at(const Await& step, const Spot& at) { look_at(step.condition, at); }
     void look_at(const Expect& step, const Spot& at) { look_at(step.condition, at); }
     void look_at(const Watch& step, const Spot& at) { look_at(step.condition, at); }

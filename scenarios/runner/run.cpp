@@ -100,12 +100,15 @@ class Run {
     void check_liveness() {
         steps_.stop_everything();
         std::optional<LivenessPhase> phase;
-        cluster_.note_failures([&] { phase.emplace(scenario_.setup, cluster_, options_.seed); });
+        cluster_.note_failures([&] {
+            phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed);
+        });
         while (!has_failed() && !phase->is_over()) {
             if (is_finished()) return;
             if (cluster_.world().now() >= phase->deadline())
                 return result_.findings.push_back(phase->failure());
             advance(phase->deadline());
+            if (!has_failed()) phase->stop_removed_servers();
         }
         if (has_failed()) return;
         result_.figures.recovery = phase->recovery();

@@ -19,6 +19,16 @@ NodeSet Selection::followers(NodeSet among) const {
     return set;
 }
 
+// Includes followers that don't know a leader yet.
+NodeSet Selection::followers_of(NodeSet leaders, NodeSet among) const {
+    NodeSet set;
+    for (const NodeId id : followers(among - leaders)) {
+        const NodeId leader = cluster_.view(id).leader;
+        if (leader == nobody || leaders.contains(leader)) set.insert(id);
+    }
+    return set;
+}
+
 NodeSet Selection::union_of(const std::vector<SelectorItem>& items, const Context& context) const {
     NodeSet all;
     Context each = context;
@@ -40,9 +50,12 @@ NodeSet Selection::nodes_of(const Selector& selector, Context context) const {
 }
 
 NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) const {
-    const NodeSet members = cluster_.servers() & context.allowed;
-    const std::uint64_t majority = raft::Configuration(cluster_.servers()).majority();
-    const std::uint64_t minority = cluster_.servers().size() - majority;
+    const raft::Configuration& configuration = cluster_.configuration();
+    const NodeSet servers = cluster_.servers() & context.allowed;
+    const NodeSet members = configuration.members() & servers;
+    const NodeSet voters = configuration.voters() & servers;
+    const std::uint32_t majority = raft::majority_of(configuration.voters());
+    const std::uint32_t minority = configuration.voters().size() - majority;
     const auto argument = [this, &item, &context] {
         Context inner = context;
         inner.allowed = cluster_.servers() | cluster_.clients();
@@ -65,42 +78,36 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
             return bound == names_.end() ? NodeSet() : bound->second & context.allowed;
         }
         case Pick::leader:
-            return one_leader(members);
+            return one_leader(servers);
         case Pick::leader_among:
             return one_leader(argument() & context.allowed);
         case Pick::followers:
             return followers(members);
         case Pick::follower:
             return sim::choose_nodes(followers(members), 1, context.key);
-        case Pick::follower_of: {
-            // Includes followers that don't know a leader yet.
-            const NodeSet leaders = argument();
-            NodeSet candidates;
-            for (const NodeId id : followers(members - leaders)) {
-                const NodeId leader = cluster_.view(id).leader;
-                if (leader == nobody || leaders.contains(leader)) candidates.insert(id);
-            }
-            return sim::choose_nodes(candidates, 1, context.key);
-        }
+        case Pick::follower_of:
+            return sim::choose_nodes(followers_of(argument(), members), 1, context.key);
         case Pick::all:
-        case Pick::voters:
             return members;
+        case Pick::voters:
+            return voters;
         case Pick::rest:
-            return context.rest == Rest::skipped ? NodeSet() : members - context.named;
+            return context.rest == Rest::skipped ? NodeSet() : servers - context.named;
         case Pick::majority:
-            return sim::choose_nodes(members, majority, context.key);
+            return sim::choose_nodes(voters, majority, context.key);
         case Pick::minority:
-            return sim::choose_nodes(members, minority, context.key);
+            return sim::choose_nodes(voters, minority, context.key);
         case Pick::minority_with: {
             const NodeSet core = argument();
             return core |
-                   sim::choose_nodes(members - core,
+                   sim::choose_nodes(voters - core,
                                      minority - std::min<std::uint64_t>(minority, core.size()),
                                      context.key);
         }
         case Pick::learners:
+            return members - voters;
         case Pick::spares:
-            return {};
+            return servers - members;
         case Pick::some_of: {
             const NodeSet candidates = argument() & context.allowed;
             if (candidates.size() < item.count) return {};

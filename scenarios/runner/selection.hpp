@@ -46,6 +46,7 @@ class Selection {
     NodeSet nodes_of(const Selector& selector, Context context) const;
     NodeSet nodes_of(const SelectorItem& item, const Context& context) const;
     NodeSet followers(NodeSet among) const;
+    NodeSet followers_of(NodeSet leaders, NodeSet among) const;
     // Returns the selector if it matched nothing, or else its first item that should match one node
     // but doesn't: the leader in "n1 leader" while there is none.
     std::optional<Selector> missing_part(const Selector& selector, NodeSet chosen,

@@ -199,7 +199,7 @@ bool StepRunner::is_over() const {
     if (!sequence_.is_over()) return false;
     if (!std::holds_alternative<Nothing>(cursor_)) return false;
     if (scenario_.setup.liveness == LivenessScope::off) return true;
-    if (open_operations_ > 0) return false;
+    if (open_operations_ > 0 || administrator_.has_timed_requests()) return false;
     for (std::size_t i = 0; i < loads_.size(); ++i)
         if (ends_by_itself(*load_records_[i].load) && !loads_[i]->is_done()) return false;
     return std::all_of(chaos_runs_.begin(), chaos_runs_.end(),

@@ -62,6 +62,7 @@ class StepRunner {
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs() const { return chaos_runs_; }
     // Returns the checks that looked at nothing and the loads that achieved nothing.
     std::vector<EmptyStep> empty_steps() const;
+    Administrator& administrator() { return administrator_; }
     Selection& selection() { return selection_; }
 
   private:
@@ -151,6 +152,7 @@ class StepRunner {
     FaultCounts faults_;
     FaultsInForce active_faults_;
     Injector injector_;
+    Administrator administrator_{cluster_};
     MessageCounts messages_;
     std::vector<std::unique_ptr<kv::Workload>> loads_;
     std::vector<LoadRecord> load_records_;  // of each load in loads_

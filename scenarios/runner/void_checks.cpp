@@ -5,46 +5,48 @@
 
 #include <nlohmann/json.hpp>
 
+#include "kv/offline.hpp"
+#include "kv/trace_words.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
 
-std::string reason_for(const sim::LostDisks& lost, NodeSet servers) {
-    if (lost.all().is_empty() || lost.spare_a_majority_of(servers)) return {};
+std::string reason_for(const sim::LostDisks& lost, const kv::Membership& members) {
+    if (lost.all().is_empty() || members.is_met_by(NodeSet::first(max_nodes) - lost.all()))
+        return {};
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
     if (!lost.rotten.is_empty()) causes.push_back("rotten log: " + names_of(lost.rotten));
     return fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "));
 }
 
-NodeSet named_in(std::string_view fault, NodeSet servers) {
-    const std::string words = fmt::format("{} ", fault);
-    NodeSet named;
-    for (const NodeId id : servers)
-        if (words.find(fmt::format(" {} ", name_of(id))) != std::string::npos) named.insert(id);
-    return named;
-}
-
 }  // namespace
 
 std::string void_reason(const kv::Cluster& cluster) {
-    return reason_for(cluster.world().lost_disks(), cluster.servers());
+    return reason_for(cluster.world().lost_disks(), cluster.membership());
 }
 
 std::string void_reason(const sim::Trace& trace) {
-    NodeSet servers;
-    for (const sim::Record& event : trace.records)
-        if (event.kind == sim::Kind::boot && is_node(event.node)) servers.insert(event.node);
+    kv::ObservationDecoder decoder(trace);
+    kv::ServerViews views;
+    kv::Membership members(kv::configuration_at(trace, 0));
     sim::LostDisks lost;
-    for (const sim::Trace::TextOf& each : trace.texts) {
-        if (trace.records[each.seq - 1].kind != sim::Kind::fault_on) continue;
-        const NodeSet nodes = named_in(each.text, servers);
+    for (const sim::Record& event : trace.records) {
+        if (const auto said = decoder.observation(event)) {
+            views.follow(*said);
+            members.follow(*said, views[said->node]);
+            if (said->kind == raft::ObservationKind::replaced) lost.remove(said->node);
+        }
+        if (event.kind != sim::Kind::fault_on) continue;
+        const std::string_view text = trace.text_of(event.seq);
+        const NodeSet nodes = kv::nodes_in(text);
         for (const MachineFault& fault :
              {MachineFault(Wipe{}), MachineFault(DiskRots{DiskRots::Area::log}),
               MachineFault(DiskRots{DiskRots::Area::snapshot})})
-            if (each.text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
+            if (text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
     }
-    return reason_for(lost, servers);
+    return reason_for(lost, members);
 }
 
 std::string void_line(const std::string& reason) {

@@ -124,7 +124,7 @@ struct Describer {
                               : "every load is done";
     }
     std::string operator()(const MembersAre&) const {
-        return "the members are " + names_of(at.cluster.servers());
+        return "the members are " + describe(at.cluster.configuration());
     }
     std::string operator()(const MessageCount& test) const {
         NodeSet from = at.cluster.servers() | at.cluster.clients();
@@ -197,14 +197,16 @@ std::string what_it_saw(const Conditions& at, const Condition& condition, Key ke
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return leaders(cluster);
     if (cluster.is_converged()) return "all running nodes agree";
+    if (cluster.membership().is_changing() || !cluster.leader(cluster.configuration().voters()))
+        return "a membership change is not complete";
     const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
     const auto differs = [&](auto value_of) {
-        for (const NodeId id : cluster.up())
+        for (const NodeId id : cluster.running_members())
             if (value_of(cluster.view(id)) != value_of(model)) return true;
         return false;
     };
     const auto compared = [&cluster](const char* format, auto value_of) {
-        return grouped(cluster.up(), [&](NodeId id) {
+        return grouped(cluster.running_members(), [&](NodeId id) {
             return has(fmt::format(fmt::runtime(format), value_of(cluster.view(id))));
         });
     };

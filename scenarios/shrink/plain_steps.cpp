@@ -29,6 +29,7 @@ class RunWriter {
             if (failure_.event != 0 && event.seq > failure_.event) break;
             if (is(event, TraceKind::step) && !add_step(event, each.text)) return text_;
             if (event.kind == sim::Kind::fault_on) add_fault(event, each.text);
+            if (is(event, TraceKind::requested)) add(event.time, std::string(each.text));
             if (is(event, TraceKind::invoke) && !is_of_kept_load(event))
                 add(event.time, name_of(event.node) + " " + std::string(each.text));
         }
@@ -81,8 +82,7 @@ class RunWriter {
         const bool is_load = text.starts_with("load ") || text == "stop load";
         const bool is_kept_load = loads_ == Loads::kept && is_load;
         if (is_kept_load) kept_loads_.insert(event.seq);
-        if (is_electing_ || has_failed || is_kept_load || text.starts_with("snapshot "))
-            add(event.time, std::string(text));
+        if (is_electing_ || has_failed || is_kept_load) add(event.time, std::string(text));
         return !has_failed;
     }
 

@@ -37,6 +37,8 @@ bool renumber(FaultStep& fault, NodeId removed) {
 // Returns false if the step makes no sense without the machine.
 bool renumber(Action& action, NodeId removed) {
     if (auto* fault = std::get_if<FaultStep>(&action)) return renumber(*fault, removed);
+    if (auto* request = std::get_if<Administration>(&action))
+        return renumber(request->who, removed);
     if (auto* operation = std::get_if<ClientOperation>(&action)) {
         if (operation->via && !renumber(*operation->via, removed)) operation->via.reset();
         if (operation->client == removed) return false;
@@ -54,9 +56,15 @@ bool renumber(Action& action, NodeId removed) {
     return true;
 }
 
+std::uint32_t& count_with(NodeId machine, Setup& setup) {
+    if (is_client(machine)) return setup.clients;
+    if (machine.value <= setup.nodes) return setup.nodes;
+    return machine.value <= setup.nodes + setup.learners ? setup.learners : setup.spares;
+}
+
 Draft without_machine(const Draft& draft, NodeId removed) {
     Draft smaller = draft;
-    --(is_client(removed) ? smaller.setup.clients : smaller.setup.nodes);
+    --count_with(removed, smaller.setup);
     for (std::size_t i = smaller.steps.size(); i-- > 0;)
         if (!renumber(smaller.steps[i].action, removed)) smaller = without_steps(smaller, i, i + 1);
     return smaller;
@@ -83,6 +91,10 @@ class DefaultSettings {
         reset(&Setup::raft, &RaftSettings::chunk);
         reset(&Setup::raft, &RaftSettings::batch);
         reset(&Setup::raft, &RaftSettings::inflight);
+        reset(&Setup::raft, &RaftSettings::inflight_bytes);
+        reset(&Setup::raft, &RaftSettings::uncommitted);
+        reset(&Setup::raft, &RaftSettings::session_expiry);
+        reset(&Setup::raft, &RaftSettings::drift_bound);
         reset(&Setup::raft, &RaftSettings::heartbeat);
         reset(&Setup::raft, &RaftSettings::election);
         reset(&Setup::disk, &DiskSettings::sync);
@@ -119,6 +131,8 @@ class DefaultSettings {
 std::vector<Draft> with_fewer_machines(const Draft& draft) {
     std::vector<Draft> drafts;
     const std::uint32_t nodes = draft.setup.nodes;
+    for (std::uint32_t last = draft.setup.machines(); last > nodes; --last)
+        drafts.push_back(without_machine(draft, node(last)));
     for (std::uint32_t last = nodes; nodes > 1 && last >= 1; --last) {
         const Draft smaller = without_machine(draft, node(last));
         if (nodes % 2 == 0) drafts.push_back(smaller);

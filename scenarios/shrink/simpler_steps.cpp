@@ -69,6 +69,9 @@ class StepVariants {
                 if (o.value.empty()) o.value = std::string(1, '0');
             });
     }
+    void simplify(const Administration& request) {
+        if (request.lasting) change<Administration>([](Administration& r) { r.lasting.reset(); });
+    }
     void simplify(const Load& load) {
         if (load.is_precaution) change<Load>([](Load& l) { l.is_precaution = false; });
         if (load.keys > 1) change<Load>([](Load& l) { l.keys = 1; });
@@ -105,16 +108,19 @@ class StepVariants {
             if (lasting > Duration{} && lasting < chaos.lasting)
                 change<Chaos>([lasting](Chaos& c) { c.lasting = lasting; });
     }
-    void round(const Load& load) {
-        if (load.lasting)
-            for (const Duration lasting : rounder(*load.lasting))
-                if (lasting > Duration{} && lasting < *load.lasting)
-                    change<Load>([lasting](Load& l) { l.lasting = lasting; });
-    }
+    void round(const Load& load) { shorten(load); }
+    void round(const Administration& request) { shorten(request); }
     template <class Other>
     void round(const Other&) {}
 
   private:
+    template <class Kind>
+    void shorten(const Kind& step) {
+        if (!step.lasting) return;
+        for (const Duration lasting : rounder(*step.lasting))
+            if (lasting > Duration{} && lasting < *step.lasting)
+                change<Kind>([lasting](Kind& shorter) { shorter.lasting = lasting; });
+    }
     // Adds a draft in which `edit` has changed the step.
     template <class Kind, class Edit>
     void change(Edit edit) {

@@ -28,7 +28,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     Scenario head;
     head.setup = random_setup(draws, swarm);
     head.setup.seed = seed;
-    Result<Scenario> drawn = parse(print(head) + "\n" + random_steps(draws, head.setup), name);
+    Result<Scenario> drawn =
+        parse(print(head) + "\n" + random_steps(draws, head.setup, swarm), name);
     if (!drawn || swarm.base.steps.empty()) return drawn;
     head.steps = interleaved(swarm.base.steps, std::move(drawn.value().steps), draws["position"]);
     label(head);
@@ -37,11 +38,21 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 
 }  // namespace
 
+// The steps of a base may name voters or change clocks, so they get neither churn nor leases.
+bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
+    if (swarm.missing.contains(feature)) return false;
+    if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
+    if (feature == Feature::transfers) return draws["transfers"].one_in(4);
+    if (!swarm.base.steps.empty()) return false;
+    return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);
+}
+
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
     Result<Scenario> scenario = draw(seed, swarm);
     if (!scenario) {  // the base names a machine that the random cluster lacks
         Swarm same_size = swarm;
-        same_size.fixed.insert({Setting::nodes, Setting::clients});
+        same_size.fixed.insert(
+            {Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, same_size);
     }
     CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/swarm/draws.hpp"
 
@@ -16,9 +17,10 @@ namespace whitewater::scenarios {
 
 // The parts that all scenarios of a swarm have in common. By default, there are none.
 struct Swarm {
-    Scenario base;            // its steps stay, and random ones are added
-    std::set<Setting> fixed;  // these keep the value that they have in `base`
-    Duration min_election;    // the shortest election timeout that the Raft can work with
+    Scenario base;                // its steps stay, and random ones are added
+    std::set<Setting> fixed;      // these keep the value that they have in `base`
+    Duration min_election;        // the shortest election timeout that the Raft can work with
+    std::set<Feature> missing{};  // those that the Raft lacks
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step
@@ -27,7 +29,10 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm = {});
 
 // Return the two parts of such a scenario. The steps are text, and the last one is a `wait`.
 Setup random_setup(const Draws& draws, const Swarm& swarm);
-std::string random_steps(const Draws& draws, const Setup& setup);
+std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm);
+
+// Returns true if the scenario of these draws uses the feature.
+bool uses(Feature feature, const Draws& draws, const Swarm& swarm);
 
 // Returns how long a request and its answer usually take at most, with a sync on each side.
 Duration round_trip(const Setup& setup);

@@ -21,9 +21,12 @@ class SetupDraw {
     Setup draw() {
         draw_cluster();
         draw_raft();
-        if (draws_["snapshots"].one_in(3)) draw_snapshots(draws_["snapshots"]);
+        draw_limits();
+        if (uses(Feature::snapshots, draws_, swarm_)) draw_snapshots(draws_["snapshots"]);
+        if (uses(Feature::learners, draws_, swarm_)) draw_other_servers();
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_unreliability();
+        draw_leases();
         // Given timeouts were chosen for a certain network and disk, so those stay, too.
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
             !is_fixed(Setting::client_attempt) && !is_fixed(Setting::client_timeout))
@@ -67,6 +70,40 @@ class SetupDraw {
             set(Setting::raft_batch, raft.batch, batch.any_of<std::uint64_t>({1, 1, 2, 5}));
         if (const Draws window = draws_["inflight"]; window.one_in(3))
             set(Setting::raft_inflight, raft.inflight, window.any_of<std::uint64_t>({1, 1, 2, 5}));
+    }
+
+    void draw_limits() {
+        RaftSettings& raft = setup_.raft;
+        const std::uint64_t clients = std::max(setup_.clients, 1U);
+        if (const Draws bytes = draws_["inflight-bytes"]; bytes.one_in(10))
+            set(Setting::raft_inflight_bytes, raft.inflight_bytes,
+                bytes.any_of<std::uint64_t>({1, 200}));
+        if (!swarm_.base.steps.empty()) return;  // they may expect that operations succeed
+        if (const Draws tail = draws_["uncommitted"]; tail.one_in(10))
+            set(Setting::raft_uncommitted, raft.uncommitted,
+                tail.any_of({(clients + 1) / 2, clients * 3}));
+        if (const Draws expiry = draws_["sessions"]; expiry.one_in(8))
+            set(Setting::raft_session_expiry, raft.session_expiry, clients * expiry.between(3, 5));
+    }
+
+    void draw_other_servers() {
+        if (setup_.machines() + 5 > max_nodes) return;
+        set(Setting::learners, setup_.learners, draws_["learners"].any_of({0U, 0U, 0U, 1U, 2U}));
+        set(Setting::spares, setup_.spares, draws_["spares"].any_of({0U, 0U, 1U, 2U, 3U}));
+    }
+
+    // Leases need CheckQuorum, and clocks within their bound.
+    void draw_leases() {
+        RaftSettings& raft = setup_.raft;
+        const bool is_free =
+            !is_fixed(Setting::raft_check_quorum) && !is_fixed(Setting::clock_drift);
+        if (is_free && uses(Feature::leases, draws_, swarm_))
+            set(Setting::raft_reads, raft.reads, ReadMode::lease);
+        if (raft.reads != ReadMode::lease) return;
+        raft.check_quorum = true;
+        set(Setting::clock_drift, setup_.clock.drift, {});
+        set(Setting::raft_drift_bound, raft.drift_bound,
+            Ratio::percent(draws_["bound"].any_of({1, 1, 10, 50})));
     }
 
     void draw_snapshots(const Draws& draws) {
@@ -141,12 +178,14 @@ class SetupDraw {
     void avoid_overload() {
         RaftSettings& raft = setup_.raft;
         const Duration round = round_trip(setup_) + raft.heartbeat / 4;  // after a loss, it waits
-        const Duration least = two_digits(round * 2 * setup_.clients /
-                                          static_cast<std::int64_t>(raft.batch * raft.inflight));
+        const std::uint64_t window = std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
+        const Duration least =
+            two_digits(round * 2 * setup_.clients / static_cast<std::int64_t>(raft.batch * window));
         if (setup_.attempt >= least) return;
         if (is_fixed(Setting::client_attempt) || is_fixed(Setting::client_timeout)) {
             raft.batch = swarm_.base.setup.raft.batch;
             raft.inflight = swarm_.base.setup.raft.inflight;
+            raft.inflight_bytes = swarm_.base.setup.raft.inflight_bytes;
             return;
         }
         setup_.attempt = least;

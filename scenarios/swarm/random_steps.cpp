@@ -26,12 +26,23 @@ class FaultDraw {
         add_disk_faults();
         add_clock_faults();
         add_message_faults();
-        if (setup_.nodes > 1) add_link_faults();
+        if (setup_.machines() > 1) add_link_faults();
         if (has_many_snapshots(setup_)) add_snapshot_faults();
         std::string text;
         if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
         if (draws_["aimed"].one_in(4)) return text + aimed_crashes(draws_["aimed"], lasting);
         return text + fmt::format("wait {}\n", to_text(lasting));
+    }
+
+    // `all` are the draws of the whole scenario.
+    void add_requests(const Draws& all, const Swarm& swarm) {
+        if (uses(Feature::learners, all, swarm)) add("one member", 1, "members by one");
+        if (uses(Feature::joint_consensus, all, swarm)) add("members", 2, "members any");
+        if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
+        if (uses(Feature::transfers, all, swarm)) add("late transfer", 3, "hold timeout_now 100%");
+        if (uses(Feature::snapshots, all, swarm) &&
+            !swarm.fixed.contains(Setting::raft_snapshot_every))
+            add("snapshot", 4, "snapshot " + some_nodes("snapshot"));
     }
 
   private:
@@ -92,6 +103,10 @@ class FaultDraw {
     }
 
     void add_clock_faults() {
+        if (setup_.raft.reads == ReadMode::lease)
+            return add("drift", 2,
+                       fmt::format("clock {} drift {}", some_nodes("drift"),
+                                   to_text(setup_.raft.drift_bound)));
         const Duration jump = timeout_ * draws_["jump"].any_of({1, 3, 1'000});
         add("jump", 6,
             fmt::format("clock {0} offset -{1}..{1}", some_nodes("jump"), to_text(jump)));
@@ -162,7 +177,7 @@ std::string random_load(const Draws& draws, const Setup& setup, Duration lasting
 
 }  // namespace
 
-std::string random_steps(const Draws& draws, const Setup& setup) {
+std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm) {
     if (draws["idle"].one_in(100) && setup.clients > 0 && setup.raft.heartbeat >= milliseconds(20))
         return "load c1 put 50% get 50% on 1 keys every 60s for 130s just in case\nwait 130s\n";
     std::string text;
@@ -176,7 +191,9 @@ std::string random_steps(const Draws& draws, const Setup& setup) {
         text += fmt::format("wait {}\n", to_text(next_length(phase)));
     };
     const auto add_faults = [&](const Draws& phase) {
-        text += FaultDraw(phase, setup).steps(next_length(phase));
+        FaultDraw faults(phase, setup);
+        faults.add_requests(draws, swarm);
+        text += faults.steps(next_length(phase));
     };
     if (draws["quiet start"].one_in(4)) add_quiet_phase(draws["quiet start"]);
     add_faults(draws["first"]);

@@ -66,6 +66,14 @@ class NodeSet {
         return set;
     }
 
+    // Convert from and to a word in which bit 3 stands for n3. It has no room for clients.
+    static constexpr NodeSet from_bits(std::uint64_t bits) {
+        NodeSet set;
+        set.words_[0] = bits;
+        return set;
+    }
+    constexpr std::uint64_t bits() const { return words_[0]; }
+
     constexpr void insert(NodeId id) { words_[id.value >> 6] |= bit(id); }
     constexpr void erase(NodeId id) { words_[id.value >> 6] &= ~bit(id); }
     constexpr bool contains(NodeId id) const { return (words_[id.value >> 6] & bit(id)) != 0; }

@@ -138,13 +138,14 @@ void ExplanationBuilder::add_read(Seq served) {
         claims.emplace_back(DeposedClaim{served, *rival, elected.node, Term{elected.term},
                                          record.time - elected.time});
         add_active_partition(served);
+        add_lease(record.node, served);
         UnconfirmedLeaderClaim alone{served, trace_.call(record.op)->invoke, record.node, {}};
         for (Seq seq = alone.invoke; seq < served; ++seq) {
             const Record& each = trace_.event(seq);
             const bool is_heard = each.kind == sim::Kind::deliver && each.node == record.node;
             if (is_heard && trace_.servers().contains(each.peer)) alone.heard.insert(each.peer);
         }
-        if (alone.heard.size() + 1 < majority_of(trace_.servers().size()))
+        if (!trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
             claims.emplace_back(alone);
         add_election(*rival, Step::Importance::detail);
     }

@@ -50,6 +50,9 @@ class ExplanationBuilder {
     void add_evidence(const raft::Violation& found);
     std::optional<Claim> trigger_of(sim::Seq action) const;
     void add_unsafe_commit(sim::Seq committed);
+    sim::Seq add_last(TraceKind kind, NodeId server, sim::Seq event);
+    void add_lease(NodeId server, sim::Seq event);
+    void add_configurations(sim::Seq event);
     void add_last_snapshot(sim::Seq event);
     void add_commit_before(sim::Seq regress);
     void add_differing_effects(const raft::Violation& found);

@@ -15,8 +15,9 @@ void ExplanationBuilder::add_election(Seq election, Step::Importance importance)
     const Ballots ballots = trace_.ballots(election);
     steps_.add(importance,
                {ElectedClaim{election, record.node, Term{record.term}, ballots,
-                             trace_.servers().size(), is_before_all_findings(election)}});
+                             trace_.members(election), is_before_all_findings(election)}});
     if (importance == Step::Importance::context) return;
+    add_last(TraceKind::configured, record.node, election);
     if (const Seq step = elect_step_of(election); step != 0)
         steps_.add(Step::Importance::detail, {event_claim(step)});
     for (const Miscount& miscount : ballots.miscounts) add_miscounted_vote(miscount);

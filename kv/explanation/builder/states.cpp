@@ -43,7 +43,7 @@ bool ExplanationBuilder::is_written(NodeId server, raft::EntryId entry, Seq seq)
 }
 
 CopiesClaim ExplanationBuilder::copies(raft::EntryId entry, Seq seq) {
-    CopiesClaim made{seq, entry, {}, {}, {}, trace_.servers().size()};
+    CopiesClaim made{seq, entry, {}, {}, {}, trace_.members(seq)};
     for (const NodeId server : trace_.servers()) {
         if (!trace_.has_entry(server, entry, seq)) continue;
         const ServerView& view = trace_.server(server, seq);
@@ -74,10 +74,11 @@ std::optional<OldTermCommitClaim> ExplanationBuilder::old_term_commit(raft::Entr
         const raft::EntryId last = end_of(rival);
         const bool is_ahead = trace_.server(rival, committed).is_up && last.term > entry.term;
         if (!is_ahead || trace_.has_entry(rival, entry, committed)) continue;
-        std::uint32_t voters = 0;
+        NodeSet voters;
         for (const NodeId voter : trace_.servers())
-            if (trace_.server(voter, committed).is_up && end_of(voter) <= last) ++voters;
-        if (voters >= majority_of(trace_.servers().size()))
+            if (trace_.server(voter, committed).is_up && end_of(voter) <= last)
+                voters.insert(voter);
+        if (trace_.members(committed).is_met_by(voters))
             return OldTermCommitClaim{committed, record.node, term, entry, rival, last};
     }
     return std::nullopt;

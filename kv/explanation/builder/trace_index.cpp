@@ -84,13 +84,6 @@ Seq TraceIndex::crash_before(Seq recovered) const {
     return 0;
 }
 
-std::string_view TraceIndex::text(Seq seq) const {
-    const auto found =
-        std::lower_bound(trace_.texts.begin(), trace_.texts.end(), seq,
-                         [](const sim::Trace::TextOf& text, Seq at) { return text.seq < at; });
-    return found != trace_.texts.end() && found->seq == seq ? found->text : std::string_view();
-}
-
 bool TraceIndex::is_election(Seq seq) const {
     return is(seq, TraceKind::role_changed) &&
            event(seq).label == static_cast<std::uint8_t>(raft::Role::leader);

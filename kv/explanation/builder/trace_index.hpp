@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
+#include "kv/membership.hpp"
 #include "kv/server_view.hpp"
 #include "kv/trace_schema.hpp"
 #include "sim/trace.hpp"
@@ -39,7 +40,8 @@ class TraceIndex {
     sim::Seq last() const { return trace_.records.size(); }
     // REQUIRES: 1 <= seq <= last().
     const sim::Record& event(sim::Seq seq) const { return trace_.records[seq - 1]; }
-    std::string_view text(sim::Seq seq) const;
+    std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
+    raft::Configuration members(sim::Seq seq) const { return configuration_at(trace_, seq); }
     bool is(sim::Seq seq, TraceKind kind) const {
         return event(seq).kind == static_cast<sim::Kind>(kind);
     }

@@ -158,6 +158,30 @@ void ExplanationBuilder::add_last_snapshot(Seq event) {
     }
 }
 
+// Adds the server's last event of this kind up to `event`, and returns it; 0 if there is none.
+Seq ExplanationBuilder::add_last(TraceKind kind, NodeId server, Seq event) {
+    while (event > 0 && !(trace_.is(event, kind) && trace_.event(event).node == server)) --event;
+    if (event > 0) steps_.add(Step::Importance::essential, {event_claim(event)});
+    return event;
+}
+
+// Adds the server's lease, if it had one, and the two things that can make it unsafe.
+void ExplanationBuilder::add_lease(NodeId server, Seq event) {
+    if (add_last(TraceKind::leased, server, event) == 0) return;
+    add_last(TraceKind::transferring, server, event);
+    for (Seq seq = event; seq >= 1; --seq)
+        if (trace_.event(seq).kind == sim::Kind::fault_on && trace_.text(seq).starts_with("clock"))
+            return steps_.add(Step::Importance::detail, {event_claim(seq)});
+}
+
+// Adds the configurations of the server, and the committed one.
+void ExplanationBuilder::add_configurations(Seq event) {
+    const NodeId server = trace_.event(event).node;
+    if (add_last(TraceKind::configured, server, event) == event)
+        add_last(TraceKind::configured, server, event - 1);
+    add_last(TraceKind::members, nobody, event);
+}
+
 // Adds the earlier events that prove the violation. Which ones, depends on the kind of its event
 // and on the check that failed.
 void ExplanationBuilder::add_evidence(const Violation& found) {
@@ -189,8 +213,13 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
         steps_.add(Step::Importance::essential, restart_claims(found.event));
     }
     add_last_snapshot(found.event);
+    add_configurations(found.event);
     add_lost_entry(found.event);
     const std::optional<raft::Check> check = raft::check_named(found.property);
+    if (check == raft::Check::latest_configuration)
+        add_last(TraceKind::truncated, seen.node, found.event);
+    if (check == raft::Check::exclusive_lease)
+        for (const NodeId holder : found.involved) add_lease(holder, found.event);
     if (check == raft::Check::exactly_once) add_all_executions(found.event);
     if (check == raft::Check::quorum_recount && trace_.is(found.event, TraceKind::committed))
         add_unsafe_commit(found.event);

@@ -53,7 +53,7 @@ bool ClaimChecker::holds(const CopiesClaim& claim) const {
         (found.is_written ? unsynced : in_memory).insert(node);
     }
     return event(claim.seq) != nullptr && on_disk == claim.on_disk && unsynced == claim.unsynced &&
-           in_memory == claim.in_memory && servers().size() == claim.servers;
+           in_memory == claim.in_memory && configuration_at(trace_, claim.seq) == claim.members;
 }
 
 bool ClaimChecker::holds(const UnsyncedAckClaim& claim) const {
@@ -151,7 +151,8 @@ bool ClaimChecker::holds(const UnconfirmedLeaderClaim& claim) const {
             heard.insert(each.peer);
     }
     heard = heard & servers();
-    return heard == claim.heard && 2 * (heard.size() + 1) <= servers().size();
+    return heard == claim.heard &&
+           !configuration_at(trace_, claim.seq).is_met_by(heard | NodeSet::of(claim.node));
 }
 
 bool ClaimChecker::holds(const ViolationClaim& claim) {

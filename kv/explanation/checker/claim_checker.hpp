@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
+#include "kv/membership.hpp"
 #include "kv/offline.hpp"
 #include "kv/trace_schema.hpp"
 

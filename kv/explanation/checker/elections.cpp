@@ -14,7 +14,7 @@ bool ClaimChecker::holds(const ElectedClaim& claim) {
     if (there == nullptr || !is(claim.seq, TraceKind::role_changed)) return false;
     return there->label == static_cast<std::uint8_t>(raft::Role::leader) &&
            there->node == claim.leader && there->term == claim.term.value &&
-           matches(claim.ballots, *there) && servers().size() == claim.servers &&
+           matches(claim.ballots, *there) && configuration_at(trace_, claim.seq) == claim.members &&
            is_before_all_findings(claim.seq) == claim.is_before_all_findings;
 }
 
@@ -41,10 +41,10 @@ bool ClaimChecker::holds(const OldTermCommitClaim& claim) const {
     const bool is_ahead = is_up(claim.rival) && claim.rival_last.term > claim.entry.term &&
                           last_entry(claim.rival, claim.seq) == claim.rival_last &&
                           !copy(claim.rival, claim.entry, claim.seq).is_in_log;
-    std::uint32_t voters = 0;
+    NodeSet voters;
     for (const NodeId voter : servers())
-        if (is_up(voter) && last_entry(voter, claim.seq) <= claim.rival_last) ++voters;
-    return is_ahead && 2 * voters > servers().size();
+        if (is_up(voter) && last_entry(voter, claim.seq) <= claim.rival_last) voters.insert(voter);
+    return is_ahead && configuration_at(trace_, claim.seq).is_met_by(voters);
 }
 
 // A disk holds the term and vote of its last synced write or, after a restart, what was read back.

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/configuration.hpp"
 #include "raft/consensus.hpp"
 #include "raft/types.hpp"
 #include "sim/base/ids.hpp"
@@ -52,7 +53,7 @@ struct ElectedClaim {
     NodeId leader;
     raft::Term term;
     Ballots ballots;
-    std::uint32_t servers = 0;            // in the cluster
+    raft::Configuration members;
     bool is_before_all_findings = false;  // no check had found a violation up to this event
 };
 
@@ -104,7 +105,7 @@ struct CopiesClaim {
     NodeSet on_disk;
     NodeSet unsynced;
     NodeSet in_memory;
-    std::uint32_t servers = 0;  // in the cluster
+    raft::Configuration members;
 };
 
 // A server acknowledged entries to a leader before they were on its disk.

@@ -55,21 +55,19 @@ std::string miscount_summary(NodeId leader, const Ballots& ballots) {
 
 std::string sentence(const ElectedClaim& claim) {
     const Ballots& ballots = claim.ballots;
-    const std::uint32_t majority = majority_of(claim.servers);
-    const bool has_majority = ballots.votes.size() >= majority;
+    const bool has_majority = claim.members.is_met_by(ballots.votes);
     const std::string votes =
         ballots.votes.is_empty()
             ? std::string("without any votes")
             : fmt::format("with {}the {} of {}", has_majority ? "" : "only ",
                           plural("vote", ballots.votes.size()), list_of(ballots.votes));
-    std::string text =
-        fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader), claim.term.value,
-                    votes, share_of(ballots.votes.size(), claim.servers));
+    std::string text = fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader),
+                                   claim.term.value, votes, share_of(ballots.votes, claim.members));
     if (!has_majority && !ballots.repeated.is_empty())
         text += fmt::format(" It had counted the {} of {} more than once.",
                             plural("vote", ballots.repeated.size()), list_of(ballots.repeated));
     const NodeSet given = ballots.votes | ballots.uncounted;
-    if (!has_majority && given.size() >= majority && claim.is_before_all_findings)
+    if (!has_majority && claim.members.is_met_by(given) && claim.is_before_all_findings)
         text += fmt::format(
             " It had not yet counted the {} of {}. Including {}, {} servers had voted for it, so "
             "no check reported this election.",

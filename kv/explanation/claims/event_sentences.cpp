@@ -96,11 +96,39 @@ std::string applied_sentence(const EventClaim& claim) {
                 node, entry, request);
         case Effect::outdated:
             return fmt::format("{} skipped {}, \"{}\", as an old retry.", node, entry, request);
+        case Effect::opened:
+            return fmt::format("{} opened a session with {}, for \"{}\".", node, entry, request);
+        case Effect::expired:
+            return fmt::format("{} skipped {}, \"{}\", because its session had expired.", node,
+                               entry, request);
         case Effect::nothing:
         case Effect::executed:
             break;
     }
     return fmt::format("{} applied {}, \"{}\".", node, entry, request);
+}
+
+// Returns "" unless the event is about members, transfers, or leases.
+std::string administration_sentence(const EventClaim& claim) {
+    const Record& record = claim.record;
+    const auto kind = static_cast<TraceKind>(record.kind);
+    const std::string node = name_of(record.node);
+    const std::string source =
+        record.a == 0 ? "the first one" : name({raft::Term{record.term}, raft::Index{record.a}});
+    if (kind == TraceKind::configured)
+        return fmt::format("{} began to use the configuration \"{}\", {}.", node, claim.text,
+                           source);
+    if (kind == TraceKind::members)
+        return fmt::format("The committed configuration was now \"{}\", {}.", claim.text, source);
+    if (kind == TraceKind::transferring && record.peer == nobody)
+        return node + " gave up its leadership transfer.";
+    if (kind == TraceKind::transferring)
+        return fmt::format("{} began to transfer its leadership to {}.", node,
+                           name_of(record.peer));
+    if (kind != TraceKind::leased) return {};
+    if (record.b == 0) return node + " gave up its lease.";
+    return fmt::format("{}'s lease in term {} now lasted until {}.", node, record.term,
+                       to_text(Time{static_cast<std::int64_t>(record.b)}));
 }
 
 std::string program_event_sentence(const EventClaim& claim) {
@@ -109,6 +137,7 @@ std::string program_event_sentence(const EventClaim& claim) {
     const std::string peer = record.peer == record.node ? "itself" : name_of(record.peer);
     const std::string request = shortened(claim.request);
     const auto is = [&](TraceKind kind) { return record.kind == static_cast<Kind>(kind); };
+    if (std::string text = administration_sentence(claim); !text.empty()) return text;
     if (is(TraceKind::recovered)) return restart_sentence(NodeSet::of(record.node), record);
     if (is(TraceKind::result)) return result_sentence(claim);
     if (is(TraceKind::applied)) return applied_sentence(claim);

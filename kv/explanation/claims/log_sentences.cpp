@@ -10,11 +10,11 @@ std::string sentence(const CopiesClaim& claim) {
     const std::uint32_t copies = claim.on_disk.size();
     const std::string servers =
         copies == 0 ? "on no server"
-                    : fmt::format("{}on {}", copies < majority_of(claim.servers) ? "only " : "",
+                    : fmt::format("{}on {}", !claim.members.is_met_by(claim.on_disk) ? "only " : "",
                                   list_of(claim.on_disk));
     std::string text =
         fmt::format("Entry {} (term {}) was durable {} {}.", claim.entry.index.value,
-                    claim.entry.term.value, servers, share_of(copies, claim.servers));
+                    claim.entry.term.value, servers, share_of(claim.on_disk, claim.members));
     if (!claim.unsynced.is_empty())
         text += fmt::format(" {} had written it but not synced it.", list_of(claim.unsynced));
     if (!claim.in_memory.is_empty())

@@ -96,13 +96,16 @@ std::string plural(std::string_view noun, std::uint64_t count) {
     return fmt::format("{}{}", noun, count == 1 ? "" : "s");
 }
 
-std::uint32_t majority_of(std::uint32_t servers) {
-    return raft::Configuration(NodeSet::first(servers)).majority();
-}
-
-std::string share_of(std::uint32_t count, std::uint32_t servers) {
-    return fmt::format("({} of {} {}; a majority is {})", count, servers, plural("server", servers),
-                       majority_of(servers));
+std::string share_of(NodeSet nodes, const raft::Configuration& members) {
+    const NodeSet voters = members.new_voters();
+    const std::string share = fmt::format("{} of {}", (nodes & voters).size(), voters.size());
+    if (const NodeSet old = members.old_voters(); members.is_joint())
+        return fmt::format("({} of {} old voters and {} new ones; each needs a majority)",
+                           (nodes & old).size(), old.size(), share);
+    const bool do_all_vote = members.learners().is_empty() && (nodes - voters).is_empty();
+    return fmt::format("({} {}; a majority is {})", share,
+                       plural(do_all_vote ? "server" : "voter", voters.size()),
+                       raft::majority_of(voters));
 }
 
 }  // namespace whitewater::kv

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "raft/configuration.hpp"
 #include "raft/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
@@ -32,8 +33,7 @@ std::string span_text(Duration span);
 // Returns "vote", or its plural "votes" unless `count` is 1.
 std::string plural(std::string_view noun, std::uint64_t count);
 
-std::uint32_t majority_of(std::uint32_t servers);
 // Returns "(1 of 3 servers; a majority is 2)".
-std::string share_of(std::uint32_t count, std::uint32_t servers);
+std::string share_of(NodeSet nodes, const raft::Configuration& members);
 
 }  // namespace whitewater::kv

@@ -58,6 +58,15 @@ constexpr std::array phrases = {
     Phrase{"snapshot_loaded", Importance::milestone,
            "{node} loads a snapshot up to {a}^{term} from [{peer}|its disk]"},
     Phrase{"restored", Importance::minor, "{node} restores its store as of {a}^{term}"},
+    Phrase{"configured", Importance::standard,
+           "{node} uses the configuration {text}[ of {a}^{term}]"},
+    Phrase{"members", Importance::milestone, "members: {text}[, committed as {a}^{term}]"},
+    Phrase{"requested", Importance::milestone, "request: {text}"},
+    Phrase{"transferring", Importance::milestone,
+           "{node} [transfers its leadership to {peer}|gives up its transfer]"},
+    Phrase{"leased", Importance::standard, "{node} [has a lease until {until}|gives up its lease]"},
+    Phrase{"overloaded", Importance::standard, "{node} is overloaded and refuses a command"},
+    Phrase{"replaced", Importance::milestone, "{node} is replaced by a new, empty server"},
     Phrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}"},
     Phrase{"persisting", Importance::minor,
            "{node} begins to persist term {term}, [vote for {peer}|no vote], log up to {a} (token "
@@ -99,10 +108,7 @@ std::string word_or_number(const WordList* words, std::uint64_t value) {
 }
 
 std::string_view text_of(const sim::Trace& trace, Seq seq) {
-    const auto found =
-        std::partition_point(trace.texts.begin(), trace.texts.end(),
-                             [&](const sim::Trace::TextOf& text) { return text.seq < seq; });
-    return found == trace.texts.end() || found->seq != seq ? std::string_view() : found->text;
+    return trace.text_of(seq);
 }
 
 const Phrase* phrase_for(std::string_view kind) {
@@ -181,6 +187,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     if (placeholder == "term") return number(nullptr, record.term);
     if (placeholder == "a") return number(names.a.words, record.a);
     if (placeholder == "b") return number(names.b.words, record.b);
+    if (placeholder == "until")
+        return {to_text(Time{static_cast<std::int64_t>(record.b)}), record.b == 0};
     if (placeholder == "op") return operation(record, Naming::with_id);
     if (placeholder == "contents") return {contents(record), false};
     // The value that an operation read. An empty value is shown as "".

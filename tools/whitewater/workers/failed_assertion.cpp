@@ -7,7 +7,7 @@
 
 #include "sim/base/activity.hpp"
 
-extern "C" [[noreturn]] void __assert_fail(  // NOLINT(bugprone-reserved-identifier)
+extern "C" void __assert_fail(  // NOLINT(bugprone-reserved-identifier)
     const char* expression, const char* file, unsigned line, const char* function) noexcept {
     whitewater::FailedAssertion& failed = whitewater::activity().assertion;
     const char* const name = function == nullptr ? "?" : function;

@@ -1,0 +1,18 @@
+// The parts of Raft that not every implementation has.
+#pragma once
+
+#include <set>
+
+#include "scenarios/language/scenario.hpp"
+
+namespace whitewater::scenarios {
+
+enum class Feature { snapshots, membership, learners, joint_consensus, transfers, leases };
+
+// Returns those that the scenario asks for. The default interval of snapshots doesn't count.
+std::set<Feature> features_of(const Scenario& scenario);
+
+// Returns true if a line of the scenario's setup has this setting.
+bool writes(const Scenario& scenario, Setting setting);
+
+}  // namespace whitewater::scenarios
