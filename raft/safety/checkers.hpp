@@ -162,7 +162,7 @@ class Checkers {
 
     // -- leases.cpp
     void leased(ObservedServer& s, Time end);
-    void exclusive_lease(const ObservedServer& s, const ObservedServer& other);
+    void exclusive_lease(const ObservedServer& s, const char* action);
 
     // -- checkers.cpp
     // Returns the first election of that term, or nullptr if there was none.

@@ -24,6 +24,7 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
 
 void Checkers::extend_committed(const ObservedServer& s, EntryId entry) {
     leader_completeness_at_commit(s, entry);
+    exclusive_lease(s, "committed an entry");
     committed_.extend_from(s.log, entry.index);
     committed_in_.extend(s.term, entry.index);
     resolve_uncommitted_writes();

@@ -6,22 +6,26 @@ namespace whitewater::raft {
 void Checkers::leased(ObservedServer& s, Time end) {
     s.lease_end = end;
     if (end <= now_) return;
-    for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) exclusive_lease(s, server(id));
+    exclusive_lease(s, "had a lease");
     lease_holders_.insert(s.self);
 }
 
-// §6.4.1: a leader with a lease assumes that no other server becomes leader. This finds the overlap
+// §6.4.1: a leader with a lease assumes that no other server acts as leader. This finds the overlap
 // even if no client reads during it. Cost: one comparison for each server that ever had a lease.
-void Checkers::exclusive_lease(const ObservedServer& s, const ObservedServer& other) {
-    count_comparison(Check::exclusive_lease);
-    if (other.lease_end <= now_) return;
-    report(Check::exclusive_lease, [&]() -> ViolationDetails {
-        return {fmt::format("{} had a lease in term {} while {} had one in term {}. Both would "
-                            "answer reads without asking anybody, and one would miss new writes.",
-                            name_of(s.self), s.term.value, name_of(other.self), other.term.value),
-                "two servers had a lease",
-                {s.self, other.self}};
-    });
+void Checkers::exclusive_lease(const ObservedServer& s, const char* action) {
+    for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
+        const ObservedServer& other = server(id);
+        count_comparison(Check::exclusive_lease);
+        if (other.lease_end <= now_) continue;
+        report(Check::exclusive_lease, [&]() -> ViolationDetails {
+            return {fmt::format(
+                        "{0} {1} in term {2} while {3} had a lease in term {4}. {3} would answer "
+                        "reads without asking anybody, and miss the writes of {0}.",
+                        name_of(s.self), action, s.term.value, name_of(id), other.term.value),
+                    fmt::format("a server {} during the lease of another", action),
+                    {s.self, id}};
+        });
+    }
 }
 
 }  // namespace whitewater::raft

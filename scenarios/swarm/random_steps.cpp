@@ -36,7 +36,7 @@ class FaultDraw {
 
     // `all` are the draws of the whole scenario.
     void add_requests(const Draws& all, const Swarm& swarm) {
-        if (uses(Feature::learners, all, swarm)) add("one member", 1, "members by one");
+        if (uses(Feature::learners, all, swarm)) add_churn();
         if (uses(Feature::joint_consensus, all, swarm)) add("members", 2, "members any");
         if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
         if (uses(Feature::transfers, all, swarm)) add("late transfer", 3, "hold timeout_now 100%");
@@ -58,6 +58,13 @@ class FaultDraw {
         clauses_ += fmt::format("    {} every {} for {} just in case\n", fault,
                                 to_text(draws["every"].around(every)),
                                 to_text(draws["for"].around(lasting)));
+    }
+
+    // By default, each of these faults lasts about until the next one.
+    void add_often(const std::string& fault, Duration every, std::optional<Duration> lasting = {}) {
+        clauses_ += fmt::format("    {} every {} for {} just in case\n", fault,
+                                to_text(draws_[fault].around(every)),
+                                to_text(two_digits(lasting.value_or(every))));
     }
 
     void add_permanent(std::string_view name, std::uint64_t rarity, std::string_view fault) {
@@ -102,11 +109,31 @@ class FaultDraw {
         add_permanent("wipe", 40, "wipe 1 nodes");
     }
 
+    // Changes go wrong when they reach only some servers before the next leader makes others.
+    void add_churn() {
+        add("one member", 1, "members by one");
+        add("with learners", 4, "partition leader learners");
+        if (!draws_["rivals"].one_in(3)) return;
+        add_often("members by one", timeout_ / 2);
+        add_often("drop append_entries 50%..90%", timeout_);
+        add("rivals", 2, "partition isolate leader");
+    }
+
+    // A lease matters when its holder is cut off and the others hurry, within the drift bound.
+    void add_lease_faults() {
+        if (draws_["drift"].one_in(2))
+            add_often("clock followers drift " + to_text(setup_.raft.drift_bound), timeout_);
+        if (draws_["late answers"].one_in(3))
+            add_often(
+                "delay append_entries_reply from all to leader by " + to_text(timeout_ * 9 / 10),
+                timeout_ * 3);
+        add("mute leader", 2, "drop append_entries from leader to all");
+        add("lost follower", 2, "drop any from leader to follower");
+        if (draws_["reboots"].one_in(3)) add_often("crash follower", timeout_, microseconds(100));
+    }
+
     void add_clock_faults() {
-        if (setup_.raft.reads == ReadMode::lease)
-            return add("drift", 2,
-                       fmt::format("clock {} drift {}", some_nodes("drift"),
-                                   to_text(setup_.raft.drift_bound)));
+        if (setup_.raft.reads == ReadMode::lease) return add_lease_faults();
         const Duration jump = timeout_ * draws_["jump"].any_of({1, 3, 1'000});
         add("jump", 6,
             fmt::format("clock {0} offset -{1}..{1}", some_nodes("jump"), to_text(jump)));
