@@ -40,6 +40,7 @@ struct ClusterSettings {
     ClientSettings client;             // `seed` and `servers` are filled in
     sim::WorldSettings world;          // `seed`, `message_kinds`, and `rot_targets` are filled in
     ConsensusFactory consensus = our_raft;
+    bool can_replace = true;  // the consensus obeys raft::Settings::joins_after
     // The files that servers find when they start for the first time. Only our own Raft reads them.
     std::map<NodeId, raft::SavedFiles> disks;
     std::set<std::string> known;  // signatures of violations to ignore

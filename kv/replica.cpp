@@ -89,18 +89,18 @@ void Replica::execute_effects() {
     transmit();
     report_placed();
     if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
-    const raft::Index applied_before = applied_;
     apply_committed();
     refuse_unplaced();
     take_read_answers();
     serve_reads();
     machine_.set_timer(effects_.deadline);
-    if (effects_.wants_snapshot && applied_ > applied_before && !machine_.is_dying())
+    if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying())
         take_snapshot();
 }
 
 // The hash comes from the bytes, so the checkers notice a wrong snapshot even if nobody loads it.
 void Replica::take_snapshot() {
+    snapshot_ = applied_;
     const Bytes state = store_.snapshot();
     listener_.on_snapshot(state.size());
     step(raft::Compact{applied_, state, store_in(state, settings_).hash()});

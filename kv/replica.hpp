@@ -121,6 +121,7 @@ class Replica : public sim::Process {
     ReplicaSettings settings_;
     Store store_;
     raft::Index applied_;
+    raft::Index snapshot_;  // the last one that it has offered to consensus
     std::optional<LocalTime> lease_end_;
     raft::Effects effects_;
     HeldMessages held_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/guest/guest.hpp"
+#include "raft/guest/sealed_state.hpp"
 #include "sim/base/check_failure.hpp"
 
 namespace whitewater::raft::guest {
@@ -70,11 +71,14 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
             g.fail("failure", reason == nullptr ? "it gave no reason" : reason);
         });
     };
-    take_snapshot = [](ww_harness* h, std::uint64_t) {
-        Guest::perform(h, "take_snapshot", [](Guest& g) { g.refuse_snapshot(); });
+    take_snapshot = [](ww_harness* h, std::uint64_t index) {
+        Guest::perform(h, "take_snapshot", [&](Guest& g) {
+            if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS)) g.fail("adapter", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
+            g.wanted_ = {index};
+        });
     };
-    restore = [](ww_harness* h, std::uint64_t, ww_bytes) {
-        Guest::perform(h, "restore", [](Guest& g) { g.refuse_snapshot(); });
+    restore = [](ww_harness* h, std::uint64_t index, ww_bytes state) {
+        Guest::perform(h, "restore", [&](Guest& g) { g.restore({index}, view_of(state)); });
     };
 }
 
@@ -86,14 +90,20 @@ void Guest::fail(std::string name, std::string sentence) {
         std::move(name), fmt::format("{}: {}", name_of(settings_.self), std::move(sentence))};
 }
 
-void Guest::refuse_snapshot() {
-    fail("adapter", "it used a snapshot, which Whitewater doesn't support for other Rafts yet");
+// The state includes the commands that were still to be applied.
+void Guest::restore(Index index, ByteView state) {
+    results_.asked.clear();
+    results_.applied.clear();
+    effects_->applied.clear();
+    effects_->restore.reset();
+    restored_ = SealedState::open(state, index).contents;
+    results_.restore = Restore{restored_.last(), restored_.state()};
+    applied_ = offered_ = index;
 }
 
 void Guest::save(const ww_save& save) {
     if (save.id != 0 && save.id <= last_save_)
         return fail("adapter", fmt::format("save() got the ID {} after {}", save.id, last_save_));
-    if (save.snapshot.index != 0) return refuse_snapshot();
     last_save_ = std::max(last_save_, save.id);
     const Token token = disk_.save(save, *effects_, written_);
     saves_.push_back({token, save.id});
@@ -102,7 +112,8 @@ void Guest::save(const ww_save& save) {
 
 void Guest::send(const ww_message& message) {
     const NodeId to{message.to};
-    if (!settings_.voters.contains(to) || to == settings_.self)
+    const NodeSet servers = settings_.voters | settings_.learners | settings_.spares;
+    if (!is_node(to) || !servers.contains(to) || to == settings_.self)
         return fail("adapter", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", fmt::format("send() got the kind {}", message.kind));
@@ -133,7 +144,7 @@ Outgoing Guest::described(const ww_message& message) {
     if (!is_told || message.accepted != WW_ACCEPTED) return outgoing;
     if (message.kind == WW_REQUEST_VOTE_REPLY)
         outgoing.promise = {Promise::Kind::vote, outgoing.term, {}};
-    if (message.kind == WW_APPEND_ENTRIES_REPLY)
+    if (message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY)
         outgoing.promise = {Promise::Kind::ack, outgoing.term, outgoing.index};
     return outgoing;
 }
@@ -164,6 +175,7 @@ void Guest::apply_command(const CommandToApply& asked) {
         return fail("impossible state",
                     fmt::format("it applied a command at index {}, but its log ends at {}",
                                 at.value, log.last().index.value));
+    if (at <= log.base().index) return fail("impossible state", "it applied a command without restoring its snapshot");
     const Entry entry = log.at(at);
     const ByteView saved = Disk::data_of(entry);
     const ByteView command =
@@ -182,6 +194,7 @@ void Guest::apply_command(const CommandToApply& asked) {
 // Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
 void Guest::apply_others_up_to(Index end) {
     const Log& log = disk_.log();
+    if (applied_ < log.base().index) return;
     for (Index i = next(applied_); i <= std::min(end, log.last().index); i = next(i)) {
         const EntryKind kind = log.at(i).kind;
         if (kind == EntryKind::command) return;

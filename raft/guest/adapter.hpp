@@ -24,6 +24,9 @@ Struct complete(const Struct& given) {
     return result;
 }
 
+inline ww_bytes bytes_of(ByteView view) {
+    return {view.data(), view.size()};
+}
 inline ByteView view_of(const ww_bytes& bytes) {
     return {static_cast<const std::uint8_t*>(bytes.data), bytes.size};
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
+#include "raft/guest/sealed_state.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -26,6 +27,10 @@ std::optional<Corruption> Disk::recover(const DiskImage& image, Effects& effects
     effects.log_end = recovered.log_end.offset;
     hard_state_ = recovered.hard_state;
     log_ = std::move(recovered.log);
+    snapshot_ = recovered.snapshot;
+    const Index base = log_.base().index;
+    if (base > Index{}) configurations_.append({SealedState::open(snapshot_.state(), base).configured, {}});
+    for (Index i = next(base); i <= log_.last().index; i = next(i)) note_entry(log_.id_at(i));
     return std::nullopt;
 }
 
@@ -42,6 +47,7 @@ Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>
                              (before.term != hard_state_.term && hard_state_.vote != nobody);
     if (is_new_vote) observe(ObservationKind::voted, {}, seen);
 
+    if (save.snapshot.index != 0) save_snapshot(save.snapshot, seen);
     Index changed;
     if (save.first_index > 0) {
         const Index first = first_new(save);
@@ -56,10 +62,38 @@ Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>
     return token;
 }
 
+void Disk::save_snapshot(const ww_snapshot& given, std::vector<Observation>& seen) {
+    const EntryId last{{given.term}, {given.index}};
+    if (last.index < snapshot_.last().index || last.term > hard_state_.term)
+        throw impossible(fmt::format("it saved a snapshot up to {}^{} in term {}, after one up to index {}",
+                                     given.index, given.term, hard_state_.term.value, snapshot_.last().index.value));
+    const SealedState state = SealedState::open(view_of(given.state), last.index);
+    snapshot_ = Snapshot(last, state.contents.log_hash(), view_of(given.state), view_of(given.metadata));
+    is_snapshot_new_ = true;
+    if (log_.matches(last)) {
+        observe(ObservationKind::snapshot_taken, last, seen).hash = state.state_hash;
+        return;
+    }
+    log_ = Log(last, snapshot_.log_hash());
+    configurations_ = ConfigurationLog({state.configured, {}});
+    observe(ObservationKind::snapshot_loaded, last, seen).hash = snapshot_.log_hash();
+}
+
+void Disk::compact(Index applied) {
+    log_.compact_up_to(std::min(applied, snapshot_.last().index));
+    configurations_.compact_up_to(log_.base().index);
+}
+
+void Disk::note_entry(EntryId id) {
+    if (log_.at(id.index).kind == EntryKind::configuration) configurations_.append({id, {}});
+}
+
 // Returns the index of the first saved entry that is new to the log. Some libraries save
 // entries again, and that doesn't change the log.
 Index Disk::first_new(const ww_save& save) {
     Index index{save.first_index};
+    if (index <= snapshot_.last().index)
+        throw impossible(fmt::format("it saved entries from index {} on, but its snapshot ends at {}", index.value, snapshot_.last().index.value));
     if (index > next(log_.last().index))
         throw impossible(fmt::format("it saved entries from index {} on, but its log ends at {}",
                                      index.value, log_.last().index.value));
@@ -78,6 +112,7 @@ Index Disk::first_new(const ww_save& save) {
 void Disk::truncate_from(Index first, std::vector<Observation>& seen) {
     observe(ObservationKind::truncated, log_.id_at(first), seen);
     log_.truncate_from(first);
+    configurations_.truncate_from(first);
 }
 
 void Disk::append(const ww_entry& entry, std::vector<Observation>& seen) {
@@ -87,6 +122,7 @@ void Disk::append(const ww_entry& entry, std::vector<Observation>& seen) {
             entry.term, next(log_.last().index).value, log_.last().term.value,
             hard_state_.term.value));
     const EntryId id = log_.append(encoded(entry));
+    note_entry(id);
     Observation& appended = observe(ObservationKind::appended, id, seen);
     appended.hash = log_.hash_at(id.index);
     appended.detail = static_cast<std::uint8_t>(log_.at(id.index).kind);
@@ -106,6 +142,10 @@ Observation& Disk::observe(ObservationKind kind, EntryId entry,
 // Writes the hard state, and the log from `first` on. 0: the log has not changed.
 Token Disk::persist(Index first, Effects& effects) {
     Persist write;
+    if (std::exchange(is_snapshot_new_, false)) {
+        write.snapshot = snapshot_.bytes();
+        first = next(snapshot_.last().index);
+    }
     write.token = last_ = {last_.value + 1};
     write.hard_state = hard_state_;
     write.first = first;

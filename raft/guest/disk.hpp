@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "raft/configuration_log.hpp"
 #include "raft/consensus.hpp"
 #include "raft/guest/whitewater.h"
 #include "raft/log.hpp"
@@ -31,6 +32,11 @@ class Disk {
     Token durable() const { return storage_.durable(); }
 
     const Log& log() const { return log_; }
+    const Snapshot& snapshot() const { return snapshot_; }
+    // Returns the last configuration entry up to `index`; 0^0 if there is none.
+    EntryId configured_at(Index index) const { return configurations_.at(index).id; }
+    // Frees the entries that are both applied and in the snapshot.
+    void compact(Index applied);
     HardState hard_state() const { return hard_state_; }
 
     // Returns the entry as the adapter saved it. Its data is valid until the log changes.
@@ -42,6 +48,8 @@ class Disk {
     static constexpr std::size_t tag_size = 4;
 
     Entry encoded(const ww_entry& entry);
+    void save_snapshot(const ww_snapshot& given, std::vector<Observation>& seen);
+    void note_entry(EntryId id);
     Index first_new(const ww_save& save);
     void truncate_from(Index first, std::vector<Observation>& seen);
     void append(const ww_entry& entry, std::vector<Observation>& seen);
@@ -50,6 +58,9 @@ class Disk {
 
     Storage storage_;
     Log log_;
+    Snapshot snapshot_;
+    bool is_snapshot_new_ = false;
+    ConfigurationLog configurations_{ConfigurationEntry{}};  // only their IDs are known
     HardState hard_state_;
     Token last_;
     Bytes tagged_;    // the latest result of encoded()

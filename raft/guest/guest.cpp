@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/sealed_state.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
@@ -14,12 +15,6 @@
 namespace whitewater::raft::guest {
 
 namespace {
-
-std::vector<NodeId> listed(NodeSet servers) {
-    std::vector<NodeId> list;
-    for (const NodeId id : servers) list.push_back(id);
-    return list;
-}
 
 std::uint32_t in_milliseconds(Duration duration) {
     return static_cast<std::uint32_t>(std::max<std::int64_t>(1, duration.us / 1'000));
@@ -55,8 +50,8 @@ Guest::Guest(Adapter& adapter, const Settings& settings)
     : adapter_(adapter),
       settings_(settings),
       harness_(std::make_unique<Harness>(*this)),
-      observer_(settings.self, listed(settings.voters)) {
-    for (const NodeId id : settings.voters) members_.push_back({id.value, 1});
+      members_(members_of(Configuration(settings.voters, settings.learners))),
+      observer_(settings.self, configuration_of(members_)) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }
 
@@ -93,7 +88,9 @@ void Guest::boot() {
     // The server may save during the call, and that moves the log. So it reads a copy.
     Bytes data;
     std::vector<ww_entry> entries;
-    for (Index i{1}; i <= disk_.log().last().index; i = next(i)) {
+    const Snapshot snapshot = disk_.snapshot();
+    const EntryId base = snapshot.last();
+    for (Index i = next(base.index); i <= disk_.log().last().index; i = next(i)) {
         entries.push_back(disk_.entry_at(i));
         append(view_of(entries.back().data), data);
     }
@@ -121,7 +118,14 @@ void Guest::boot() {
     from.heartbeat_interval_ms = in_milliseconds(settings_.heartbeat);
     from.term = disk_.hard_state().term.value;
     from.voted_for = disk_.hard_state().vote.value;
-    from.first_index = 1;
+    from.keep = settings_.keep;
+    from.lease_reads = settings_.reads == ReadMode::lease ? 1 : 0;
+    from.drift_bound_ppm = static_cast<std::uint32_t>(settings_.drift_bound.ppm);
+    if (base.index > Index{}) {
+        from.snapshot = {base.index.value, base.term.value, bytes_of(snapshot.state()), bytes_of(snapshot.metadata())};
+        restore(base.index, snapshot.state());
+    }
+    from.first_index = next(base.index).value;
     from.entries = entries.data();
     from.entry_count = entries.size();
     const ServerCall call(settings_.self, "started");
@@ -147,13 +151,13 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                    [this](const Synced& sync) { synced(sync); },
                    [this](const Propose& proposal) {
                        effects_->proposed = Proposed{Proposed::Answer::later, {}, nobody};
-                       accept({WW_PROPOSE, proposal.command, event_id(proposal.id)});
+                       accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
                    },
-                   [](const ChangeMembers&) {},
-                   [](const TransferLeadership&) {},
-                   [](const Compact&) {},  // it never asks for one
+                   [this](const ChangeMembers& request) { accept(request); },
+[this](const TransferLeadership& request) { accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to}); },
+[this](const Compact& state) { accept(state); },
                    [this](const ReadRequest& read) {
-                       accept({WW_READ, {}, event_id(read.id)});
+                       accept(Event{WW_READ, {}, event_id(read.id)});
                    },
                },
                input);
@@ -171,7 +175,20 @@ void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
     if (envelope->vote != Term{}) observer_.got_vote(packet.from, envelope->vote);
-    accept({WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind});
+    accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind});
+}
+
+void Guest::accept(const Compact& state) {
+    const Index index = offered_ = state.applied;
+    if (index <= disk_.snapshot().last().index || index > disk_.log().last().index) return;
+    const Snapshot sealed = SealedState::seal(state, disk_.log(), disk_.configured_at(index));
+    accept(Event{WW_SNAPSHOT_TAKEN, sealed.bytes(), index.value});
+}
+
+void Guest::accept(const ChangeMembers& request) {
+    const std::vector<ww_member> target = members_of(request.target);
+    const NodeId is_joint{request.method == ChangeMembers::Method::joint ? 1U : 0U};
+    accept(Event{WW_CHANGE_MEMBERS, view_of({target.data(), target.size() * sizeof(ww_member)}), 0, is_joint});
 }
 
 // Delivers the event now, or keeps it while the server is busy.
@@ -188,7 +205,7 @@ void Guest::deliver(const Event& event) {
     out.now_us = static_cast<std::uint64_t>(now_us_);
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
-    const ServerCall call(settings_.self, phrase_for(event), event.peer);
+    const ServerCall call(settings_.self, phrase_for(event), event.kind == WW_MESSAGE ? event.peer : nobody);
     harness_->is_in_call = true;
     adapter_.functions().step(server_, &out);
     harness_->is_in_call = false;
@@ -206,6 +223,12 @@ std::string_view Guest::phrase_for(const Event& event) {
             return "handled a proposal";
         case WW_READ:
             return "handled a read";
+        case WW_CHANGE_MEMBERS:
+            return "handled a membership change";
+        case WW_TRANSFER_LEADERSHIP:
+            return "handled a transfer";
+        case WW_SNAPSHOT_TAKEN:
+            return "handled a snapshot";
         default:
             return receipt_of(event.message);
     }
@@ -249,6 +272,11 @@ void Guest::catch_up() {
 void Guest::conclude(LocalTime now) {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
+    const std::uint64_t every = settings_.snapshot_every;
+    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) || (offered_ < wanted_ && wanted_ <= applied_);
+    effects_->wants_snapshot = is_due && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
+    effects_->lease_end.reset();
+    if (lease_end_us_ != 0) effects_->lease_end = LocalTime{lease_end_us_ - clock_offset_};
     if (tick_us_ == 0 || is_busy()) return;
     const std::int64_t wait = std::max<std::int64_t>(0, tick_us_ - now_us_);
     effects_->deadline = now + microseconds(wait);

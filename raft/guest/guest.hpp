@@ -79,6 +79,7 @@ class Guest final : public Consensus {
         std::vector<Applied> applied;
         std::vector<ReadAnswer> reads;
         Bytes commands;  // the applied ones
+        std::optional<Restore> restore;  // points into restored_
     };
 
     // -- guest.cpp: events
@@ -86,6 +87,8 @@ class Guest final : public Consensus {
     void boot();
     void accept(const Packet& packet);
     void accept(const Event& event);
+    void accept(const Compact& state);
+    void accept(const ChangeMembers& request);
     void deliver(const Event& event);
     static std::string_view phrase_for(const Event& event);
     void synced(const Synced& sync);
@@ -105,13 +108,14 @@ class Guest final : public Consensus {
     void apply_others_up_to(Index end);
     void refuse(std::uint64_t id, NodeId leader);
     void serve_read(std::uint64_t id, Index index);
-    void refuse_snapshot();
+    void restore(Index index, ByteView state);
     void fail(std::string name, std::string sentence);
 
     // -- report.cpp: what becomes visible after a call
     ww_status status();
     void report();
     void reveal(const ww_status& status);
+    void report_members(const ww_status& status);
     void place_commands();
     void release_messages();
 
@@ -128,6 +132,7 @@ class Guest final : public Consensus {
 
     std::int64_t clock_offset_ = 0;  // added to the machine's clock, so that it never goes back
     std::int64_t now_us_ = 0;
+    std::int64_t lease_end_us_ = 0;
     std::int64_t tick_us_ = 0;  // when the server wants WW_TICK; 0: never
 
     Token durable_;
@@ -141,6 +146,9 @@ class Guest final : public Consensus {
     std::vector<Message> messages_;     // that were sent during the call
     Results results_;
     Index applied_;
+    Snapshot restored_;
+    Index offered_;  // the last index of WW_SNAPSHOT_TAKEN
+    Index wanted_;  // the last index of take_snapshot()
     Index bootstrapped_;  // the last entry that was there before the first start
     Effects* effects_ = nullptr;
 };

@@ -1,6 +1,9 @@
 // How a status becomes observations.
 #include "raft/guest/observer.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <utility>
 
 namespace whitewater::raft::guest {
@@ -24,8 +27,28 @@ Role role_of(const ww_status& status) {
 
 }  // namespace
 
-Observer::Observer(NodeId self, std::vector<NodeId> members)
-    : self_(self), members_(std::move(members)) {}
+std::vector<ww_member> members_of(const Configuration& c) {
+    std::vector<ww_member> members;
+    for (const NodeId id : c.members()) {
+        const std::uint32_t is_old = c.old_voters().contains(id) ? 1 : 0;
+        const std::uint32_t is_new = c.new_voters().contains(id) ? 1 : 0;
+        members.push_back({id.value, c.is_joint() ? is_old + 2 * is_new : is_new});
+    }
+    return members;
+}
+
+Configuration configuration_of(std::span<const ww_member> members) {
+    std::array<NodeSet, 4> with;  // by the value of `voter`
+    for (const ww_member& member : members) {
+        if (!is_node({member.id}) || member.voter >= with.size())
+            throw ConsensusFailure{"adapter", fmt::format("its members include {{{}, {}}}", member.id, member.voter)};
+        with[member.voter].insert({member.id});
+    }
+    if ((with[2] | with[3]).is_empty()) return Configuration(with[1], with[0]);
+    return Configuration(with[2] | with[3], with[0], with[1] | with[3]);
+}
+
+Observer::Observer(NodeId self, const Configuration& first) : self_(self), first_(first), configuration_(first) {}
 
 Observation& Observer::observe(ObservationKind kind) {
     Observation& observation = seen_.emplace_back();
@@ -47,6 +70,12 @@ void Observer::recovered(HardState found, const Log& log) {
     recovered.peer = found.vote;
     recovered.entry = log.last();
     recovered.hash = log.hash_at(log.last().index);
+    commit_ = loaded_ = log.base().index;
+    if (loaded_ > Index{}) {
+        Observation& loaded = observe(ObservationKind::snapshot_loaded);
+        loaded.entry = log.base();
+        loaded.hash = log.hash_at(loaded_);
+    }
     for (Index i = next(log.base().index); i <= log.last().index; i = next(i)) {
         Observation& appended = observe(ObservationKind::appended);
         appended.entry = log.id_at(i);
@@ -100,6 +129,10 @@ void Observer::count_vote(NodeId voter) {
 void Observer::wrote(Observation observation) {
     observation.node = self_;
     observation.role = role_;
+    if (observation.kind == ObservationKind::snapshot_loaded) {
+        observation.peer = leader_ != nobody ? leader_ : self_;  // nobody would mean its disk
+        commit_ = loaded_ = observation.entry.index;
+    }
     seen_.push_back(observation);
 }
 
@@ -108,7 +141,7 @@ void Observer::persisted(Token token) {
 }
 
 void Observer::knowledge(const ww_status& status, const Log& log, Index bootstrapped) {
-    const Index commit{status.commit_index};
+    const Index commit = std::max(Index{status.commit_index}, loaded_);
     if (commit != commit_ && (commit > bootstrapped || commit_ > bootstrapped)) {
         commit_ = commit;
         const bool is_in_log = commit >= log.base().index && commit <= log.last().index;
@@ -142,10 +175,22 @@ void Observer::votes(const ww_status& status) {
     }
 }
 
+void Observer::configuration(const ww_status& status, EntryId entry) {
+    const Configuration used = status.members == nullptr ? first_ : configuration_of({status.members, status.member_count});
+    if (used == configuration_ && entry == configured_) return;
+    for (const NodeId id : configuration_.members() - used.members()) match_[id.value] = {};
+    Observation& configured = observe(ObservationKind::configured);
+    configured.entry = configured_ = entry;
+    configured.configuration = configuration_ = used;
+}
+
 // Takes in the members if the server reports them.
 void Observer::members(const ww_status& status) {
-    if (status.members == nullptr) return;
     members_.clear();
+    if (status.members == nullptr) {
+        for (const NodeId id : first_.members()) members_.push_back(id);
+        return;
+    }
     for (std::uint32_t i = 0; i < status.member_count; ++i)
         members_.push_back({status.members[i].id});
 }

@@ -12,13 +12,16 @@
 
 namespace whitewater::raft::guest {
 
+// Convert between our configurations and those of whitewater.h.
+std::vector<ww_member> members_of(const Configuration& configuration);
+Configuration configuration_of(std::span<const ww_member> members);
+
 // Compares each ww_status with the one before. A caller reports in this order: who the server is,
 // what it wrote, and what it knows. In another order, a leader that steps down and then truncates
 // its log would look like a leader that removes its own entries.
 class Observer {
   public:
-    // The status has one match index and one vote for each of `members`.
-    Observer(NodeId self, std::vector<NodeId> members);
+    Observer(NodeId self, const Configuration& first);
 
     // Reports what the server found on disk, which is everything up to the end of the log.
     void recovered(HardState found, const Log& log);
@@ -38,6 +41,11 @@ class Observer {
     // `bootstrapped`, because those entries were committed before the run.
     void knowledge(const ww_status& status, const Log& log, Index bootstrapped);
 
+    // Reports a new configuration, which is from `entry`.
+    void configuration(const ww_status& status, EntryId entry);
+    // Returns true if it has reported that its last configuration is committed.
+    bool is_settled() const { return commit_ >= configured_.index; }
+
     // Reports that nobody can observe this.
     void missing(Evidence evidence);
 
@@ -55,7 +63,11 @@ class Observer {
     void members(const ww_status& status);
 
     NodeId self_;
-    std::vector<NodeId> members_;
+    Configuration first_;
+    Configuration configuration_;
+    EntryId configured_;
+    std::vector<NodeId> members_;  // the status has one match index and one vote for each
+    Index loaded_;  // the end of the last snapshot that replaced its log
     Role role_ = Role::follower;
     Term term_;
     NodeId leader_;

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/guest/guest.hpp"
 
@@ -21,6 +22,7 @@ ww_status Guest::status() {
     status.struct_size = sizeof status;
     adapter_.functions().status(server_, &status);
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
+    lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
     return status;
 }
 
@@ -34,11 +36,23 @@ void Guest::report() {
         observer_.role(now);
     else
         observer_.term(disk_.hard_state().term);
+    if (adapter_.supports(WW_APPLIES_MEMBERS) && disk_.configured_at(disk_.log().last().index).index > bootstrapped_)
+        observer_.missing(Evidence::configurations);
     if (now.role == WW_LEADER) place_commands();
     for (const Observation& change : written_) observer_.wrote(change);
     written_.clear();
+    // A leader may have committed one configuration and appended the next. Then the commit is first.
+    const bool is_first = now.role != WW_LEADER || observer_.is_settled();
+    if (is_first && !adapter_.supports(WW_APPLIES_MEMBERS)) report_members(now);
     release_messages();
     if (!is_busy()) reveal(now);
+}
+
+void Guest::report_members(const ww_status& status) {
+    if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
+    const bool is_late = adapter_.supports(WW_APPLIES_MEMBERS);
+    const EntryId entry = disk_.configured_at(is_late ? Index{status.applied_index} : disk_.log().last().index);
+    observer_.configuration(status, entry.index > bootstrapped_ ? entry : EntryId{});
 }
 
 // Reports the client's commands that a leader appended.
@@ -75,6 +89,9 @@ void Guest::reveal(const ww_status& status) {
     const Index committed{std::max(status.commit_index, status.applied_index)};
     if (committed > bootstrapped_) apply_others_up_to(committed);
     observer_.knowledge(status, disk_.log(), bootstrapped_);
+    report_members(status);
+    disk_.compact(applied_);
+    if (results_.restore) effects_->restore = std::exchange(results_.restore, {});
     if (status.commit_index == 0 && applied_ > bootstrapped_) observer_.missing(Evidence::commits);
 
     const std::uint32_t shift = append(results_.commands, effects_->bytes).begin;

@@ -29,9 +29,9 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::match_advanced:
             return match_advanced(s, o);
         case ObservationKind::persisting:
-            latest_configuration(s);
             return s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
         case ObservationKind::persisted:
+            latest_configuration(s);
             return s.disk.persisted(o.token);
         case ObservationKind::vote_sent:
             return vote_sent(s, {o.term, o.peer});

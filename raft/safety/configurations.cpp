@@ -37,7 +37,7 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     if (place != configurations_.end() && place->id == o.entry) return;
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
     overlapping_quorums(s, before.configuration);
-    one_change_at_a_time(s, before.id);
+    if (s.role == Role::leader) one_change_at_a_time(s, before.id);
     configurations_.insert(place, {o.entry, o.configuration});
 }
 

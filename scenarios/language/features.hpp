@@ -7,7 +7,9 @@
 
 namespace whitewater::scenarios {
 
-enum class Feature { snapshots, membership, learners, joint_consensus, transfers, leases };
+enum class Feature { snapshots, membership, learners, joint_consensus, transfers, leases,
+replacement,  // a machine is wiped, and added later
+};
 
 // Returns those that the scenario asks for. The default interval of snapshots doesn't count.
 std::set<Feature> features_of(const Scenario& scenario);

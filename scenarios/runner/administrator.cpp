@@ -168,6 +168,8 @@ std::string Administrator::obstacle(const Request& request) const {
         request.kind == Kind::transfer ? request.who : target.voters() - current.voters();
     if (!(needed & lost).is_empty())
         return about(needed & lost, " had lost its disk; remove it, and add it again");
+    const NodeSet reused = (target.members() - current.members()) & cluster_.world().lost_disks().all();
+    if (!reused.is_empty() && !cluster_.settings().can_replace) return about(reused, " had lost its disk, and this Raft needs a spare for that");
     if (target.voters().is_empty()) return "no voter would be left";
     return target.is_met_by(cluster_.servers() - lost) ? "" : "no majority would have intact disks";
 }

@@ -7,20 +7,32 @@
 #include <memory>
 
 #include "raft/guest/guest.hpp"
-#include "scenarios/language/features.hpp"
 
 namespace whitewater::scenarios {
 
-bool asks_for_snapshots(const Scenario& scenario) {
-    const auto takes_one = [](const Step& step) {
-        const auto* request = std::get_if<Administration>(&step.action);
-        return request != nullptr && request->kind == Administration::Kind::snapshot;
-    };
-    const std::uint64_t every = scenario.setup.raft.snapshot_every;
-    const bool is_chosen =
-        writes(scenario, Setting::raft_snapshot_every) || every != RaftSettings().snapshot_every;
-    return (is_chosen && every > 0) ||
-           std::any_of(scenario.steps.begin(), scenario.steps.end(), takes_one);
+namespace {
+
+struct Support {
+    Feature feature;
+    std::uint64_t flag;
+    const char* otherwise;
+};
+constexpr Support supports[] = {
+    {Feature::snapshots, WW_SUPPORTS_SNAPSHOTS, "snapshots are taken"},
+    {Feature::membership, WW_SUPPORTS_MEMBERSHIP, "the members change"},
+    {Feature::learners, WW_SUPPORTS_LEARNERS, "there are learners"},
+    {Feature::joint_consensus, WW_SUPPORTS_JOINT_CONSENSUS, "the members change by joint consensus"},
+    {Feature::transfers, WW_SUPPORTS_TRANSFER, "leadership is transferred"},
+    {Feature::leases, WW_SUPPORTS_LEASES, "reads use leases"},
+};
+
+}  // namespace
+
+std::set<Feature> GuestRaft::unsupported_features() const {
+    std::set<Feature> missing;
+    for (const Support& each : supports)
+        if (!adapter_.supports(each.flag)) missing.insert(each.feature);
+    return missing;
 }
 
 std::string GuestRaft::title() const {
@@ -37,7 +49,12 @@ kv::ConsensusFactory GuestRaft::factory() {
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     if (scenario.setup.mutation) return "a bug is planted in our own Raft";
     if (scenario.setup.raft.audit) return "only our own Raft can be audited";
-    if (asks_for_snapshots(scenario)) return "only our own Raft can take snapshots so far";
+    const std::set<Feature> used = features_of(scenario);
+    for (const Support& each : supports)
+        if (used.contains(each.feature) && !adapter_.supports(each.flag)) return each.otherwise;
+    if (used.contains(Feature::replacement)) return "only our own Raft can give a new server the ID of a lost one";
+    if (writes(scenario, Setting::raft_uncommitted) || writes(scenario, Setting::raft_inflight_bytes))
+        return "only our own Raft has 'uncommitted' and 'inflight-bytes'";
     if (!scenario.setup.logs.empty())
         return "only our own Raft can start with the logs of the setup";
     if (writes(scenario, Setting::raft_pre_vote) && !adapter_.supports(WW_SUPPORTS_PRE_VOTE))
@@ -49,7 +66,7 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
-    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_snapshot_every};
+    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_uncommitted, Setting::raft_inflight_bytes};
     if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
     if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
     return fixed;

@@ -6,6 +6,7 @@
 
 #include "kv/cluster.hpp"
 #include "raft/guest/adapter.hpp"
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -25,6 +26,7 @@ class GuestRaft {
     std::string obstacle(const Scenario& scenario) const;
     // Returns the settings that it can't switch.
     std::set<Setting> fixed_settings() const;
+    std::set<Feature> unsupported_features() const;
     Duration min_election_timeout() const;
     // Changes the settings that it needs to be different. Returns a sentence for each change.
     std::set<std::string> adapt(Scenario& scenario) const;
@@ -32,8 +34,5 @@ class GuestRaft {
   private:
     raft::guest::Adapter adapter_;
 };
-
-// Returns true if the scenario takes a snapshot or sets their interval.
-bool asks_for_snapshots(const Scenario& scenario);
 
 }  // namespace whitewater::scenarios

@@ -51,6 +51,7 @@ class Run {
                                         sim::Collector& collector) {
         kv::ClusterSettings settings = cluster_settings(scenario.setup, options.seed);
         settings.consensus = options.consensus;
+        settings.can_replace = options.raft.empty();
         settings.known = options.known;
         settings.trace = options.recording;
         if (settings.trace == nullptr && options.trace != nullptr) settings.trace = &collector;

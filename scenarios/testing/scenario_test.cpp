@@ -141,7 +141,9 @@ std::string obstacle(Scenario& scenario) {
 
 scenarios::Swarm swarm() {
     scenarios::Swarm supported;
-    if (guest() != nullptr) supported.fixed = guest()->fixed_settings();
+    if (guest() == nullptr) return supported;
+    supported.fixed = guest()->fixed_settings();
+    supported.missing = guest()->unsupported_features();
     return supported;
 }
 

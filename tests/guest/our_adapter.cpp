@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "raft/codec.hpp"
+#include "raft/guest/adapter.hpp"
+#include "raft/guest/observer.hpp"
 #include "raft/raft.hpp"
 #include "sim/base/overloaded.hpp"
 
@@ -15,18 +17,10 @@ namespace {
 
 using namespace raft;
 
-// Settings that whitewater.h doesn't have, because only we use them.
-struct Limits {
-    std::uint32_t batch = 64;
-    std::uint32_t inflight = 256;
-} limits;
+using guest::bytes_of;
+using guest::view_of;
 
-ww_bytes bytes_of(ByteView view) {
-    return {view.data(), view.size()};
-}
-ByteView view_of(ww_bytes bytes) {
-    return {static_cast<const std::uint8_t*>(bytes.data), bytes.size};
-}
+Settings limits;
 
 Switch as_switch(std::uint32_t on) {
     return on != 0 ? Switch::on : Switch::off;
@@ -35,8 +29,12 @@ Switch as_switch(std::uint32_t on) {
 Settings settings_of(const ww_start& from) {
     Settings settings;
     settings.self = {from.id};
-    for (std::uint32_t i = 0; i < from.member_count; ++i)
-        settings.voters.insert({from.members[i].id});
+    const Configuration first = guest::configuration_of({from.members, from.member_count});
+    settings.voters = first.voters();
+    settings.learners = first.learners();
+    settings.keep = from.keep;
+    if (from.lease_reads != 0) settings.reads = ReadMode::lease;
+    settings.drift_bound = {from.drift_bound_ppm};
     settings.seed = from.seed;
     settings.election_min = milliseconds(from.election_timeout_min_ms);
     settings.election_max = milliseconds(from.election_timeout_max_ms);
@@ -45,6 +43,10 @@ Settings settings_of(const ww_start& from) {
     settings.check_quorum = as_switch(from.check_quorum);
     settings.batch = limits.batch;
     settings.inflight = limits.inflight;
+    settings.inflight_bytes = limits.inflight_bytes;
+    settings.uncommitted = limits.uncommitted;
+    settings.chunk = limits.chunk;
+    settings.joins_after = limits.joins_after;
     return settings;
 }
 
@@ -64,8 +66,12 @@ std::uint32_t kind_of(MessageKind kind) {
     return WW_REQUEST_VOTE + static_cast<std::uint32_t>(kind);
 }
 
+Snapshot snapshot_of(const ww_start& from) {
+    return Snapshot::read(view_of(from.snapshot.metadata)).value_or(Snapshot());
+}
+
 Log log_of(const ww_start& from) {
-    Log log;
+    Log log(snapshot_of(from).last(), snapshot_of(from).log_hash());
     for (std::size_t i = 0; i < from.entry_count; ++i)
         log.append(
             {{from.entries[i].term}, kind_of(from.entries[i].kind), view_of(from.entries[i].data)});
@@ -79,6 +85,7 @@ class Server {
           settings_(settings_of(from)),
           raft_(settings_, {{from.term}, {from.voted_for}}, log_of(from)),
           saved_(raft_.log().last().index) {
+        raft_.recover_snapshots(snapshot_of(from), {});
         raft_.start({static_cast<std::int64_t>(from.now_us)}, output_);
         act(0);
     }
@@ -105,6 +112,17 @@ class Server {
             case WW_READ:
                 raft_.step(now, ReadRequest{{event.id}}, output_);
                 break;
+            case WW_CHANGE_MEMBERS: {
+                const std::span target(static_cast<const ww_member*>(event.data.data), data.size() / sizeof(ww_member));
+                raft_.step(now, ChangeMembers{guest::configuration_of(target), static_cast<ChangeMembers::Method>(event.peer)}, output_);
+                break;
+            }
+            case WW_TRANSFER_LEADERSHIP:
+                raft_.step(now, TransferLeadership{{event.peer}}, output_);
+                break;
+            case WW_SNAPSHOT_TAKEN:
+                raft_.step(now, Compact{{event.id}, data}, output_);
+                break;
             default:
                 return;
         }
@@ -117,10 +135,14 @@ class Server {
         out.term = raft_.term().value;
         out.commit_index = raft_.commit().value;
         out.applied_index = applied_.value;
-        out.next_tick_us = static_cast<std::uint64_t>(raft_.deadline().us);
+        members_ = guest::members_of(raft_.configuration());
+        out.members = members_.data();
+        out.member_count = static_cast<std::uint32_t>(members_.size());
+        out.lease_end_us = static_cast<std::uint64_t>(raft_.lease_end().value_or(LocalTime{}).us);
+        if (raft_.deadline() != LocalTime::never()) out.next_tick_us = static_cast<std::uint64_t>(raft_.deadline().us);
         if (raft_.role() != Role::leader) return;
         std::size_t member = 0;
-        for (const NodeId id : settings_.voters) {
+        for (const NodeId id : raft_.configuration().members()) {
             const Progress* progress = raft_.progress(id);
             match_[member++] = progress == nullptr ? 0 : progress->match().value;
         }
@@ -149,13 +171,17 @@ class Server {
         if (output_.persist) save(*output_.persist);
         if (raft_.log().last().index < saved_) save_truncation();
         for (const Send& message : output_.messages) send(message);
+        if (output_.restore) {
+            applied_ = output_.restore->last.index;
+            harness_->restore(harness_, applied_.value, bytes_of(output_.restore->state));
+        }
         const Index end = std::min(raft_.commit(), raft_.log().last().index);
         for (; applied_ < end; applied_ = next(applied_)) {
             const Entry entry = raft_.log().at(next(applied_));
             if (entry.kind == EntryKind::command)
                 harness_->apply(harness_, next(applied_).value, bytes_of(entry.command));
         }
-        if (output_.proposed && output_.proposed->answer == Proposed::Answer::not_leader)
+        if (output_.proposed && output_.proposed->answer != Proposed::Answer::appended)
             harness_->refuse(harness_, id, output_.proposed->leader.value);
         for (const ReadAnswer& read : output_.reads) {
             if (read.answer == ReadAnswer::Answer::at_index)
@@ -178,6 +204,8 @@ class Server {
         save.first_index = write.first.value;
         save.entries = entries.data();
         save.entry_count = entries.size();
+        const Snapshot& taken = raft_.snapshot();
+        if (!write.snapshot.empty()) save.snapshot = {taken.last().index.value, taken.last().term.value, bytes_of(taken.state()), bytes_of(taken.bytes())};
         harness_->save(harness_, &save);
         if (write.first != Index{}) saved_ = write.last;
     }
@@ -223,6 +251,7 @@ class Server {
     Output output_;
     Index saved_;  // the last entry that the harness knows
     Index applied_;
+    std::vector<ww_member> members_;
     std::array<std::uint64_t, max_nodes + 1> match_{};
 };
 
@@ -241,8 +270,8 @@ void crash(void* server) {
 
 }  // namespace
 
-void set_limits(std::uint32_t batch, std::uint32_t inflight) {
-    limits = {batch, inflight};
+void set_limits(const raft::Settings& settings) {
+    limits = settings;
 }
 
 const ww_raft* our_adapter() {
@@ -252,7 +281,7 @@ const ww_raft* our_adapter() {
         made.header_version = WW_HEADER_VERSION;
         made.name = "ours";
         made.version = "1";
-        made.supports = WW_SUPPORTS_READS | WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_CHECK_QUORUM;
+        made.supports = WW_SUPPORTS_LEASES * 2 - 1;  // everything
         made.start = start;
         made.step = step;
         made.status = status;

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "raft/guest/whitewater.h"
+#include "raft/types.hpp"
 
 namespace whitewater::guest_tests {
 
@@ -12,6 +13,6 @@ namespace whitewater::guest_tests {
 const ww_raft* our_adapter();
 
 // Sets `raft batch` and `raft inflight` for all servers that start from now on.
-void set_limits(std::uint32_t batch, std::uint32_t inflight);
+void set_limits(const raft::Settings& settings);
 
 }  // namespace whitewater::guest_tests

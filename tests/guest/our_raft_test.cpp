@@ -35,12 +35,10 @@ std::vector<std::string> names() {
 
 RunResult run_behind_header(const Scenario& scenario, std::uint64_t seed) {
     static raft::guest::Adapter adapter(*guest_tests::our_adapter());
-    const auto& raft = scenario.setup.raft;
-    guest_tests::set_limits(static_cast<std::uint32_t>(raft.batch),
-                            static_cast<std::uint32_t>(raft.inflight));
     RunOptions options;
     options.seed = seed;
     options.consensus = [](const raft::Settings& settings) {
+        guest_tests::set_limits(settings);
         return std::make_unique<raft::guest::Guest>(adapter, settings);
     };
     return run(scenario, options);
@@ -86,8 +84,7 @@ TEST_P(OurRaft, GetsTheSameVerdictBehindTheHeader) {
         parse(testing::read_project_file("scenarios/library/" + GetParam()), GetParam());
     ASSERT_TRUE(scenario.is_ok());
     if (!missing_features(scenario.value()).empty() || elsewhere.contains(GetParam()) ||
-        GetParam() == looks_correct || !scenario.value().setup.logs.empty() ||
-        asks_for_snapshots(scenario.value()))
+        GetParam() == looks_correct || !scenario.value().setup.logs.empty())
         GTEST_SKIP();
     if (scenario.value().setup.must) {
         EXPECT_GT(first_seed(scenario.value()), 0U);

@@ -31,15 +31,15 @@ func drawFrom(source *rand.Rand) {
 
 const tickInterval = 10000 // microseconds; the scenario's timeouts are multiples of it
 
-// storage starts with the initial members, so that the log needs no entry for them.
+// storage starts with the initial members or those of its snapshot, so they need no entry.
 type storage struct {
 	*raft.MemoryStorage
-	members []uint64
+	members raftpb.ConfState
 }
 
 func (s storage) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 	state, _, err := s.MemoryStorage.InitialState()
-	return state, raftpb.ConfState{Voters: s.members}, err
+	return state, s.members, err
 }
 
 type server struct {
@@ -48,6 +48,9 @@ type server struct {
 	random   *rand.Rand
 	number   uint64 // differs for each start, unlike the ID
 	nextTick uint64
+	keep     uint64
+	members  raftpb.ConfState // as applied
+	changed  uint64           // the index from which they are
 }
 
 // start reads the fields of a boot frame in their order.
@@ -57,25 +60,15 @@ func start(number uint64, f *frame) *server {
 	s := &server{number: number, random: rand.New(rand.NewSource(int64(f.number())))}
 	s.nextTick = f.number() + tickInterval
 	s.storage.MemoryStorage = raft.NewMemoryStorage()
-	for count := f.number(); count > 0; count-- {
-		s.storage.members = append(s.storage.members, f.number())
-		f.number() // whether it votes
-	}
-	config := raft.Config{ID: id, Storage: s.storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
+	s.storage.members = f.members()
+	config := raft.Config{ID: id, Storage: &s.storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
 		DisableProposalForwarding: true} // clients look for the leader themselves
 	config.PreVote, config.CheckQuorum = f.number() != 0, f.number() != 0
 	config.ElectionTick = int(f.number() * 1000 / tickInterval)
 	f.number() // the longest election timeout; the package uses twice the shortest
 	config.HeartbeatTick = int(f.number() * 1000 / tickInterval)
-	s.storage.SetHardState(raftpb.HardState{Term: f.number(), Vote: f.number()})
-	index := f.number()
-	for count := f.number(); count > 0; count-- {
-		entry := raftpb.Entry{Index: index, Term: f.number()}
-		f.number() // the kind, which the tag determines
-		entry.Type, entry.Data = raftpb.EntryType(f.number()), f.bytes()
-		s.storage.Append([]raftpb.Entry{entry})
-		index++
-	}
+	s.recover(f)
+	s.keep = f.number()
 	drawFrom(s.random)
 	node, err := raft.NewRawNode(&config)
 	if err != nil {
@@ -105,22 +98,29 @@ func (s *server) handle(f *frame) {
 	case 5:
 		context := binary.LittleEndian.AppendUint64(nil, s.number)
 		s.ReadIndex(binary.LittleEndian.AppendUint64(context, id))
+	case 6:
+		target := frame(data)
+		s.changeMembers(target.members(), peer == 1)
 	case 7:
 		s.TransferLeader(peer)
+	case 8:
+		s.compact(id, data)
 	}
 }
 
 func (s *server) handleReady() {
 	for s.HasReady() {
 		ready := s.Ready()
-		if ready.MustSync {
+		if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
 			s.save(ready)
 		}
 		for _, message := range ready.Messages {
 			send(message)
 		}
 		for _, entry := range ready.CommittedEntries {
-			if len(entry.Data) > 0 {
+			if entry.Type == raftpb.EntryConfChangeV2 {
+				s.applyChange(entry)
+			} else if len(entry.Data) > 0 {
 				writeFrame('A', entry.Index, entry.Data)
 			}
 		}
@@ -128,34 +128,18 @@ func (s *server) handleReady() {
 			writeFrame('R', binary.LittleEndian.Uint64(read.RequestCtx[8:]), read.Index)
 		}
 		s.Advance(ready)
-	}
-}
-
-// save blocks until the term, the vote, and the entries are on disk.
-func (s *server) save(ready raft.Ready) {
-	if !raft.IsEmptyHardState(ready.HardState) {
-		s.storage.SetHardState(ready.HardState)
-	}
-	s.storage.Append(ready.Entries)
-	state, _, _ := s.storage.InitialState()
-	fields := []interface{}{state.Vote, state.Term, uint64(0)}
-	if len(ready.Entries) > 0 {
-		fields = append(fields, ready.Entries[0].Index, uint64(len(ready.Entries)))
-	}
-	for _, entry := range ready.Entries {
-		kind := uint64(0) // a command
-		if len(entry.Data) == 0 {
-			kind = 1 // the entry of a new leader
+		for _, message := range ready.Messages {
+			if message.Type == raftpb.MsgSnap {
+				s.ReportSnapshot(message.To, raft.SnapshotFailure) // until the follower says otherwise
+			}
 		}
-		fields = append(fields, entry.Term, kind, uint64(entry.Type), entry.Data)
 	}
-	writeFrame('S', fields...)
 }
 
 func send(message raftpb.Message) {
 	kinds := map[raftpb.MessageType]uint64{
 		raftpb.MsgVote: 1, raftpb.MsgVoteResp: 2, raftpb.MsgPreVote: 3, raftpb.MsgPreVoteResp: 4,
-		raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgTimeoutNow: 9}
+		raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgSnap: 7, raftpb.MsgTimeoutNow: 9}
 	accepted, index := uint64(1), message.Index+uint64(len(message.Entries))
 	if message.Reject {
 		accepted = 2
@@ -171,14 +155,19 @@ func (s *server) writeStatus() {
 	roles := map[raft.StateType]uint64{raft.StateFollower: 1, raft.StatePreCandidate: 2,
 		raft.StateCandidate: 3, raft.StateLeader: 4}
 	status := s.Status()
-	matchIndex := []uint64{}
-	if status.RaftState == raft.StateLeader {
-		for _, id := range s.storage.members {
+	matchIndex, members := []uint64{}, []interface{}{}
+	for id := uint64(1); id <= maxID; id++ {
+		if voter, isMember := voterField(s.members, id); isMember {
 			matchIndex = append(matchIndex, status.Progress[id].Match)
+			members = append(members, id, voter)
 		}
 	}
-	writeFrame('D', roles[status.RaftState], status.Lead, status.Term, status.Commit,
-		status.Applied, s.nextTick, matchIndex)
+	role := roles[status.RaftState]
+	if role == 1 && contains(s.members.Learners, status.ID) {
+		role = 5
+	}
+	writeFrame('D', append([]interface{}{role, status.Lead, status.Term, status.Commit,
+		status.Applied, s.nextTick, matchIndex, []uint64{}, uint64(len(matchIndex))}, members...)...)
 }
 
 func main() {
@@ -190,7 +179,7 @@ func main() {
 			return
 		}
 		if letter == 'H' {
-			supports := uint64(1 + 2 + 4 + 64) // reads, pre-vote, check-quorum, transfer
+			supports := uint64(1023 - 256) // everything but leases
 			writeFrame('H', uint64(1), "etcd raft", "3.4.23", supports)
 			output.Flush()
 			continue

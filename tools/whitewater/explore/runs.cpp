@@ -48,6 +48,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
         return about(file.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
     raft.adapt(swarm.base);
     swarm.fixed.merge(raft.fixed_settings());
+    swarm.missing = raft.unsupported_features();
     // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
     // timeouts.
     swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));

@@ -67,6 +67,13 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->first_index);
     out.number(from->entry_count);
     for (std::size_t i = 0; i < from->entry_count; ++i) write_entry(from->entries[i]);
+    out.number(from->snapshot.index);
+    out.number(from->snapshot.term);
+    out.bytes(from->snapshot.state.data, from->snapshot.state.size);
+    out.bytes(from->snapshot.metadata.data, from->snapshot.metadata.size);
+    out.number(from->keep);
+    out.number(from->lease_reads);
+    out.number(from->drift_bound_ppm);
     out.end();
     execute_answer(*program, *server);
     return server.release();
@@ -81,7 +88,13 @@ void step(void* to, const ww_event* event) {
     out.number(event->peer);
     out.number(event->now_us);
     out.number(event->id);
-    out.bytes(event->data.data, event->data.size);
+    if (event->kind == WW_CHANGE_MEMBERS) {
+        const std::size_t count = event->data.size / sizeof(ww_member);
+        out.number(8 + 16 * count);  // the size of `data`
+        write_members(static_cast<const ww_member*>(event->data.data), static_cast<std::uint32_t>(count));
+    } else {
+        out.bytes(event->data.data, event->data.size);
+    }
     out.end();
     execute_answer(*program, server);
 }

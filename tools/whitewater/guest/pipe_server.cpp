@@ -78,6 +78,7 @@ void done(Program& program, FrameReader& frame, PipeServer& server) {
         const std::uint32_t id = frame.short_number();
         server.members.push_back({id, frame.short_number()});
     }
+    status.lease_end_us = frame.number();
     program.expect_end(frame);
     const std::size_t members =
         server.members.empty() ? server.initial_members : server.members.size();
