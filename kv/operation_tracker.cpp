@@ -7,6 +7,15 @@
 
 namespace whitewater::kv {
 
+namespace {
+
+// No run has the memory for 2^32 entries.
+std::uint32_t small(std::uint64_t number) {
+    return static_cast<std::uint32_t>(number);
+}
+
+}  // namespace
+
 raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event) {
     raft::Violation violation;
     violation.property = "exactly_once";
@@ -30,9 +39,9 @@ void OperationTracker::served(OperationId op, NodeId by, raft::Role role, raft::
     const std::size_t operation = history_.index_of(op);
     if (operation == history_.nowhere) return;
     Service& service = services_[operation];
-    service.by = by;
+    service.by = static_cast<std::uint8_t>(by.value);
     service.role = role;
-    service.believed = term;
+    service.believed = small(term.value);
 }
 
 std::string OperationTracker::service_details(OperationId op) const {
@@ -42,10 +51,10 @@ std::string OperationTracker::service_details(OperationId op) const {
     std::string details;
     if (service.index != 0) details = fmt::format("index {}", service.index);
     if (service.term != 0) details += fmt::format(" of term {}", service.term);
-    if (service.by == nobody) return details;
+    if (service.by == 0) return details;
     return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
-                       details.empty() ? "" : ", ", name_of(service.by),
-                       raft::name_of(service.role), service.believed.value);
+                       details.empty() ? "" : ", ", name_of(node(service.by)),
+                       raft::name_of(service.role), service.believed);
 }
 
 // The outcome of a refused write stays unknown, as after a timeout. A copy of its request may still
@@ -59,11 +68,11 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
     ++answered_;
     history_.complete(task.op, result.response, now);
     const std::size_t operation = history_.index_of(task.op);
-    services_[operation].index = result.index;
-    services_[operation].term = result.term;
+    services_[operation].index = small(result.index);
+    services_[operation].term = small(result.term);
     services_[operation].answer = event;
     if (result.term != 0) return real_time_order_.answered_from_log(operation, result.index, now);
-    reads_.push_back({result.index, task.op});
+    reads_.push_back({small(result.index), small(operation)});
     real_time_order_.answered_without_log_entry(operation, result.index, now);
 }
 
@@ -73,24 +82,25 @@ sim::Seq OperationTracker::answer_to(OperationId op) const {
 }
 
 void OperationTracker::proposed(raft::EntryId entry, OperationId op) {
-    proposals_.push_back({entry, op});
+    proposals_.push_back({small(entry.index.value), history_.index_of(op), entry.term});
 }
 
 std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, const Command& command,
                                                        Store::Taken taken, Time now) {
     if (entry.index <= frontier_) return std::nullopt;
     frontier_ = entry.index;
-    if (taken != Store::Taken::executed) return std::nullopt;
+    const std::uint32_t operation = history_.index_of(command.op);
+    if (taken != Store::Taken::executed || operation == history_.nowhere) return std::nullopt;
     const std::size_t slot = command.client.value - 65;
     if (slot >= sequences_.size()) sequences_.resize(slot + 1);
     // Only an operation with an old sequence number can have been executed before.
     const bool is_late = command.sequence <= sequences_[slot];
-    const bool is_again = is_late && std::any_of(executed_.begin(), executed_.end(),
-                                                 [&](Effect e) { return e.op == command.op; });
-    executed_.push_back({entry.index.value, command.op});
+    const bool is_again = is_late && std::any_of(executed_.begin(), executed_.end(), [&](Effect e) {
+                              return e.operation == operation;
+                          });
+    executed_.push_back({small(entry.index.value), operation});
     sequences_[slot] = std::max(sequences_[slot], command.sequence);
-    if (const std::size_t operation = history_.index_of(command.op); operation != history_.nowhere)
-        real_time_order_.took_effect(operation, entry.index.value, now);
+    real_time_order_.took_effect(operation, entry.index.value, now);
     if (!is_again) return std::nullopt;
     return command.sequence;
 }
@@ -101,13 +111,14 @@ std::vector<OperationId> OperationTracker::commit_order() const {
                      [](const Effect& a, const Effect& b) { return a.index < b.index; });
     std::vector<OperationId> order;
     order.reserve(reads.size() + executed_.size());
+    const auto add = [&](Effect e) { order.push_back(history_.operations()[e.operation].id); };
     std::size_t next_read = 0;
     for (const Effect& effect : executed_) {
         while (next_read < reads.size() && reads[next_read].index < effect.index)
-            order.push_back(reads[next_read++].op);
-        order.push_back(effect.op);
+            add(reads[next_read++]);
+        add(effect);
     }
-    while (next_read < reads.size()) order.push_back(reads[next_read++].op);
+    while (next_read < reads.size()) add(reads[next_read++]);
     return order;
 }
 
@@ -117,13 +128,14 @@ const std::vector<raft::EntryId>& OperationTracker::entries_writing(std::string_
     Writes& writes = found->second;
     for (; writes.examined < proposals_.size(); ++writes.examined) {
         const Proposal& proposal = proposals_[writes.examined];
-        const std::optional<std::size_t> at = history_.find(proposal.op);
-        if (!at.has_value()) continue;
-        const Request& request = history_.operations()[*at].request;
+        if (proposal.operation == history_.nowhere) continue;
+        const linearizability::RequestView& request =
+            history_.operations()[proposal.operation].request;
         const bool is_write = request.kind == OperationKind::put ||
                               request.kind == OperationKind::append ||
                               request.kind == OperationKind::cas;
-        if (is_write && request.argument == value) writes.entries.push_back(proposal.entry);
+        if (is_write && request.argument == value)
+            writes.entries.push_back({proposal.term, {proposal.index}});
     }
     return writes.entries;
 }

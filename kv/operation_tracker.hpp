@@ -72,22 +72,24 @@ class OperationTracker {
     std::uint64_t answered() const { return answered_; }
 
   private:
+    // These exist for each operation, so they are small. `operation` is an index in the history.
     struct Proposal {
-        raft::EntryId entry;
-        OperationId op;
+        std::uint32_t index = 0;
+        std::uint32_t operation = 0;
+        raft::Term term;
     };
     // The operation's answer, and the last server that handled the operation.
     struct Service {
-        std::uint64_t index = 0;
-        std::uint64_t term = 0;  // of the entry; 0 for a read without a log entry
-        sim::Seq answer = 0;     // the event; 0: none yet
-        raft::Term believed;
-        NodeId by;
+        sim::Seq answer = 0;  // the event; 0: none yet
+        std::uint32_t index = 0;
+        std::uint32_t term = 0;      // of the entry; 0 for a read without a log entry
+        std::uint32_t believed = 0;  // the server's term
+        std::uint8_t by = 0;
         raft::Role role{};
     };
     struct Effect {
-        std::uint64_t index = 0;
-        OperationId op;
+        std::uint32_t index = 0;
+        std::uint32_t operation = 0;
     };
     struct Writes {
         std::vector<raft::EntryId> entries;

@@ -17,20 +17,18 @@ constexpr std::size_t max_reports = 8;
 }  // namespace
 
 void RealTimeOrderChecker::called() {
-    called_at_.push_back(++moment_);
     has_effect_.push_back(false);
 }
 
 void RealTimeOrderChecker::took_effect(std::size_t operation, std::uint64_t index, Time now) {
-    ++moment_;
     has_effect_[operation] = true;
     const Operation& executed = history_.operations()[operation];
     if (executed.request.kind == Kind::get) return;
-    changes_of(executed).push_back({index, moment_, operation, now});
+    changes_of(executed).push_back({index, static_cast<std::uint32_t>(has_effect_.size()),
+                                    static_cast<std::uint32_t>(operation), now});
 }
 
 void RealTimeOrderChecker::answered_from_log(std::size_t operation, std::uint64_t index, Time now) {
-    ++moment_;
     if (has_effect_[operation]) return;
     report(operation,
            fmt::format("{} was answered at {} from index {}, which no server had applied",
@@ -40,12 +38,11 @@ void RealTimeOrderChecker::answered_from_log(std::size_t operation, std::uint64_
 
 void RealTimeOrderChecker::answered_without_log_entry(std::size_t operation, std::uint64_t index,
                                                       Time now) {
-    ++moment_;
     const Operation& read = history_.operations()[operation];
     const Paged<Change>& changes = changes_of(read);
     const std::size_t seen =
         changes.count_before([index](const Change& change) { return change.index <= index; });
-    if (seen == changes.size() || changes[seen].moment > called_at_[operation]) return;
+    if (seen == changes.size() || changes[seen].calls > operation) return;
     const Change& missed = changes[seen];
     report(
         operation,

@@ -50,8 +50,8 @@ class RealTimeOrderChecker {
   private:
     struct Change {
         std::uint64_t index;
-        std::uint64_t moment;  // see moment_
-        std::size_t operation;
+        std::uint32_t calls;  // how many operations had been called
+        std::uint32_t operation;
         Time at;
     };
 
@@ -59,8 +59,6 @@ class RealTimeOrderChecker {
     void report(std::size_t operation, std::string sentence, Time now);
 
     const linearizability::History& history_;
-    std::uint64_t moment_ = 0;            // number of events so far
-    Paged<std::uint64_t> called_at_;      // by operation: the moment of its call
     std::vector<bool> has_effect_;        // by operation
     std::vector<Paged<Change>> changes_;  // by number of the key; indices increase
     std::vector<UnobservedViolation> unobserved_violations_;

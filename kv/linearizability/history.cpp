@@ -61,7 +61,7 @@ std::string client_name(NodeId client) {
 }
 
 std::string describe(const Operation& operation) {
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     const std::string client = client_name(operation.client);
     const std::string key = printable(request.key);
     const std::string argument = describe(Value(request.argument));
@@ -86,14 +86,19 @@ void History::reserve(std::size_t count) {
     open_.reserve(count);
 }
 
-std::size_t History::invoke(OperationId id, NodeId client, Request request, Time now) {
+std::size_t History::invoke(OperationId id, NodeId client, const RequestView& request, Time now) {
     CHECK(id.value != 0, "0 is not the ID of an operation");
     CHECK(index_of(id) == nowhere, "operation {} was called twice", id.value);
     Operation operation;
     operation.id = id;
     operation.client = client;
     operation.key_number = number_of(request.key);
-    operation.request = std::move(request);
+    operation.request = request;
+    operation.request.argument = texts_->keep(request.argument);
+    operation.request.expected = texts_->keep(request.expected);
+    const std::size_t first = first_use_[operation.key_number];
+    operation.request.key =
+        first < size() ? operations_[first].request.key : texts_->keep(request.key);
     operation.call_position = next_position_++;
     operation.call_time = now;
     const std::size_t index = operations_.size();
@@ -103,7 +108,7 @@ std::size_t History::invoke(OperationId id, NodeId client, Request request, Time
         index_of_.insert(hash, static_cast<std::uint32_t>(index));
         recent_[hash % recent_count] = {id, static_cast<std::uint32_t>(index)};
     }
-    operations_.push_back(std::move(operation));
+    operations_.push_back(operation);
     open_.push_back(true);
     ++open_count_;
     return index;
@@ -157,7 +162,7 @@ std::uint32_t History::index_among_all(OperationId id) const {
 }
 
 // Returns the number of `key`. The caller is about to add an operation on it.
-std::uint32_t History::number_of(const std::string& key) {
+std::uint32_t History::number_of(std::string_view key) {
     const std::uint64_t hash = hash_text(key);
     const std::uint32_t known = keys_.find(hash, [&](std::uint32_t number) {
         return operations_[first_use_[number]].request.key == key;

@@ -39,12 +39,6 @@ struct Request {
     std::string key;
     std::string expected;  // cas: the value that the key must hold
 
-    // Returns true if a cas stores its argument when the key holds `value`.
-    bool expects(const Value& value) const {
-        return value ? !expects_none && *value == expected : expects_none;
-    }
-    Value expected_value() const { return expects_none ? Value() : Value(expected); }
-
     static Request get(std::string key);
     static Request put(std::string key, std::string value);
     static Request remove(std::string key);
@@ -53,6 +47,32 @@ struct Request {
     static Request create(std::string key, std::string value);  // a cas that expects none
 
     friend bool operator==(const Request&, const Request&) = default;
+};
+
+// A request whose texts belong to something else. It takes half of the memory.
+struct RequestView {
+    Kind kind = Kind::get;
+    bool expects_none = false;
+    std::string_view argument;
+    std::string_view key;
+    std::string_view expected;
+
+    RequestView() = default;
+    // NOLINTNEXTLINE(google-explicit-constructor)
+    RequestView(const Request& r)
+        : kind(r.kind),
+          expects_none(r.expects_none),
+          argument(r.argument),
+          key(r.key),
+          expected(r.expected) {}
+
+    // Returns true if a cas stores its argument when the key holds `value`.
+    bool expects(const ValueView& value) const {
+        return value ? !expects_none && *value == expected : expects_none;
+    }
+    Value expected_value() const { return expects_none ? Value() : Value(expected); }
+
+    friend bool operator==(const RequestView&, const RequestView&) = default;
 };
 
 enum class Outcome : std::uint8_t {
@@ -102,8 +122,8 @@ struct Operation {
     Position call_position = 0;
     Position return_position = never_returned;  // never_returned if the outcome is unknown
     ResponseView response;                      // its text belongs to the history
-    Request request;
-    Time call_time;  // the times are only displayed
+    RequestView request;                        // likewise
+    Time call_time;                             // the times are only displayed
     Time return_time = Time::never();
 };
 
@@ -132,7 +152,7 @@ class History {
     // Records a call. Returns the operation's index in operations().
     //
     // REQUIRES: `id` is not 0 and is new in this history.
-    std::size_t invoke(OperationId id, NodeId client, Request request, Time now = {});
+    std::size_t invoke(OperationId id, NodeId client, const RequestView& request, Time now = {});
 
     // Records an answer.
     //
@@ -199,12 +219,12 @@ class History {
     void stop_counting_ids();
     std::uint32_t index_among_all(OperationId id) const;
     std::size_t open_index(OperationId id) const;
-    std::uint32_t number_of(const std::string& key);
+    std::uint32_t number_of(std::string_view key);
 
     Value initial_;
     Clock clock_;
     std::vector<Operation> operations_;
-    // The texts of the responses. Copies of a history share them.
+    // The texts of the operations. Copies of a history share them.
     std::shared_ptr<SharedTexts> texts_ = std::make_shared<SharedTexts>();
     std::vector<bool> open_;       // by index in operations_
     bool has_counted_ids_ = true;  // the IDs are 1, 2, 3, and so on, so no search is necessary

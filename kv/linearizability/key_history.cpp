@@ -6,7 +6,7 @@ namespace {
 
 ItemInfo info_for_cas(const Operation& operation, Values& values) {
     ItemInfo item;
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     item.needs = request.expects_none ? Values::none : values.intern(request.expected);
     item.writes = values.intern(request.argument);
     item.effect = item.needs == item.writes ? Effect::read : Effect::swap;
@@ -20,7 +20,7 @@ ItemInfo info_for_cas(const Operation& operation, Values& values) {
 }
 
 ItemInfo info_for(const Operation& operation, Values& values) {
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     ItemInfo item;
     switch (request.kind) {
         case Kind::get:

@@ -13,23 +13,24 @@ namespace {
 // The value of a key. It doesn't copy a text that a single operation wrote.
 class StoredValue {
   public:
-    explicit StoredValue(const Value& initial) { store(initial); }
+    explicit StoredValue(const Value& initial) {
+        if (initial) store(*initial);
+    }
 
     bool is(const ValueView& value) const {
         return value ? present_ && text_ == *value : !present_;
     }
     Value value() const { return present_ ? Value(text_) : std::nullopt; }
 
-    void store(const std::string& text) {
+    void store(std::string_view text) {
         text_ = text;
         present_ = true;
     }
-    void store(const Value& value) { value ? store(*value) : remove(); }
     void remove() {
         text_ = {};
         present_ = false;
     }
-    void append(const std::string& text) {
+    void append(std::string_view text) {
         if (text_.data() != appended_.data()) appended_ = text_;
         appended_ += text;
         store(appended_);
@@ -44,7 +45,7 @@ class StoredValue {
 // Executes `operation` on the value of its key. Returns false if the store would have answered
 // differently.
 bool execute(StoredValue& stored, const Operation& operation) {
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     const ResponseView& response = operation.response;
     const bool unknown = response.outcome == Outcome::unknown;
     switch (request.kind) {

@@ -46,6 +46,7 @@ constexpr std::array needs = {
     Need{Check::monotonic_commit, {commits}},
     Need{Check::monotonic_match, {roles, matches}},
     Need{Check::vote_once_per_term, {votes}},
+    Need{Check::exclusive_lease, {roles}},
     Need{Check::overlapping_quorums, {log}},
     Need{Check::one_change_at_a_time, committed_log},
     Need{Check::latest_configuration, {log, configurations}},

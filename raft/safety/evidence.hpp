@@ -61,7 +61,7 @@ std::vector<SkippedCheck> checks_skipped_without(EvidenceSet missing);
 // Returns the reason, such as "sent votes are unknown".
 std::string reason_for(const SkippedCheck& skipped);
 
-// Returns "checked: 24 of 25; not checked: counts_votes_sent (counted votes are unknown)".
+// Returns "checked: 28 of 29; not checked: counts_votes_sent (counted votes are unknown)".
 // REQUIRES: `skipped` isn't empty.
 std::string describe(const std::vector<SkippedCheck>& skipped);
 

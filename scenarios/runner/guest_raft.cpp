@@ -21,7 +21,8 @@ constexpr Support supports[] = {
     {Feature::snapshots, WW_SUPPORTS_SNAPSHOTS, "snapshots are taken"},
     {Feature::membership, WW_SUPPORTS_MEMBERSHIP, "the members change"},
     {Feature::learners, WW_SUPPORTS_LEARNERS, "there are learners"},
-    {Feature::joint_consensus, WW_SUPPORTS_JOINT_CONSENSUS, "the members change by joint consensus"},
+    {Feature::joint_consensus, WW_SUPPORTS_JOINT_CONSENSUS,
+     "the members change by joint consensus"},
     {Feature::transfers, WW_SUPPORTS_TRANSFER, "leadership is transferred"},
     {Feature::leases, WW_SUPPORTS_LEASES, "reads use leases"},
 };
@@ -52,9 +53,12 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
     const std::set<Feature> used = features_of(scenario);
     for (const Support& each : supports)
         if (used.contains(each.feature) && !adapter_.supports(each.flag)) return each.otherwise;
-    if (used.contains(Feature::replacement)) return "only our own Raft can give a new server the ID of a lost one";
-    if (writes(scenario, Setting::raft_uncommitted) || writes(scenario, Setting::raft_inflight_bytes))
-        return "only our own Raft has 'uncommitted' and 'inflight-bytes'";
+    if (used.contains(Feature::replacement))
+        return "only our own Raft can give a new server the ID of a lost one";
+    for (const Setting own :
+         {Setting::raft_chunk, Setting::raft_uncommitted, Setting::raft_inflight_bytes})
+        if (writes(scenario, own))
+            return "only our own Raft has 'chunk', 'uncommitted', and 'inflight-bytes'";
     if (!scenario.setup.logs.empty())
         return "only our own Raft can start with the logs of the setup";
     if (writes(scenario, Setting::raft_pre_vote) && !adapter_.supports(WW_SUPPORTS_PRE_VOTE))
@@ -66,7 +70,8 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
-    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_uncommitted, Setting::raft_inflight_bytes};
+    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_chunk,
+                            Setting::raft_uncommitted, Setting::raft_inflight_bytes};
     if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
     if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
     return fixed;

@@ -26,6 +26,19 @@ Duration time_per_chunk(const Setup& setup) {
     return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
 }
 
+// If a change takes effect only when it is applied, removed servers are needed until then.
+bool applies_changes_late(const kv::Cluster& cluster) {
+    return !cluster.safety().findings().has({raft::Evidence::configurations});
+}
+
+NodeSet needed_servers(const kv::Cluster& cluster) {
+    NodeSet needed = cluster.membership().possible_members();
+    if (applies_changes_late(cluster))
+        for (const NodeId id : cluster.running_members())
+            needed = needed | cluster.membership().used_by(id).members();
+    return needed;
+}
+
 }  // namespace
 
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
@@ -59,7 +72,8 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     if (setup.liveness == LivenessScope::core) administrator_.give_up();
     // During a change, no quorum is sure to suffice: a learner that doesn't know of its promotion
     // can refuse each candidate, but never stands itself.
-    if (setup.liveness == LivenessScope::core && !cluster_.membership().is_changing()) {
+    if (setup.liveness == LivenessScope::core && !cluster_.membership().is_changing() &&
+        !applies_changes_late(cluster_)) {
         const NodeSet voters = cluster_.configuration().voters();
         core = sim::choose_nodes(voters - lost.all(), raft::majority_of(voters),
                                  Key(seed).with("closing core"));
@@ -75,8 +89,8 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
 // §4.2.3. Without PreVote, they can raise the term whenever there is no leader, and so prevent one.
 void LivenessPhase::stop_removed_servers() {
     if (has_pre_vote_) return;
-    for (const NodeId id : cluster_.servers() - cluster_.membership().possible_members() -
-                               administrator_.newcomers()) {
+    for (const NodeId id :
+         cluster_.servers() - needed_servers(cluster_) - administrator_.newcomers()) {
         if (cluster_.view(id).role != raft::Role::candidate) continue;
         required_.erase(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});

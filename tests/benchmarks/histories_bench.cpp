@@ -124,7 +124,7 @@ BENCHMARK_CAPTURE(hard_histories, pending_stale, Hard::pending, Answers::stale_r
 
 // Writes a call, or an answer, as a line of the format.
 std::string line_of(const Operation& operation, bool is_call, Format format) {
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     const bool reads = request.kind == Kind::get;
     const std::uint32_t process = operation.client.value - client(0).value;
     const auto answer = operation.response.value;

@@ -61,7 +61,13 @@ std::uint32_t draw_entries(Choices& input, raft::Term before, raft::Term last, B
     for (std::uint32_t i = 0; i < count; ++i) {
         if (before < last && input.below(2) == 1) ++before.value;
         const auto kind = static_cast<raft::EntryKind>(input.below(3));
-        raft::encode(raft::Entry{before, kind, input.bytes(input.below(8))}, out);
+        const auto some = [&input] { return NodeSet::from_bits(input.below(16)); };
+        if (kind == raft::EntryKind::configuration)
+            raft::encode(
+                raft::Entry{before, kind, raft::Configuration{some(), some(), some()}.bytes()},
+                out);
+        else
+            raft::encode(raft::Entry{before, kind, input.bytes(input.below(8))}, out);
     }
     return count;
 }

@@ -79,7 +79,7 @@ void WatchedServer::apply_effects() {
 // Skips terms that decode() refuses because they are too large.
 void WatchedServer::check_messages() const {
     for (const raft::Outgoing& outgoing : effects_.messages) {
-        CHECK(outgoing.to != settings_.self && settings_.voters.contains(outgoing.to));
+        CHECK(outgoing.to != settings_.self && is_node(outgoing.to));
         if (outgoing.term.value >= raft::message_limit) continue;
         const auto message = raft::decode(effects_.view(outgoing.bytes));
         CHECK(message.has_value(), "the server sent a {} that doesn't decode",

@@ -58,7 +58,7 @@ inline std::vector<Claim> changed(const ElectedClaim& claim) {
         .by([](auto& c) {
             c.ballots.miscounts.push_back({node(5), c.seq, 0, {}, {}});
         })
-        .by([](auto& c) { c.servers += 1; })
+        .by([](auto& c) { c.members = raft::Configuration(NodeSet::first(9)); })
         .by([](auto& c) { c.ballots.uncounted = other(c.ballots.uncounted); })
         .by([](auto& c) { c.is_before_all_findings = !c.is_before_all_findings; })
         .all();
@@ -87,7 +87,7 @@ inline std::vector<Claim> changed(const CopiesClaim& claim) {
         .by([](auto& c) { c.on_disk = other(c.on_disk); })
         .by([](auto& c) { c.in_memory = other(c.in_memory); })
         .by([](auto& c) { c.unsynced = other(c.unsynced); })
-        .by([](auto& c) { c.servers += 1; })
+        .by([](auto& c) { c.members = raft::Configuration(NodeSet::first(9)); })
         .all();
 }
 inline std::vector<Claim> changed(const UnsyncedAckClaim& claim) {

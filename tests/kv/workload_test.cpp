@@ -41,7 +41,7 @@ std::vector<Operation> operations_of(const Cluster& cluster, std::uint32_t ordin
     return found;
 }
 
-bool writes(const Request& request) {
+bool writes(const linearizability::RequestView& request) {
     return request.kind != OperationKind::get && request.kind != OperationKind::remove;
 }
 
@@ -57,7 +57,7 @@ TEST(Workload, GivesEveryValueAndOperationAUniqueName) {
         ids.insert(operation.id);
         if (!writes(operation.request)) continue;
         ++written;
-        values.insert(operation.request.argument);
+        values.emplace(operation.request.argument);
     }
     EXPECT_GT(written, 200U);
     EXPECT_EQ(values.size(), written);
@@ -68,16 +68,16 @@ enum class Company { none, another_load };
 
 // Returns the requests of c1 under load "a". Clears the expected values, because they depend on
 // earlier results.
-std::vector<std::pair<OperationId, Request>> requests_of_c1(Company company) {
+std::vector<std::pair<OperationId, std::string>> requests_of_c1(Company company) {
     Cluster cluster(cluster_of(3));
     std::optional<Workload> other;
     if (company == Company::another_load) other.emplace(cluster, mixed("b", {2, 3}));
     Workload load(cluster, mixed("a", {1}));
     run_for(cluster, seconds(3));
-    std::vector<std::pair<OperationId, Request>> requests;
+    std::vector<std::pair<OperationId, std::string>> requests;
     for (Operation& operation : operations_of(cluster, 1)) {
-        operation.request.expected.clear();
-        requests.emplace_back(operation.id, operation.request);
+        operation.request.expected = {};
+        requests.emplace_back(operation.id, describe(operation));
     }
     return requests;
 }
@@ -123,7 +123,7 @@ TEST(Workload, RespectsItsSharesAndKeys) {
     const auto& operations = cluster.operations().history().operations();
     for (const Operation& operation : operations) {
         ++kinds[operation.request.kind];
-        ++keys[operation.request.key];
+        ++keys[std::string(operation.request.key)];
     }
     const std::size_t all = operations.size();
     EXPECT_EQ(all, load.issued());

@@ -103,20 +103,9 @@ FaultStep Generator::endless_fault() {
 }
 
 Administration Generator::administration() {
-    switch (below(6)) {
-        case 0:
-            return Transfer{selector()};
-        case 1:
-            return AddMember{selector(), maybe() ? AddMember::As::voter : AddMember::As::learner};
-        case 2:
-            return Promote{selector()};
-        case 3:
-            return RemoveMember{selector()};
-        case 4:
-            return ChangeMembers{selector()};
-        default:
-            return TakeSnapshot{selector()};
-    }
+    Administration request{static_cast<Administration::Kind>(below(7)), selector()};
+    if (request.kind != Administration::Kind::snapshot && maybe()) request.lasting = seconds(2);
+    return request;
 }
 
 Victims Generator::victims() {
@@ -184,7 +173,8 @@ ChaosAction Generator::chaos_action() {
         case 1:
             return chaos_on_links();
         case 2:
-            return ChaosTransfer{};
+            if (maybe()) return ChaosRequest{ChaosRequest::Kind::snapshot, victims()};
+            return ChaosRequest{static_cast<ChaosRequest::Kind>(below(3))};
         default:
             return ChaosOnMachines{victims(), drawn_machine_fault()};
     }

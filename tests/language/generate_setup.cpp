@@ -69,6 +69,9 @@ void Generator::raft(RaftSettings& r) {
     r.chunk = between(1, 4) * (maybe() ? 1024 : 1);
     r.batch = between(1, 100);
     r.inflight = between(1, 100);
+    r.inflight_bytes = between(1, 5'000);
+    r.uncommitted = between(1, 100);
+    r.session_expiry = below(3);
     r.drift_bound = ratio(500'000);
 }
 

@@ -20,8 +20,6 @@ A action(std::string_view step, std::string_view setup = "") {
     const Action& found = scenario.steps.back().action;
     if constexpr (std::is_constructible_v<decltype(FaultStep::fault), A>) {
         if (const auto* fault = std::get_if<FaultStep>(&found)) return std::get<A>(fault->fault);
-    } else if constexpr (std::is_constructible_v<Administration, A>) {
-        if (const auto* asked = std::get_if<Administration>(&found)) return std::get<A>(*asked);
     } else {
         return std::get<A>(found);
     }

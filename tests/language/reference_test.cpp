@@ -19,7 +19,7 @@ const std::string& reference() {
 }
 
 struct Example {
-    std::string fence;  // "scenario", "scenario-later", "scenario-bug"
+    std::string fence;  // "scenario", "scenario-bug"
     int line = 0;       // of its first line, in the reference
     std::string text;
 };

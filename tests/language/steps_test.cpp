@@ -219,10 +219,12 @@ TEST(Steps, APrecautionChangesNoRandomChoice) {
 }
 
 TEST(Steps, Administration) {
-    EXPECT_EQ(action<Transfer>("transfer leadership to n1").to, node_number(1));
-    EXPECT_EQ(action<AddMember>("add n1").as, AddMember::As::voter);
-    EXPECT_EQ(action<AddMember>("add n1 as learner").as, AddMember::As::learner);
-    EXPECT_EQ(action<ChangeMembers>("members n1 n2").who.items.size(), 2u);
+    using Kind = Administration::Kind;
+    EXPECT_EQ(action<Administration>("transfer leadership to n1").who, node_number(1));
+    EXPECT_EQ(action<Administration>("add n1").kind, Kind::add);
+    EXPECT_EQ(action<Administration>("add n1 as learner for 1s"),
+              (Administration{Kind::add_learner, node_number(1), seconds(1)}));
+    EXPECT_EQ(action<Administration>("members n1 n2").who.items.size(), 2u);
 }
 
 TEST(Steps, ClientOperations) {

@@ -50,7 +50,7 @@ class BruteForce {
     }
 
     Value& held(std::map<std::string, Value>& store, std::size_t i) const {
-        return store.try_emplace(operations_[i].request.key, initial_).first->second;
+        return store.try_emplace(std::string(operations_[i].request.key), initial_).first->second;
     }
     static std::uint64_t bit(std::size_t i) { return std::uint64_t{1} << i; }
     static bool has_happened(const Operation& operation) {
@@ -72,13 +72,13 @@ class BruteForce {
         return true;
     }
     static bool answers_the_same(Value& holds, const Operation& operation) {
-        const Request& asked = operation.request;
+        const RequestView& asked = operation.request;
         const ResponseView& said = operation.response;
         Response answer = Response::done();
         if (asked.kind == Kind::get) answer = Response::read(holds);
         if (asked.kind == Kind::put) holds = asked.argument;
         if (asked.kind == Kind::remove) holds = std::nullopt;
-        if (asked.kind == Kind::append) holds = holds.value_or("") + asked.argument;
+        if (asked.kind == Kind::append) holds = holds.value_or("").append(asked.argument);
         if (asked.kind == Kind::cas && asked.expects(holds))
             holds = asked.argument;
         else if (asked.kind == Kind::cas)

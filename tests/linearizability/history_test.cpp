@@ -61,20 +61,19 @@ TEST(History, RejectsImpossibleEvents) {
 }
 
 TEST(History, DescribesOperationsInWords) {
-    Operation operation;
-    operation.client = client(2);
-    operation.request = Request::get("x");
-    EXPECT_EQ(describe(operation), "c2's get of x");
-    operation.request = Request::put("x", "5");
-    EXPECT_EQ(describe(operation), "c2's put of \"5\" to x");
-    operation.request = Request::remove("x");
-    EXPECT_EQ(describe(operation), "c2's remove of x");
-    operation.request = Request::put("\x1B[31m", "a\nNOT LINEARIZABLE\x07");
-    EXPECT_EQ(describe(operation), "c2's put of \"a\\nNOT LINEARIZABLE\\x07\" to \\x1b[31m");
-    operation.request = Request::append("x", "y");
-    EXPECT_EQ(describe(operation), "c2's append of \"y\" to x");
-    operation.request = Request::cas("x", "5", "6");
-    EXPECT_EQ(describe(operation), "c2's cas of x from \"5\" to \"6\"");
+    const auto words = [](const Request& request) {
+        Operation operation;
+        operation.client = client(2);
+        operation.request = request;
+        return describe(operation);
+    };
+    EXPECT_EQ(words(Request::get("x")), "c2's get of x");
+    EXPECT_EQ(words(Request::put("x", "5")), "c2's put of \"5\" to x");
+    EXPECT_EQ(words(Request::remove("x")), "c2's remove of x");
+    EXPECT_EQ(words(Request::put("\x1B[31m", "a\nNOT LINEARIZABLE\x07")),
+              "c2's put of \"a\\nNOT LINEARIZABLE\\x07\" to \\x1b[31m");
+    EXPECT_EQ(words(Request::append("x", "y")), "c2's append of \"y\" to x");
+    EXPECT_EQ(words(Request::cas("x", "5", "6")), "c2's cas of x from \"5\" to \"6\"");
 }
 
 TEST(History, ShortensLongValuesInTheMiddle) {

@@ -68,7 +68,7 @@ class Liar {
     Liar(const History& history, Lie lie) : operations_(history.operations()), lie_(lie) {
         for (const Operation& operation : operations_) {
             if (operation.request.kind != Kind::put) continue;
-            writer_of_[operation.request.argument] = &operation;
+            writer_of_[std::string(operation.request.argument)] = &operation;
             if (operation.return_position != never_returned)
                 puts_[operation.key_number].push_back(&operation);
         }

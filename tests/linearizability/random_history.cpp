@@ -116,14 +116,14 @@ class Drawing {
     }
 
     Response execute(OperationId id) {
-        const Request asked = drawn_.history.operations()[*drawn_.history.find(id)].request;
+        const RequestView asked = drawn_.history.operations()[*drawn_.history.find(id)].request;
         Response response = respond(id, asked);
-        held_[asked.key].push_back(store_[asked.key]);
+        held_[std::string(asked.key)].push_back(store_[std::string(asked.key)]);
         return response;
     }
 
-    Response respond(OperationId id, const Request& asked) {
-        Value& holds = store_[asked.key];
+    Response respond(OperationId id, const RequestView& asked) {
+        Value& holds = store_[std::string(asked.key)];
         drawn_.effects.push_back(id);
         switch (asked.kind) {
             case Kind::get:
@@ -135,7 +135,7 @@ class Drawing {
                 holds.reset();
                 return Response::done();
             case Kind::append:
-                holds = holds.value_or("") + asked.argument;
+                holds = holds.value_or("").append(asked.argument);
                 return Response::done();
             case Kind::cas:
                 break;
@@ -158,7 +158,7 @@ class Drawing {
         if (!chance(key("lie"), shape_.lies)) return session.response;
         const Operation& operation =
             drawn_.history.operations()[*drawn_.history.find(session.operation)];
-        const Value lie = false_value(operation.request.key);
+        const Value lie = false_value(std::string(operation.request.key));
         if (operation.request.kind == Kind::get) return Response::read(lie);
         if (operation.request.kind != Kind::cas) return session.response;
         if (session.response.outcome != Outcome::ok) return Response::done();

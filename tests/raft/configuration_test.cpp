@@ -16,7 +16,7 @@ namespace {
 TEST(Configuration, MajorityIsMoreThanHalf) {
     const std::uint32_t expected[] = {0, 1, 2, 2, 3, 3, 4, 4};
     for (std::uint32_t n = 1; n <= 7; ++n)
-        EXPECT_EQ(Configuration(NodeSet::first(n)).majority(), expected[n]) << n;
+        EXPECT_EQ(majority_of(NodeSet::first(n)), expected[n]) << n;
 }
 
 TEST(Configuration, CountsVotersOnly) {
@@ -25,8 +25,21 @@ TEST(Configuration, CountsVotersOnly) {
     EXPECT_TRUE(configuration.is_met_by(NodeSet::of(node(1), node(3))));
 }
 
-TEST(Configuration, NeedsAVoter) {
-    EXPECT_THROW(Configuration(NodeSet{}), CheckFailure);
+TEST(Configuration, NeedsBothMajoritiesIfItIsJoint) {
+    const Configuration joint(NodeSet::of(node(3), node(4), node(5)), {}, NodeSet::first(3));
+    EXPECT_FALSE(joint.is_met_by(joint.new_voters()));
+    EXPECT_FALSE(joint.is_met_by(joint.old_voters()));
+    EXPECT_TRUE(joint.is_met_by(NodeSet::of(node(2), node(3), node(4))));
+    EXPECT_EQ(joint.reached([](NodeId id) { return id.value; }), 2U);
+    EXPECT_EQ(joint.reached([](NodeId id) { return 10 - id.value; }), 6U);
+}
+
+TEST(Configuration, IsReadOnlyIfItIsCompleteAndHasAVoter) {
+    const Configuration joint(NodeSet::first(2), NodeSet::of(node(63)), NodeSet::first(3));
+    const Bytes bytes = joint.bytes();
+    EXPECT_EQ(Configuration::read(bytes), joint);
+    EXPECT_FALSE(Configuration::read(ByteView(bytes).first(bytes.size() - 1)));
+    EXPECT_FALSE(Configuration::read(Configuration(NodeSet::of(nobody)).bytes()));
 }
 
 TEST(Configuration, ReturnsWhatAMajorityHasReached) {

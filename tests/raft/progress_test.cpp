@@ -9,7 +9,7 @@ namespace {
 
 // The state at a new leader whose log ends at index 10.
 Progress probing() {
-    return Progress(Index{11}, LocalTime{}, 2);
+    return Progress(Index{11}, LocalTime{}, InflightWindow(2));
 }
 
 TEST(Progress, ProbesOneMessageAtATime) {
@@ -113,7 +113,7 @@ TEST(Progress, KeepsHintsBetweenMatchAndTheRejectedIndex) {
 // lowers next while probing.
 RC_GTEST_PROP(Progress, KeepsItsInvariantsWithAnyReplies, ()) {
     const auto first = *rc::gen::inRange<std::uint64_t>(1, 30);
-    Progress follower(Index{first}, LocalTime{}, 3);
+    Progress follower(Index{first}, LocalTime{}, InflightWindow(3));
     std::uint64_t last_sent = first - 1;
     const int steps = *rc::gen::inRange(1, 100);
     for (int i = 0; i < steps; ++i) {

@@ -99,6 +99,7 @@ std::string to_text(const Message& message) {
                 return fmt::format("up to {}, {} of {} bytes from {} on", to_text(m.last),
                                    m.chunk.bytes.size(), m.size, m.chunk.offset);
             },
+            [](const TimeoutNow&) { return std::string("take over"); },
             [](const InstallSnapshotReply& m) { return fmt::format("has {} bytes", m.received); },
             [](const AppendEntriesReply& m) {
                 return fmt::format("{}, round {}", answer_of(m), m.read_round);
@@ -149,6 +150,11 @@ std::string to_text(const Observation& o) {
         case ObservationKind::snapshot_loaded:
             return "loads a snapshot up to " + to_text(o.entry);
         case ObservationKind::restored:
+        case ObservationKind::configured:
+        case ObservationKind::transferring:
+        case ObservationKind::leased:
+        case ObservationKind::overloaded:
+        case ObservationKind::replaced:
         case ObservationKind::applied:
         case ObservationKind::vote_sent:
         case ObservationKind::ack_sent:

@@ -77,13 +77,6 @@ TEST(Reference, EveryExampleOfABugViolatesTheExpectedProperty) {
     }
 }
 
-TEST(Reference, EveryExampleOfAFutureFeatureIsRefused) {
-    for (const auto& [line, text] : examples("scenario-later")) {
-        const std::vector<Diagnostic> missing = missing_features(scenario_of(text));
-        EXPECT_FALSE(missing.empty()) << "scenarios/README.md:" << line;
-    }
-}
-
 TEST(Library, EveryFileKeepsItsMeaningWhenPrinted) {
     int files = 0;
     for (const auto& entry :

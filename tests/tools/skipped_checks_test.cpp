@@ -43,7 +43,7 @@ class SecretiveRaft final : public raft::Consensus {
 
 constexpr const char* scenario = "nodes 3\nawait leader within 2s\nc1 put x 1 -> ok\n";
 constexpr const char* line =
-    "  checked: 24 of 25; not checked: counts_votes_sent (counted votes are unknown)\n";
+    "  checked: 28 of 29; not checked: counts_votes_sent (counted votes are unknown)\n";
 
 struct SecretiveRun {
     SecretiveRun() {

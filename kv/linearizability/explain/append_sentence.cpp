@@ -63,7 +63,8 @@ class AppendedTexts {
         for (const std::uint32_t index : reduced_.core) {
             const Operation& write = operation(index);
             const bool is_known = std::find(chain_.begin(), chain_.end(), &write) != chain_.end();
-            if (!took_effect(write) || is_known || expects(write, write.request.argument)) continue;
+            if (!took_effect(write) || is_known || expects(write, Value(write.request.argument)))
+                continue;
             if (write.return_position > culprit_.call_position) continue;
             const std::string shown = root == nullptr ? "" : shown_before(*root, write);
             if (root != nullptr && shown.empty()) continue;

@@ -26,7 +26,7 @@ Value value_shown(const Operation& operation) {
 
 Value value_left_by(const Operation& operation) {
     return operation.request.kind == Kind::cas && operation.response.outcome == Outcome::ok
-               ? operation.request.argument
+               ? Value(operation.request.argument)
                : value_shown(operation);
 }
 
@@ -36,7 +36,7 @@ bool expects(const Operation& operation, const Value& value) {
 
 bool could_leave(const Operation& operation, const Value& value) {
     if (!may_have_taken_effect(operation)) return false;
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     if (request.kind == Kind::remove) return !value;
     if (!value) return false;
     return request.kind == Kind::append ? value->ends_with(request.argument)

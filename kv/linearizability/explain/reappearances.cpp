@@ -124,7 +124,7 @@ class Reappearances {
     // nothing.
     static bool can_find_what_it_needs(const Operation& operation,
                                        const Reappearance& reappearance) {
-        const Request& request = operation.request;
+        const RequestView& request = operation.request;
         return request.kind != Kind::cas || !reappearance.held ||
                std::binary_search(reappearance.held->begin(), reappearance.held->end(),
                                   request.expected_value());
@@ -142,7 +142,7 @@ class Reappearances {
             for (const Operation* operation : all_) {
                 if (!may_have_taken_effect(*operation) || !is_between(*operation, absent, present))
                     continue;
-                const Request& request = operation->request;
+                const RequestView& request = operation->request;
                 if (request.kind == Kind::append) return std::nullopt;
                 const Value left = request.kind == Kind::remove ? Value() : Value(request.argument);
                 const auto place = std::lower_bound(held.begin(), held.end(), left);
@@ -163,7 +163,7 @@ class Reappearances {
     std::optional<Value> value_at_absence(const Operation* moment) const {
         if (moment == nullptr) return history_.initial();
         const Operation& absent = *moment;
-        const Request& request = absent.request;
+        const RequestView& request = absent.request;
         if (took_effect(absent) && !could_leave(absent, value_)) {
             if (request.kind == Kind::append) return std::nullopt;
             return request.kind == Kind::remove ? Value() : Value(request.argument);

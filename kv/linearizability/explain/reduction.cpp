@@ -151,7 +151,7 @@ class Reduction {
         seen.erase(std::unique(seen.begin(), seen.end()), seen.end());
         groups.resize(seen.size());
         for (const OperationRef& ref : superseded_) {
-            const Request& request = operation(ref.operation).request;
+            const RequestView& request = operation(ref.operation).request;
             const Value left = request.kind == Kind::put ? Value(request.argument) : Value();
             const auto at = std::lower_bound(seen.begin(), seen.end(), left);
             const bool is_seen = at != seen.end() && *at == left;

@@ -16,7 +16,7 @@ namespace whitewater::linearizability {
 namespace {
 
 // Returns true if an answer with this value could be due to the write.
-bool shows(const Value& value, const Request& write) {
+bool shows(const Value& value, const RequestView& write) {
     if (write.kind == Kind::remove) return !value;
     return value && value->find(write.argument) != std::string::npos;
 }
@@ -148,7 +148,7 @@ class SentenceBuilder {
     }
 
     // Returns what an answer would show of a write.
-    static std::string deed(const Request& write) {
+    static std::string deed(const RequestView& write) {
         return write.kind == Kind::remove ? "the removal" : describe(Value(write.argument));
     }
 

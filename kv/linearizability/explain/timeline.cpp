@@ -32,7 +32,7 @@ std::string answer_of(const Operation& operation) {
 }  // namespace
 
 std::string label_of(const Operation& operation) {
-    const Request& request = operation.request;
+    const RequestView& request = operation.request;
     const std::string key = printable(request.key);
     const std::string argument = ' ' + describe(Value(request.argument));
     const std::string answer = answer_of(operation);

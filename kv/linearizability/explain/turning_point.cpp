@@ -169,12 +169,13 @@ class Narrowing {
         while (start > 0 && !sets(operation(found_.order[start - 1]))) --start;
         Value held = checker_.history().initial();
         if (start > 0) {
-            const Request& request = operation(found_.order[start - 1]).request;
+            const RequestView& request = operation(found_.order[start - 1]).request;
             held = request.kind == Kind::remove ? Value() : Value(request.argument);
         }
         for (std::size_t i = start; i < size; ++i) {
             const Operation& each = operation(found_.order[i]);
-            if (each.request.kind == Kind::append) held = held.value_or("") + each.request.argument;
+            if (each.request.kind == Kind::append)
+                held = held.value_or("").append(each.request.argument);
         }
         return held;
     }

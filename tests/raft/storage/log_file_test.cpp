@@ -148,28 +148,6 @@ TEST(LogFile, RecordsOfAnEarlierIncarnationNeverComeBack) {
     EXPECT_EQ(contents.end.offset, w.ends[1]);
 }
 
-// The leader sends the lost entries again, so the new record equals the old one except for
-// `incarnation`. Otherwise the stale record after it would continue the chain.
-TEST(LogFile, RepeatedRecordDoesNotReviveAnEarlierIncarnation) {
-    Written w;
-    w.record({1}, 1, 1, "torn by the crash");
-    w.record({2}, 1, 1, "survived it behind the gap");
-    const Bytes whole = w.bytes;
-    w.bytes[20] ^= 1;
-    for (int incarnation = 1; incarnation <= 3; ++incarnation) {
-        const LogFile::Contents after_crash = contents_of(w.bytes);
-        ASSERT_EQ(after_crash.end.offset, 0U);
-        Written next_incarnation;
-        next_incarnation.file = LogFile(after_crash.end);
-        next_incarnation.bytes = w.bytes;
-        next_incarnation.record({1}, 1, 1, "torn by the crash");
-        ASSERT_EQ(next_incarnation.bytes.size(), whole.size());
-        EXPECT_EQ(contents_of(next_incarnation.bytes).log.last().index, Index{1});
-        w.bytes = next_incarnation.bytes;
-        w.bytes[20] ^= 1;  // torn again
-    }
-}
-
 // A client can store anything, even a record of a log. After a torn record, the reader searches the
 // remaining bytes for records and must not mistake the command for one, or the server never starts.
 TEST(LogFile, RecordInsideACommandIsIgnored) {

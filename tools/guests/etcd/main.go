@@ -85,6 +85,7 @@ func (s *server) handle(f *frame) {
 	case 1:
 		s.nextTick = now + tickInterval
 		s.Tick()
+		s.retireIfRemoved()
 	case 2:
 		var message raftpb.Message
 		if err := message.Unmarshal(data); err != nil {

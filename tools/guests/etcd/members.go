@@ -74,6 +74,14 @@ func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	}
 }
 
+// retireIfRemoved is for a leader that has inherited its own removal.
+func (s *server) retireIfRemoved() {
+	status := s.BasicStatus()
+	if voter, _ := voterField(s.members, status.ID); voter == 0 && status.Lead == status.ID {
+		s.TransferLeader(s.members.Voters[s.random.Intn(len(s.members.Voters))])
+	}
+}
+
 // applyChange also asks for a snapshot, because a new server refuses one that doesn't name it.
 func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
