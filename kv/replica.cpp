@@ -94,8 +94,7 @@ void Replica::execute_effects() {
     take_read_answers();
     serve_reads();
     machine_.set_timer(effects_.deadline);
-    if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying())
-        take_snapshot();
+    if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying()) take_snapshot();
 }
 
 // The hash comes from the bytes, so the checkers notice a wrong snapshot even if nobody loads it.

@@ -153,7 +153,7 @@ set_tests_properties(page/packages PROPERTIES
   LABELS page FIXTURES_SETUP page_packages TIMEOUT 300 SKIP_RETURN_CODE 77)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
-    watch watch_panels places pictures)
+    watch watch_panels places pictures membership)
   add_test(NAME page/${part} COMMAND ${replay}/test/run ${part})
   set_tests_properties(page/${part} PROPERTIES
     LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 SKIP_RETURN_CODE 77

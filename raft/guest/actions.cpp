@@ -73,7 +73,8 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
         Guest::perform(h, "take_snapshot", [&](Guest& g) {
-            if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS)) g.fail("adapter", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
+            if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
+                g.fail("adapter", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
             g.wanted_ = {index};
         });
     };
@@ -175,7 +176,8 @@ void Guest::apply_command(const CommandToApply& asked) {
         return fail("impossible state",
                     fmt::format("it applied a command at index {}, but its log ends at {}",
                                 at.value, log.last().index.value));
-    if (at <= log.base().index) return fail("impossible state", "it applied a command without restoring its snapshot");
+    if (at <= log.base().index)
+        return fail("impossible state", "it applied a command without restoring its snapshot");
     const Entry entry = log.at(at);
     const ByteView saved = Disk::data_of(entry);
     const ByteView command =

@@ -29,7 +29,8 @@ std::optional<Corruption> Disk::recover(const DiskImage& image, Effects& effects
     log_ = std::move(recovered.log);
     snapshot_ = recovered.snapshot;
     const Index base = log_.base().index;
-    if (base > Index{}) configurations_.append({SealedState::open(snapshot_.state(), base).configured, {}});
+    if (base > Index{})
+        configurations_.append({SealedState::open(snapshot_.state(), base).configured, {}});
     for (Index i = next(base); i <= log_.last().index; i = next(i)) note_entry(log_.id_at(i));
     return std::nullopt;
 }
@@ -65,10 +66,12 @@ Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>
 void Disk::save_snapshot(const ww_snapshot& given, std::vector<Observation>& seen) {
     const EntryId last{{given.term}, {given.index}};
     if (last.index < snapshot_.last().index || last.term > hard_state_.term)
-        throw impossible(fmt::format("it saved a snapshot up to {}^{} in term {}, after one up to index {}",
-                                     given.index, given.term, hard_state_.term.value, snapshot_.last().index.value));
+        throw impossible(fmt::format(
+            "it saved a snapshot up to {}^{} in term {}, after one up to index {}", given.index,
+            given.term, hard_state_.term.value, snapshot_.last().index.value));
     const SealedState state = SealedState::open(view_of(given.state), last.index);
-    snapshot_ = Snapshot(last, state.contents.log_hash(), view_of(given.state), view_of(given.metadata));
+    snapshot_ =
+        Snapshot(last, state.contents.log_hash(), view_of(given.state), view_of(given.metadata));
     is_snapshot_new_ = true;
     if (log_.matches(last)) {
         observe(ObservationKind::snapshot_taken, last, seen).hash = state.state_hash;
@@ -93,7 +96,9 @@ void Disk::note_entry(EntryId id) {
 Index Disk::first_new(const ww_save& save) {
     Index index{save.first_index};
     if (index <= snapshot_.last().index)
-        throw impossible(fmt::format("it saved entries from index {} on, but its snapshot ends at {}", index.value, snapshot_.last().index.value));
+        throw impossible(
+            fmt::format("it saved entries from index {} on, but its snapshot ends at {}",
+                        index.value, snapshot_.last().index.value));
     if (index > next(log_.last().index))
         throw impossible(fmt::format("it saved entries from index {} on, but its log ends at {}",
                                      index.value, log_.last().index.value));

@@ -122,7 +122,8 @@ void Guest::boot() {
     from.lease_reads = settings_.reads == ReadMode::lease ? 1 : 0;
     from.drift_bound_ppm = static_cast<std::uint32_t>(settings_.drift_bound.ppm);
     if (base.index > Index{}) {
-        from.snapshot = {base.index.value, base.term.value, bytes_of(snapshot.state()), bytes_of(snapshot.metadata())};
+        from.snapshot = {base.index.value, base.term.value, bytes_of(snapshot.state()),
+                         bytes_of(snapshot.metadata())};
         restore(base.index, snapshot.state());
     }
     from.first_index = next(base.index).value;
@@ -154,8 +155,10 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                        accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
                    },
                    [this](const ChangeMembers& request) { accept(request); },
-[this](const TransferLeadership& request) { accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to}); },
-[this](const Compact& state) { accept(state); },
+                   [this](const TransferLeadership& request) {
+                       accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to});
+                   },
+                   [this](const Compact& state) { accept(state); },
                    [this](const ReadRequest& read) {
                        accept(Event{WW_READ, {}, event_id(read.id)});
                    },
@@ -188,7 +191,8 @@ void Guest::accept(const Compact& state) {
 void Guest::accept(const ChangeMembers& request) {
     const std::vector<ww_member> target = members_of(request.target);
     const NodeId is_joint{request.method == ChangeMembers::Method::joint ? 1U : 0U};
-    accept(Event{WW_CHANGE_MEMBERS, view_of({target.data(), target.size() * sizeof(ww_member)}), 0, is_joint});
+    accept(Event{WW_CHANGE_MEMBERS, view_of({target.data(), target.size() * sizeof(ww_member)}), 0,
+                 is_joint});
 }
 
 // Delivers the event now, or keeps it while the server is busy.
@@ -205,7 +209,8 @@ void Guest::deliver(const Event& event) {
     out.now_us = static_cast<std::uint64_t>(now_us_);
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
-    const ServerCall call(settings_.self, phrase_for(event), event.kind == WW_MESSAGE ? event.peer : nobody);
+    const ServerCall call(settings_.self, phrase_for(event),
+                          event.kind == WW_MESSAGE ? event.peer : nobody);
     harness_->is_in_call = true;
     adapter_.functions().step(server_, &out);
     harness_->is_in_call = false;
@@ -273,7 +278,8 @@ void Guest::conclude(LocalTime now) {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
     const std::uint64_t every = settings_.snapshot_every;
-    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) || (offered_ < wanted_ && wanted_ <= applied_);
+    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||
+                        (offered_ < wanted_ && wanted_ <= applied_);
     effects_->wants_snapshot = is_due && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
     effects_->lease_end.reset();
     if (lease_end_us_ != 0) effects_->lease_end = LocalTime{lease_end_us_ - clock_offset_};

@@ -78,7 +78,7 @@ class Guest final : public Consensus {
         std::vector<Refused> refused;
         std::vector<Applied> applied;
         std::vector<ReadAnswer> reads;
-        Bytes commands;  // the applied ones
+        Bytes commands;                  // the applied ones
         std::optional<Restore> restore;  // points into restored_
     };
 
@@ -147,8 +147,8 @@ class Guest final : public Consensus {
     Results results_;
     Index applied_;
     Snapshot restored_;
-    Index offered_;  // the last index of WW_SNAPSHOT_TAKEN
-    Index wanted_;  // the last index of take_snapshot()
+    Index offered_;       // the last index of WW_SNAPSHOT_TAKEN
+    Index wanted_;        // the last index of take_snapshot()
     Index bootstrapped_;  // the last entry that was there before the first start
     Effects* effects_ = nullptr;
 };

@@ -41,14 +41,16 @@ Configuration configuration_of(std::span<const ww_member> members) {
     std::array<NodeSet, 4> with;  // by the value of `voter`
     for (const ww_member& member : members) {
         if (!is_node({member.id}) || member.voter >= with.size())
-            throw ConsensusFailure{"adapter", fmt::format("its members include {{{}, {}}}", member.id, member.voter)};
+            throw ConsensusFailure{
+                "adapter", fmt::format("its members include {{{}, {}}}", member.id, member.voter)};
         with[member.voter].insert({member.id});
     }
     if ((with[2] | with[3]).is_empty()) return Configuration(with[1], with[0]);
     return Configuration(with[2] | with[3], with[0], with[1] | with[3]);
 }
 
-Observer::Observer(NodeId self, const Configuration& first) : self_(self), first_(first), configuration_(first) {}
+Observer::Observer(NodeId self, const Configuration& first)
+    : self_(self), first_(first), configuration_(first) {}
 
 Observation& Observer::observe(ObservationKind kind) {
     Observation& observation = seen_.emplace_back();
@@ -176,7 +178,9 @@ void Observer::votes(const ww_status& status) {
 }
 
 void Observer::configuration(const ww_status& status, EntryId entry) {
-    const Configuration used = status.members == nullptr ? first_ : configuration_of({status.members, status.member_count});
+    const Configuration used = status.members == nullptr
+                                   ? first_
+                                   : configuration_of({status.members, status.member_count});
     if (used == configuration_ && entry == configured_) return;
     for (const NodeId id : configuration_.members() - used.members()) match_[id.value] = {};
     Observation& configured = observe(ObservationKind::configured);

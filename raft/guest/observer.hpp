@@ -67,7 +67,7 @@ class Observer {
     Configuration configuration_;
     EntryId configured_;
     std::vector<NodeId> members_;  // the status has one match index and one vote for each
-    Index loaded_;  // the end of the last snapshot that replaced its log
+    Index loaded_;                 // the end of the last snapshot that replaced its log
     Role role_ = Role::follower;
     Term term_;
     NodeId leader_;

@@ -36,12 +36,14 @@ void Guest::report() {
         observer_.role(now);
     else
         observer_.term(disk_.hard_state().term);
-    if (adapter_.supports(WW_APPLIES_MEMBERS) && disk_.configured_at(disk_.log().last().index).index > bootstrapped_)
+    if (adapter_.supports(WW_APPLIES_MEMBERS) &&
+        disk_.configured_at(disk_.log().last().index).index > bootstrapped_)
         observer_.missing(Evidence::configurations);
     if (now.role == WW_LEADER) place_commands();
     for (const Observation& change : written_) observer_.wrote(change);
     written_.clear();
-    // A leader may have committed one configuration and appended the next. Then the commit is first.
+    // A leader may have committed one configuration and appended the next. Then the commit is
+    // first.
     const bool is_first = now.role != WW_LEADER || observer_.is_settled();
     if (is_first && !adapter_.supports(WW_APPLIES_MEMBERS)) report_members(now);
     release_messages();
@@ -51,7 +53,8 @@ void Guest::report() {
 void Guest::report_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
     const bool is_late = adapter_.supports(WW_APPLIES_MEMBERS);
-    const EntryId entry = disk_.configured_at(is_late ? Index{status.applied_index} : disk_.log().last().index);
+    const EntryId entry =
+        disk_.configured_at(is_late ? Index{status.applied_index} : disk_.log().last().index);
     observer_.configuration(status, entry.index > bootstrapped_ ? entry : EntryId{});
 }
 

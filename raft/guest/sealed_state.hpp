@@ -18,7 +18,8 @@ struct SealedState {
 
     static Snapshot seal(const Compact& state, const Log& log, EntryId configured) {
         Bytes facts;
-        for (const std::uint64_t word : {state.state_hash, configured.term.value, configured.index.value})
+        for (const std::uint64_t word :
+             {state.state_hash, configured.term.value, configured.index.value})
             Writer(facts).u64(word);
         return Snapshot(log.id_at(state.applied), log.hash_at(state.applied), state.state, facts);
     }
@@ -27,9 +28,11 @@ struct SealedState {
     static SealedState open(ByteView bytes, Index index) {
         const std::optional<Snapshot> found = Snapshot::read(bytes);
         if (!found || found->last().index != index)
-            throw ConsensusFailure{"impossible snapshot",
+            throw ConsensusFailure{
+                "impossible snapshot",
                 fmt::format("a snapshot up to index {} has {}", index.value,
-                    found ? fmt::format("the state at index {}", found->last().index.value) : "a state that no server had")};
+                            found ? fmt::format("the state at index {}", found->last().index.value)
+                                  : "a state that no server had")};
         Reader facts(found->metadata());
         return {*found, facts.u64(), {{facts.u64()}, {facts.u64()}}};
     }

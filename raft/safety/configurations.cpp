@@ -8,7 +8,7 @@ namespace whitewater::raft {
 namespace {
 
 // Each majority first takes the servers that only its own set has. Then both need the shared ones.
-bool do_majorities_overlap(NodeSet a, NodeSet b) {
+bool majorities_overlap(NodeSet a, NodeSet b) {
     const auto needs_shared = [](NodeSet own, NodeSet other) {
         const std::uint32_t majority = own.size() / 2 + 1;
         return majority - std::min(majority, (own - other).size());
@@ -55,7 +55,7 @@ void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration&
     count_comparison(Check::overlapping_quorums);
     for (const NodeSet a : {before.new_voters(), before.old_voters()})
         for (const NodeSet b : {s.configuration.new_voters(), s.configuration.old_voters()})
-            if (!a.is_empty() && !b.is_empty() && do_majorities_overlap(a, b)) return;
+            if (!a.is_empty() && !b.is_empty() && majorities_overlap(a, b)) return;
     report(Check::overlapping_quorums, [&]() -> ViolationDetails {
         return {fmt::format("{} changed the voters from {} to {} in one step. A majority of each "
                             "can now decide without the other.",

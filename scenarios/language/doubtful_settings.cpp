@@ -50,6 +50,10 @@ class SettingsCheck {
 
     void check_clients() {
         if (setup_.clients == 0) return;
+        if (setup_.raft.session_expiry > 0 && setup_.raft.session_expiry + 1 < setup_.clients)
+            warn({Setting::raft_session_expiry},
+                 fmt::format("if {} clients write at the same time, they end each other's sessions",
+                             setup_.clients));
         const Duration trip = setup_.network.latency.min * 2;
         const bool is_alone = setup_.nodes == 1;
         const Duration write = trip + (is_alone ? Duration{} : trip) + setup_.disk.sync.min;

@@ -36,9 +36,12 @@ std::set<Feature> features_of(const Scenario& scenario) {
     std::vector<Selector> wiped;
     for (const Step& step : scenario.steps) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on = std::get_if<OnMachines>(&fault->fault); on && is_permanent(on->fault)) wiped.push_back(on->who);
+            if (const auto* on = std::get_if<OnMachines>(&fault->fault);
+                on && is_permanent(on->fault))
+                wiped.push_back(on->who);
         for (const Selector& who : wiped)
-            if (step.action == Action(Administration{Administration::Kind::add, who})) used.insert(replacement);
+            if (step.action == Action(Administration{Administration::Kind::add, who}))
+                used.insert(replacement);
         if (const auto* request = std::get_if<Administration>(&step.action))
             used.insert(of_steps[static_cast<int>(request->kind)]);
         if (const auto* chaos = std::get_if<Chaos>(&step.action))

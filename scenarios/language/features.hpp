@@ -7,8 +7,14 @@
 
 namespace whitewater::scenarios {
 
-enum class Feature { snapshots, membership, learners, joint_consensus, transfers, leases,
-replacement,  // a machine is wiped, and added later
+enum class Feature {
+    snapshots,
+    membership,
+    learners,
+    joint_consensus,
+    transfers,
+    leases,
+    replacement,  // a machine is wiped, and added later
 };
 
 // Returns those that the scenario asks for. The default interval of snapshots doesn't count.

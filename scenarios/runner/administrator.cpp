@@ -17,6 +17,7 @@ using raft::Configuration;
 namespace {
 
 constexpr std::uint64_t timer = 1;  // the cluster calls with 0
+constexpr const char* no_leader = "there was no leader to ask";
 
 Configuration target_of(const Request& request, const Configuration& current) {
     const NodeSet who = request.who;
@@ -74,8 +75,9 @@ bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key
     Request request = random_request(kind, cluster_, key);
     request.lasting = lasting;
     if (request.who.is_empty() || is_fulfilled(request) || !obstacle(request).empty()) return false;
+    const bool has_leader = cluster_.leader_count() > 0;
     submit(request);
-    return true;
+    return has_leader;
 }
 
 const char* Administrator::take_snapshot(NodeId id) {
@@ -111,13 +113,12 @@ void Administrator::work() {
 // Returns true if the job is over.
 bool Administrator::advance(Job& job) {
     const bool has_begun = std::exchange(job.has_begun, true);
-    if (is_fulfilled(job))
-        return has_begun || job.kind == Kind::transfer ||
-               end_without_effect(job, "there was nothing to change");
-    if (cluster_.world().now() > job.ends)
-        return job.has_reached_leader || end_without_effect(job, "there was no leader to ask");
-    if (std::string why = obstacle(job); !why.empty())
-        return end_without_effect(job, std::move(why));
+    if (is_fulfilled(job)) {
+        if (has_begun || job.kind == Kind::transfer) note_effect(job);
+        return end(job, "there was nothing to change");
+    }
+    if (cluster_.world().now() > job.ends) return end(job, no_leader);
+    if (std::string why = obstacle(job); !why.empty()) return end(job, std::move(why));
     if (job.kind != Kind::remove)
         for (const NodeId id : (job.who & cluster_.world().lost_disks().all()))
             cluster_.replace(id);
@@ -130,7 +131,7 @@ void Administrator::ask_leaders(Job& job) {
     const NodeSet lost = world.lost_disks().all();
     for (const NodeId id : cluster_.servers()) {
         if (!cluster_.is_leader(id) || world.is_paused(id)) continue;
-        job.has_reached_leader = true;
+        if (job.lasting) note_effect(job);
         if (job.kind == Kind::transfer) {
             // A leader takes no commands while it tries, so clients need a pause between the tries.
             job.next_try = world.now() + cluster_.settings().raft.election_max * 3;
@@ -168,13 +169,21 @@ std::string Administrator::obstacle(const Request& request) const {
         request.kind == Kind::transfer ? request.who : target.voters() - current.voters();
     if (!(needed & lost).is_empty())
         return about(needed & lost, " had lost its disk; remove it, and add it again");
-    const NodeSet reused = (target.members() - current.members()) & cluster_.world().lost_disks().all();
-    if (!reused.is_empty() && !cluster_.settings().can_replace) return about(reused, " had lost its disk, and this Raft needs a spare for that");
+    const NodeSet reused =
+        (target.members() - current.members()) & cluster_.world().lost_disks().all();
+    if (!reused.is_empty() && !cluster_.settings().can_replace)
+        return about(reused, " had lost its disk, and this Raft needs a spare for that");
     if (target.voters().is_empty()) return "no voter would be left";
     return target.is_met_by(cluster_.servers() - lost) ? "" : "no majority would have intact disks";
 }
 
-bool Administrator::end_without_effect(const Job& job, std::string reason) {
+// In a `repeat` block, one round is enough.
+void Administrator::note_effect(const Job& job) {
+    if (job.step != nullptr) effective_lines_.insert(job.step->at.line);
+}
+
+// Returns true. The reason counts only if the step never has an effect.
+bool Administrator::end(const Job& job, std::string reason) {
     if (job.step != nullptr) empty_.push_back(without_effect(*job.step, std::move(reason)));
     return true;
 }
@@ -203,9 +212,13 @@ void Administrator::give_up() {
 
 std::vector<EmptyStep> Administrator::empty_steps() const {
     std::vector<EmptyStep> steps = empty_;
+    for (const Job& job : jobs_)
+        if (job.lasting && job.step != nullptr)
+            steps.push_back(without_effect(*job.step, no_leader));
+    std::erase_if(
+        steps, [this](const EmptyStep& step) { return effective_lines_.contains(step.at.line); });
     if (const Step* step = unfinished())
-        steps.push_back(
-            without_effect(*step, "the steps ended before; add an 'await', or a 'for'"));
+        steps.push_back(without_effect(*step, "the steps ended before it was complete"));
     return steps;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,7 +30,7 @@ class Administrator : public sim::Actor {
 
     // Requests without a duration wait for each other. The others begin at once.
     void submit(const Request& request);
-    // Draws a request that makes sense now, and submits it. Returns false if there is none.
+    // Draws a request that makes sense now, and submits it. Returns true if a leader got one.
     bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key);
     // Takes a snapshot and returns null, or says why that is impossible: "is down".
     const char* take_snapshot(NodeId id);
@@ -51,7 +52,6 @@ class Administrator : public sim::Actor {
         Time ends = Time::never();
         Time next_try{};
         bool has_begun = false;
-        bool has_reached_leader = false;
     };
 
     void work();
@@ -59,11 +59,13 @@ class Administrator : public sim::Actor {
     void ask_leaders(Job& job);
     bool is_fulfilled(const Request& request) const;
     std::string obstacle(const Request& request) const;
-    bool end_without_effect(const Job& job, std::string reason);
+    void note_effect(const Job& job);
+    bool end(const Job& job, std::string reason);
 
     kv::Cluster& cluster_;
     std::vector<Job> jobs_;
     std::vector<EmptyStep> empty_;
+    std::set<int> effective_lines_;
     bool is_timer_set_ = false;
 };
 

@@ -167,6 +167,7 @@ void Campaign::expire_election_timeout() {
     }
     next_try_ = world.now() + pause_;
     pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(setup_);
+    if (setup_.raft.reads == ReadMode::lease) return;  // a lease may rely on this clock
     if (!world.is_up(candidate_) || world.is_paused(candidate_) || cluster_.is_leader(candidate_))
         return;
     const CausedBy step(world, cause_);

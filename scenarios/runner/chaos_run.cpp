@@ -20,7 +20,8 @@ std::optional<MachineFault> within_drift_bound(MachineFault fault,
         return std::nullopt;
     if (auto* drift = std::get_if<ClockDrift>(&fault)) {
         const Ratio slowest = cluster.world.clock.drift_min;
-        const Ratio fastest{slowest.ppm + cluster.raft.drift_bound.ppm};
+        const Ratio fastest{slowest.ppm +
+                            cluster.raft.drift_bound.ppm * (Ratio::one + slowest.ppm) / Ratio::one};
         for (Ratio* rate : {&drift->rate.min, &drift->rate.max})
             *rate = std::clamp(*rate, slowest, fastest);
     }

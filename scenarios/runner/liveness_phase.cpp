@@ -101,6 +101,9 @@ void LivenessPhase::start_writes(std::uint64_t seed) {
     std::vector<std::uint32_t> ordinals;
     for (const NodeId id : cluster_.clients()) ordinals.push_back(id.value - client(0).value);
     if (ordinals.empty()) ordinals.push_back(cluster_.add_probe_client());
+    // With a short expiry, clients that write at the same time end each other's sessions.
+    const std::uint64_t expiry = cluster_.settings().session_expiry;
+    if (expiry > 0 && expiry < ordinals.size() * 2) ordinals.resize(1);
     for (const std::uint32_t ordinal : ordinals) {
         ++open_writes_;
         write(ordinal, Key(seed).with("closing write").with(ordinal), 1);

@@ -26,10 +26,10 @@ TEST(SharedTexts, TextsShareTheirBeginning) {
 
 TEST(SharedTexts, KnowsATextAfterManyOthers) {
     SharedTexts texts;
-    const auto nth = [](int n) { return long_text + std::to_string(n) + "."; };
+    const auto nth = [](std::size_t n) { return long_text + std::to_string(n) + "."; };
     std::vector<std::string_view> first;
-    for (int n = 0; n < 100; ++n) first.push_back(texts.keep(nth(n)));
-    for (int n = 0; n < 100; ++n) EXPECT_EQ(texts.keep(nth(n)).data(), first[n].data());
+    for (std::size_t n = 0; n < 100; ++n) first.push_back(texts.keep(nth(n)));
+    for (std::size_t n = 0; n < 100; ++n) EXPECT_EQ(texts.keep(nth(n)).data(), first[n].data());
 }
 
 TEST(LongTexts, StoresOnlyTextsThatNoOtherBeginsWith) {

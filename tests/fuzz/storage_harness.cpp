@@ -66,6 +66,7 @@ void StorageHarness::start(Trust trust) {
     const bool is_known = began_empty_ || trust == Trust::whole;
     if (!states_.empty() && is_known) check_found(recovered, trust);
     if (trust == Trust::damaged) log_durable_ = 0;  // it may return to the same older state
+    files_[static_cast<std::size_t>(raft::FileId::log)].durable.resize(recovered.log_end.offset);
     storage_ = raft::Storage(recovered);
     log_ = std::move(recovered.log);
     hard_state_ = recovered.hard_state;

@@ -113,8 +113,12 @@ class Server {
                 raft_.step(now, ReadRequest{{event.id}}, output_);
                 break;
             case WW_CHANGE_MEMBERS: {
-                const std::span target(static_cast<const ww_member*>(event.data.data), data.size() / sizeof(ww_member));
-                raft_.step(now, ChangeMembers{guest::configuration_of(target), static_cast<ChangeMembers::Method>(event.peer)}, output_);
+                const std::span target(static_cast<const ww_member*>(event.data.data),
+                                       data.size() / sizeof(ww_member));
+                raft_.step(now,
+                           ChangeMembers{guest::configuration_of(target),
+                                         static_cast<ChangeMembers::Method>(event.peer)},
+                           output_);
                 break;
             }
             case WW_TRANSFER_LEADERSHIP:
@@ -139,7 +143,8 @@ class Server {
         out.members = members_.data();
         out.member_count = static_cast<std::uint32_t>(members_.size());
         out.lease_end_us = static_cast<std::uint64_t>(raft_.lease_end().value_or(LocalTime{}).us);
-        if (raft_.deadline() != LocalTime::never()) out.next_tick_us = static_cast<std::uint64_t>(raft_.deadline().us);
+        if (raft_.deadline() != LocalTime::never())
+            out.next_tick_us = static_cast<std::uint64_t>(raft_.deadline().us);
         if (raft_.role() != Role::leader) return;
         std::size_t member = 0;
         for (const NodeId id : raft_.configuration().members()) {
@@ -205,7 +210,9 @@ class Server {
         save.entries = entries.data();
         save.entry_count = entries.size();
         const Snapshot& taken = raft_.snapshot();
-        if (!write.snapshot.empty()) save.snapshot = {taken.last().index.value, taken.last().term.value, bytes_of(taken.state()), bytes_of(taken.bytes())};
+        if (!write.snapshot.empty())
+            save.snapshot = {taken.last().index.value, taken.last().term.value,
+                             bytes_of(taken.state()), bytes_of(taken.bytes())};
         harness_->save(harness_, &save);
         if (write.first != Index{}) saved_ = write.last;
     }

@@ -12,7 +12,6 @@
 
 #include "raft/guest/guest.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tests/guest/our_adapter.hpp"
 #include "tests/support/project_file.hpp"
@@ -47,9 +46,10 @@ RunResult run_behind_header(const Scenario& scenario, std::uint64_t seed) {
 // These bugs are planted in code that the adapter replaces: the storage, and what connects it to
 // the core (raft/server.cpp).
 const std::set<std::string> elsewhere = {
-    "bugs/apply_before_commit.scenario",      "bugs/torn_tail_accepted.scenario",
-    "bugs/failed_sync_ignored.scenario",      "bugs/rotten_log_truncated.scenario",
-    "bug_demos/failed_sync_ignored.scenario", "bug_demos/apply_before_commit.scenario"};
+    "bugs/apply_before_commit.scenario",         "bugs/torn_tail_accepted.scenario",
+    "bugs/failed_sync_ignored.scenario",         "bugs/rotten_log_truncated.scenario",
+    "bug_demos/failed_sync_ignored.scenario",    "bug_demos/apply_before_commit.scenario",
+    "bugs/truncated_entries_resurrect.scenario", "bug_demos/truncated_entries_resurrect.scenario"};
 
 // Only a leader must not do what this run shows: it removes an entry that no other server has. From
 // outside, it has stepped down by then.
@@ -60,7 +60,10 @@ class OurRaft : public ::testing::TestWithParam<std::string> {};
 // In one step, a leader steps down and truncates its log. From outside, that looks like a follower
 // that removes more than it should.
 const std::map<std::string, std::string> found_as = {
-    {"bugs/rollback_on_stepdown.scenario", "removes_only_conflicts"}};
+    {"bugs/rollback_on_stepdown.scenario", "removes_only_conflicts"},
+    // The disk of a guest refuses these before a checker sees them.
+    {"bugs/snapshot_term_wrong.scenario", "impossible log"},
+    {"bugs/stale_snapshot_installed.scenario", "impossible log"}};
 
 bool shows_the_bug(const Scenario& scenario, const RunResult& result) {
     const auto other_name = found_as.find(scenario.source.file);
@@ -83,7 +86,8 @@ TEST_P(OurRaft, GetsTheSameVerdictBehindTheHeader) {
     const Result<Scenario> scenario =
         parse(testing::read_project_file("scenarios/library/" + GetParam()), GetParam());
     ASSERT_TRUE(scenario.is_ok());
-    if (!missing_features(scenario.value()).empty() || elsewhere.contains(GetParam()) ||
+    // The adapter saves no chunks.
+    if (GetParam().starts_with("snapshots/a_transfer_resumes") || elsewhere.contains(GetParam()) ||
         GetParam() == looks_correct || !scenario.value().setup.logs.empty())
         GTEST_SKIP();
     if (scenario.value().setup.must) {

@@ -25,7 +25,7 @@ void ScriptedConsensus::step(LocalTime, const raft::Input& input, Effects& effec
                 script_.commands.emplace_back(p.command.begin(), p.command.end());
                 return std::string("propose");
             },
-            [](const raft::Compact&) { return std::string("compact"); },
+            [](const auto&) { return std::string("administration"); },
             [](const raft::ReadRequest& r) { return "read " + std::to_string(r.id.value); },
         },
         input);

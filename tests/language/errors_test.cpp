@@ -332,7 +332,7 @@ TEST(Errors, InRepeatBlocks) {
     expect_mistake("repeat 2 times\n  let a = n1\n  let a = n2\n", "3:7",
                    "already defined on line 2");
     std::string nested;
-    for (int i = 0; i < 20; ++i) nested += std::string(i, ' ') + "repeat 1 times\n";
+    for (std::size_t i = 0; i < 20; ++i) nested += std::string(i, ' ') + "repeat 1 times\n";
     expect_mistake(nested + std::string(20, ' ') + "heal\n", "9:9", "too deeply");
     expect_mistake("repeat 1000 times\n repeat 1000 times\n  heal\n", "2:2", "100000 steps");
 }

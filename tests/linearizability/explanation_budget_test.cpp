@@ -46,7 +46,7 @@ const History& hard_history() {
             if (good.operations()[i].request.kind != Kind::get) continue;
             for (const Operation& other : good.operations()) {
                 if (other.request.kind != Kind::put) continue;
-                History bad = with_other_answer(good, i, Value(other.request.argument));
+                History bad = with_other_answer(good, i, std::string(other.request.argument));
                 if (judge(bad).judgement == Judgement::not_linearizable) return bad;
                 if (other.call_position > 100) break;
             }

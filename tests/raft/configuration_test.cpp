@@ -63,8 +63,8 @@ RC_GTEST_PROP(Configuration, ReachedIsTheLargestValueOfAMajority, ()) {
     const auto have = [&values](int least) {
         return std::count_if(values.begin(), values.end(), [least](int v) { return v >= least; });
     };
-    RC_ASSERT(have(reached) >= configuration.majority());
-    RC_ASSERT(have(reached + 1) < configuration.majority());
+    RC_ASSERT(have(reached) >= majority_of(configuration.voters()));
+    RC_ASSERT(have(reached + 1) < majority_of(configuration.voters()));
 }
 
 RC_GTEST_PROP(Configuration, AnyTwoMajoritiesIntersect, ()) {

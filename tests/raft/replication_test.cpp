@@ -278,10 +278,11 @@ TEST(Leader, DropsAcknowledgementsBeyondItsLog) {
     EXPECT_EQ(cluster.core(s1).commit(), Index{0});
 }
 
-TEST(Leader, DropsMessagesOfNonMembers) {
+TEST(Leader, CountsNoAnswersOfNonMembers) {
     RaftHarness cluster(3);
     cluster.elect(s1, NodeSet::of(s2, s3));
-    cluster.inject(node(9), s1, accepted(9, 1));
+    cluster.inject(node(9), s1, accepted(1, 1));
+    EXPECT_EQ(cluster.core(s1).commit(), Index{});
     cluster.inject(s1, s1, accepted(9, 1));
     EXPECT_EQ(cluster.core(s1).role(), Role::leader);
 }

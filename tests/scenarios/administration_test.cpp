@@ -15,6 +15,14 @@ std::string in_library(const char* name) {
     return testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name));
 }
 
+sim::Trace trace_of(const std::string& text) {
+    sim::Trace trace;
+    RunOptions options;
+    options.trace = &trace;
+    EXPECT_EQ(play(text, options).verdict, Verdict::passed);
+    return trace;
+}
+
 // Returns the names of all findings in a few seeds.
 std::set<std::string> findings_with(const char* name, const std::string& setting) {
     Scenario scenario = parse(in_library(name), name).value();
@@ -52,6 +60,8 @@ TEST(Requests, ThatChangeNothingMakeTheRunVacuous) {
         {"remove all", "no voter would be left"},
         {"transfer leadership to n4", "n4 was not a voter"},
         {"add n4 for 1ms", "no leader to ask"},
+        {"liveness off\nadd n4 for 1s\nwait 60ms", "no leader to ask"},
+        {"crash n1 n2\nchaos for 5s\n    members by one every 100ms", "it was due"},
         {"wipe n3\nremove n2", "no majority would have intact disks"},
         {"liveness off\nadd n4\nwait 1ms", "the steps ended before"},
     };
@@ -63,17 +73,17 @@ TEST(Requests, ThatChangeNothingMakeTheRunVacuous) {
 }
 
 TEST(Requests, AreCompletedInTheirOrderAfterTheLastStep) {
-    const TracedRun run("nodes 3\nspares 1\ncrash n4\nadd n4\nremove n1\nadd n1 as learner\n");
-    EXPECT_EQ(describe(kv::configuration_at(run.trace, run.trace.records.size())),
-              "n2 n3 n4, learners n1");
+    const sim::Trace trace =
+        trace_of("nodes 3\nspares 1\ncrash n4\nadd n4\nremove n1\nadd n1 as learner\n");
+    EXPECT_EQ(describe(kv::configuration_at(trace, trace.records.size())), "n2 n3 n4, learners n1");
 }
 
 TEST(Membership, GetsTheSameVerdictFromTheTrace) {
     for (const char* name :
          {"chaos/everything_changes", "membership/a_wiped_server_returns_as_a_new_one"}) {
-        const TracedRun run(in_library(name));
-        EXPECT_TRUE(kv::judge_offline(run.trace).findings.is_empty()) << name;
-        EXPECT_EQ(void_reason(run.trace), "") << name;
+        const sim::Trace trace = trace_of(in_library(name));
+        EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << name;
+        EXPECT_EQ(void_reason(trace), "") << name;
     }
 }
 
@@ -84,6 +94,16 @@ TEST(Leases, AreSafeFromChaosButNotFromSteps) {
                   .verdict,
               Verdict::passed);
     EXPECT_EQ(play(start + "clock n1 freezes\nwait 1s\n").findings.at(0).name, "exclusive_lease");
+}
+
+TEST(CorrectRaft, IsNotBlamedForWhatTheRunnerDoes) {
+    for (const char* text :
+         {"raft reads lease\nelect n1\ncut n3 <-> n1\nwait 1s\nisolate n1\nelect n2\n",
+          "clients 20\nraft session-expiry 5\nwait 1s\n",
+          "spares 1\nrepeat 2 times\n    add n4\n"}) {
+        const RunResult result = play(std::string("nodes 3\n") + text);
+        EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    }
 }
 
 // The audit reports any byte that stays after the last record.

@@ -19,7 +19,7 @@ std::string setup(int nodes, std::string_view reads) {
 struct IdleRead : ::testing::TestWithParam<std::tuple<int, std::string_view>> {
     void expect_to_pass(std::string_view steps) const {
         const auto [nodes, reads] = GetParam();
-        for (const std::uint64_t seed : {1, 2, 3}) {
+        for (const std::uint64_t seed : {1U, 2U, 3U}) {
             RunOptions options;
             options.seed = seed;
             const RunResult result = play(setup(nodes, reads) + std::string(steps), options);

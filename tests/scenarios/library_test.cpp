@@ -109,14 +109,10 @@ TEST(Library, EveryMutationHasAScenarioWithItsName) {
 }
 
 TEST(Library, EachMissingFeatureIsReportedOnce) {
-    const Scenario members = scenario_of("spares 2\nwait 1s\nmembers n1 n2 n3 n6 n7\n");
-    const std::vector<Diagnostic> missing = missing_features(members);
-    ASSERT_EQ(missing.size(), 2U);
-    EXPECT_NE(missing[0].message.find("spares"), std::string::npos);
-    EXPECT_EQ(missing[0].place.line, 1);
-    EXPECT_NE(missing[1].message.find("membership changes"), std::string::npos);
-    EXPECT_EQ(missing[1].place.line, 3);
-    EXPECT_EQ(missing_features(scenario_of("raft reads lease\nwait 1s\n")).size(), 1U);
+    const auto missing =
+        missing_features(scenario_of("wait 1s\nexpect fired loss\nexpect fired reorder\n"));
+    ASSERT_EQ(missing.size(), 1U);
+    EXPECT_EQ(missing[0].place.line, 2);
     EXPECT_TRUE(missing_features(scenario_of("wait 1s\ncrash n1\n")).empty());
 }
 

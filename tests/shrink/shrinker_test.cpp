@@ -116,7 +116,7 @@ class ImpatientExecutor : public LocalExecutor {
 
 TEST(Shrinker, ReturnsTheShortestScenarioSoFarIfInterrupted) {
     const Scenario original = failing("count_stale_votes");
-    for (const std::uint64_t runs : {1, 50, 300}) {
+    for (const std::uint64_t runs : {1U, 50U, 300U}) {
         ImpatientExecutor executor(runs);
         const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(original);
         ASSERT_TRUE(shrunk);

@@ -24,7 +24,9 @@ TEST(Library, FindsAScenarioWithAndWithoutItsExtension) {
 }
 
 TEST(Library, FindsFoldersAndEverything) {
-    const Words expected = {"@election/a_crashed_leader_is_replaced", "@election/a_leader_emerges"};
+    const Words expected = {"@election/a_crashed_leader_is_replaced", "@election/a_leader_emerges",
+                            "@election/half_of_a_cluster_is_no_majority",
+                            "@election/servers_boot_one_by_one"};
     EXPECT_EQ(names_of({"@election"}), expected);
     EXPECT_EQ(names_of({"@election/"}), expected);
     EXPECT_GT(names_of({"@all"}).size(), 40U);
@@ -56,15 +58,6 @@ TEST(Library, RunPrintsNamesThatCanBeCopied) {
     EXPECT_NE(result.out.find("\n  whitewater run @bugs/half_is_a_quorum --seed "),
               std::string::npos)
         << result.out;
-}
-
-TEST(Library, RunLeavesOutOnlyUnsupportedScenariosOfAFolder) {
-    const std::string scenario = "membership/two_of_five_are_replaced_while_writing";
-    EXPECT_EQ(result_of(run_command, {"@" + scenario}).code, 2);
-    EXPECT_EQ(result_of(run_command, {"@membership"}).code, 2);
-    const CommandResult both = result_of(run_command, {"@membership", "@election"});
-    EXPECT_EQ(both.code, 0) << both.err;
-    EXPECT_NE(both.err.find("left out @" + scenario + ": "), std::string::npos) << both.err;
 }
 
 TEST(Library, ListPrintsTheFirstSentenceOfEachScenario) {

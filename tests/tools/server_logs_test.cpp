@@ -187,7 +187,7 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
         for (std::size_t i = 0; i < raft::check_count; ++i)
             comparisons[i] += verdict.comparisons[i];
     }
-    EXPECT_EQ(std::count(comparisons.begin(), comparisons.end(), 0U), 15);
+    EXPECT_EQ(std::count(comparisons.begin(), comparisons.end(), 0U), 19);
 }
 
 TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {

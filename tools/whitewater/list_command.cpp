@@ -1,7 +1,6 @@
 // whitewater list: prints the names of scenarios and what they are about.
 #include <fmt/format.h>
 
-#include "scenarios/runner/missing_features.hpp"
 #include "tools/whitewater/commands.hpp"
 #include "tools/whitewater/files.hpp"
 #include "tools/whitewater/library.hpp"
@@ -45,9 +44,7 @@ int list_command(const Words& words) {
             errors.insert(errors.end(), scenario.errors().begin(), scenario.errors().end());
             continue;
         }
-        const bool is_supported = scenarios::missing_features(scenario.value()).empty();
-        print_out("{:<42}  {}{}\n", file.name, is_supported ? "" : "(not supported yet) ",
-                  first_sentence(scenario.value()));
+        print_out("{:<42}  {}\n", file.name, first_sentence(scenario.value()));
     }
     return errors.empty() ? 0 : report_errors(errors);
 }

@@ -23,7 +23,6 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
                                              const Words& settings) {
     std::vector<Scenario> loaded;
     std::vector<Diagnostic> errors;
-    std::vector<Diagnostic> left_out;
     std::vector<Diagnostic> warnings;
     const auto add = [](std::vector<Diagnostic>& to, const std::vector<Diagnostic>& diagnostics) {
         to.insert(to.end(), diagnostics.begin(), diagnostics.end());
@@ -36,18 +35,11 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
         }
         add(errors, scenarios::override_setup(parsed.value(), settings));
         const std::vector<Diagnostic> missing = scenarios::missing_features(parsed.value());
-        if (missing.empty()) add(warnings, scenarios::warnings_about(parsed.value()));
-        if (missing.empty())
-            loaded.push_back(std::move(parsed.value()));
-        else if (file.is_from_a_folder)
-            left_out.push_back(missing.front());
-        else
-            add(errors, missing);
+        add(errors, missing);
+        add(warnings, scenarios::warnings_about(parsed.value()));
+        loaded.push_back(std::move(parsed.value()));
     }
-    if (loaded.empty()) add(errors, left_out);
     if (!errors.empty()) return errors;
-    for (const Diagnostic& reason : left_out)
-        print_err("left out {}: {}\n", reason.place.file, reason.message);
     for (const Diagnostic& warning : warnings) print_diagnostic(warning);
     return loaded;
 }

@@ -102,9 +102,9 @@ std::string share_of(NodeSet nodes, const raft::Configuration& members) {
     if (const NodeSet old = members.old_voters(); members.is_joint())
         return fmt::format("({} of {} old voters and {} new ones; each needs a majority)",
                            (nodes & old).size(), old.size(), share);
-    const bool do_all_vote = members.learners().is_empty() && (nodes - voters).is_empty();
+    const bool are_all_voters = members.learners().is_empty() && (nodes - voters).is_empty();
     return fmt::format("({} {}; a majority is {})", share,
-                       plural(do_all_vote ? "server" : "voter", voters.size()),
+                       plural(are_all_voters ? "server" : "voter", voters.size()),
                        raft::majority_of(voters));
 }
 

@@ -48,16 +48,19 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({commits}),
               "leader_completeness durability quorum_recount commits_own_term_only "
               "leader_commits_first commit_within_log apply_within_commit keeps_committed "
-              "monotonic_commit ");
+              "monotonic_commit one_change_at_a_time ");
     EXPECT_EQ(skipped_without({roles}),
               "election_safety leader_append_only leader_completeness durability quorum_recount "
               "counts_votes_sent match_is_acknowledged commits_own_term_only leader_commits_first "
-              "removes_only_conflicts monotonic_match ");
+              "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease ");
     EXPECT_EQ(skipped_without({log}),
               "leader_append_only log_matching leader_completeness durability "
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
               "commit_within_log acknowledged_before_durable contiguous_log "
-              "removes_only_conflicts keeps_committed durable_state_recovered ");
+              "removes_only_conflicts keeps_committed durable_state_recovered overlapping_quorums "
+              "one_change_at_a_time latest_configuration ");
+    EXPECT_EQ(skipped_without({configurations}),
+              "quorum_recount acknowledged_before_durable latest_configuration ");
 }
 
 // Runs a correct Raft without this evidence. Adds the checks that compared something to `compared`.
@@ -86,6 +89,7 @@ TEST(Evidence, IsNotNeededByTheOtherChecks) {
     for (std::uint8_t i = 0; i < evidence_count; ++i) {
         const EvidenceSet missing{static_cast<Evidence>(i)};
         std::set<Check> expected{Check::linearizability, Check::exactly_once};  // not of Raft alone
+        expected.insert(beyond_schedules.begin(), beyond_schedules.end());
         for (const SkippedCheck& each : checks_skipped_without(missing))
             expected.insert(each.check);
         std::set<Check> compared;

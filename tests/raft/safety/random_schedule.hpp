@@ -86,4 +86,9 @@ class RandomSchedule {
     std::uint64_t event_ = 0;
 };
 
+// A schedule has neither membership changes nor leases. See membership_test.cpp for these checks.
+inline constexpr std::array beyond_schedules{Check::overlapping_quorums,
+                                             Check::one_change_at_a_time,
+                                             Check::latest_configuration, Check::exclusive_lease};
+
 }  // namespace whitewater::raft

@@ -19,6 +19,7 @@ std::set<std::string_view> checks_of_raft() {
 
 TEST(RandomSchedule, BreaksNoCheckAndGivesEachSomethingToCompare) {
     std::set<std::string_view> idle = checks_of_raft();
+    for (const Check check : beyond_schedules) idle.erase(name_of(check));
     int converged = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         RandomSchedule schedule({.servers = seed % 2 == 0 ? 3U : 5U,

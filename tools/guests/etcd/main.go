@@ -140,7 +140,8 @@ func (s *server) handleReady() {
 func send(message raftpb.Message) {
 	kinds := map[raftpb.MessageType]uint64{
 		raftpb.MsgVote: 1, raftpb.MsgVoteResp: 2, raftpb.MsgPreVote: 3, raftpb.MsgPreVoteResp: 4,
-		raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgSnap: 7, raftpb.MsgTimeoutNow: 9}
+		raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgHeartbeat: 5, raftpb.MsgSnap: 7,
+		raftpb.MsgTimeoutNow: 9}
 	accepted, index := uint64(1), message.Index+uint64(len(message.Entries))
 	if message.Reject {
 		accepted = 2

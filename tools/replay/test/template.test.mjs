@@ -24,9 +24,9 @@ test('page.html is up to date', () => {
   assert.ok(readFileSync(here('page.html'), 'utf8') === page, 'run “npm run build” in tools/replay');
 });
 
-test('the script is at most 122 KB gzipped', () => {
+test('the script is at most 133 KB gzipped', () => {
   const size = gzipSync(script, { level: 9 }).length;
-  assert.ok(size <= 122 * 1024, `${size} bytes`);
+  assert.ok(size <= 133 * 1024, `${size} bytes`);
 });
 
 test('the sources pass the type checker', () => {

@@ -91,7 +91,8 @@ void step(void* to, const ww_event* event) {
     if (event->kind == WW_CHANGE_MEMBERS) {
         const std::size_t count = event->data.size / sizeof(ww_member);
         out.number(8 + 16 * count);  // the size of `data`
-        write_members(static_cast<const ww_member*>(event->data.data), static_cast<std::uint32_t>(count));
+        write_members(static_cast<const ww_member*>(event->data.data),
+                      static_cast<std::uint32_t>(count));
     } else {
         out.bytes(event->data.data, event->data.size);
     }

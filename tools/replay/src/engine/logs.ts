@@ -7,7 +7,7 @@ export interface Entry {
   index: number;
   term: number;
   hash: number; // of the log up to this entry, encoded by WideList
-  kind: string; // noop, command, or configuration
+  kind: string; // noop, command, configuration, or session (a command that only opens one)
   op: number; // 0: unknown, or not a command
   seq: Seq; // the event that appended it
 }
@@ -19,12 +19,20 @@ export class Logs {
   private readonly proposed: Seq[] = []; // by index: the last event that proposed an entry there
   private readonly before: Uint32Array;
   private readonly byOp = new Map<number, Seq[]>(); // by operation: the events that proposed it
+  private readonly openings = new Set<string>(); // index and term of entries that open a session
+  private readonly expired = new Set<string>(); // and of entries whose session has expired
 
   constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds) {
-    const { node, a, op } = events;
+    const { node, a, label, op, term } = events;
+    const [opened, expired] = ['opened', 'expired'].map((word) => names.label('effect', word));
+    kinds.of('apply').forEach((seq) => {
+      if (label[seq] === opened) this.openings.add(`${a[seq]} ${term[seq]}`);
+      if (label[seq] === expired) this.expired.add(`${a[seq]} ${term[seq]}`);
+    });
     this.before = new Uint32Array(events.count + 1);
     kinds.of('append').forEach((seq) => this.chain((this.appended[node[seq]] ??= []), a[seq], seq));
     kinds.of('proposed').forEach((seq) => {
+      if (this.opensSession(a[seq], term[seq])) return;
       this.chain(this.proposed, a[seq], seq);
       const known = this.byOp.get(op[seq]);
       if (known) known.push(seq);
@@ -35,6 +43,15 @@ export class Logs {
   private chain(last: Seq[], index: number, seq: Seq): void {
     this.before[seq] = last[index] ?? 0;
     last[index] = seq;
+  }
+
+  // Returns true if the entry only opens a session. The trace tells that only if it is applied.
+  opensSession(index: number, term: number): boolean {
+    return this.openings.size > 0 && this.openings.has(`${index} ${term}`);
+  }
+
+  isExpired(index: number, term: number): boolean {
+    return this.expired.has(`${index} ${term}`);
   }
 
   // Returns the operation that the entry carries, or 0 if it is unknown.
@@ -78,7 +95,8 @@ export class Logs {
       index,
       term: term[by],
       hash: b[by],
-      kind: this.names.labelWord(kind[by], label[by]),
+      kind: this.opensSession(index, term[by]) ? 'session'
+        : this.names.labelWord(kind[by], label[by]),
       op: this.operationIn(index, term[by]),
       seq: by,
     };

@@ -1,10 +1,12 @@
 // Answers every question about a run. The answers depend only on the trace and an event.
 import { Causes } from './causes.js';
+import { Configurations } from './configurations.js';
 import { CrashedLogs, type Remains } from './crashed_logs.js';
 import { Disks } from './disks.js';
 import { Faults } from './faults.js';
 import { Fields, type History } from './fields.js';
 import { Kinds } from './kinds.js';
+import { Leadership } from './leadership.js';
 import { Links } from './links.js';
 import { type Entry, Logs } from './logs.js';
 import { Messages } from './messages.js';
@@ -45,6 +47,8 @@ export class Run {
   readonly faults: Faults;
   readonly links: Links;
   readonly causes: Causes;
+  readonly configurations: Configurations;
+  readonly leadership: Leadership;
   readonly servers: number[] = [];
   readonly clients: number[] = [];
   readonly last: Seq;
@@ -76,6 +80,8 @@ export class Run {
     }
     this.names.fields.forEach((name, number) => (this.field[name] = number));
     this.recordPauses();
+    this.configurations = new Configurations(this);
+    this.leadership = new Leadership(this);
   }
 
   // These are built on first use, because the first view doesn't need them.

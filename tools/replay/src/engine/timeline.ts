@@ -18,7 +18,7 @@ const categories: Record<string, Category> = {
   step: 'step', fault_on: 'fault', fault_off: 'fault', clock_changed: 'fault', crash: 'server',
   pause: 'server', resume: 'server', recovered: 'server', truncate: 'loss', disk_lost: 'loss',
   sync_failed: 'loss', invoke: 'client', result: 'client', violation: 'violation',
-  converged: 'good',
+  converged: 'good', members: 'server', transferring: 'server', replaced: 'server',
 };
 
 export function timelineOf(run: Run): TimelineItem[] {

@@ -1,5 +1,5 @@
 // Describes events in one sentence each.
-import { formatDuration, reformatTimes } from './time_format.js';
+import { formatDuration, formatTime, reformatTimes } from './time_format.js';
 import { spellEntries } from './entry_names.js';
 import { nameOf } from './names.js';
 import type { Run } from './run.js';
@@ -96,7 +96,16 @@ const phrases: Record<string, Phrase> = {
   step: (e) => e.text === 'closing' ? livenessPhaseText : e.text,
   converged: () => 'all running servers have the same log and state',
   violation: (e) => violationText(e.text),
-  proposed: (e) => `${e.node}, as leader, appends ${e.op} to its log as entry ${e.a}`,
+  proposed: (e) => `${e.node}, as leader, appends ` +
+    `${e.run.logs.opensSession(e.a, e.term) ? 'a new session' : e.op} to its log as entry ${e.a}`,
+  configured: (e) => `${e.node} uses ${configurationText(e)}: ${e.text}`,
+  members: (e) => `${configurationText(e)}${e.a > 0 ? ' is committed' : ''}: ${e.text}`,
+  requested: (e) => `the administrator requests: ${e.text}`,
+  transferring: (e) => e.other ? `${e.node} starts to transfer its leadership to ${e.other}`
+    : `${e.node} gives up its leadership transfer`,
+  leased: (e) => `${e.node} has ${e.b === 0 ? 'no lease anymore' : `a lease ${untilText(e.b)}`}`,
+  overloaded: (e) => `${e.node} refuses a command, because too many entries are uncommitted`,
+  replaced: (e) => `${e.node} is replaced by a new server with an empty disk`,
 };
 
 export function eventText(run: Run, seq: Seq): string {
@@ -122,6 +131,15 @@ function eventOf(run: Run, seq: Seq): Event {
     op: operationText(run, op),
     about: op !== 0 ? ` (${operationText(run, op)})` : aboutText(events.term[seq], events.a[seq]),
   };
+}
+
+function configurationText({ a }: Event): string {
+  return a === 0 ? 'the first configuration' : `the configuration of entry ${a}`;
+}
+
+// Describes the end of a lease. WideList encodes huge times as negative numbers.
+export function untilText(time: number): string {
+  return time > 0 && time < Infinity ? `until ${formatTime(time)}` : 'without an end';
 }
 
 function aboutText(term: number, index: number): string {
@@ -191,6 +209,8 @@ function roleText(e: Event): string {
 
 function effectText(effect: string): string {
   if (effect === 'duplicate') return ', a retry that was already executed';
+  if (effect === 'opened') return ', which only opens a session';
+  if (effect === 'expired') return ', which is not executed, because its session has expired';
   return effect === 'outdated' ? ', an old retry that is not executed' : '';
 }
 

@@ -6,7 +6,11 @@ import type { Model } from './model.js';
 // Returns a label such as "t1 · x = 1".
 export function entryLabel(model: Model, entry: Entry): string {
   if (entry.kind === 'noop') return `t${entry.term} · no-op`;
-  if (entry.kind === 'configuration') return `t${entry.term} · configuration`;
+  if (entry.kind === 'session') return `t${entry.term} · new session`;
+  if (entry.kind === 'configuration') {
+    const text = model.run.configurations.inEntry(entry.index, entry.term)?.text;
+    return elided(`t${entry.term} · ${text ? `voters ${printable(text)}` : 'configuration'}`, 70);
+  }
   const operation = model.run.operations.of(entry.op);
   if (!operation) return `t${entry.term} · command`;
   const [key, ...args] = [operation.key, ...operation.args].map(quotedWord);

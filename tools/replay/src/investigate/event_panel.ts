@@ -1,6 +1,7 @@
 // The Event tab: the event's fields, the state that it changed, and facts that only a simulator
 // knows, such as which disks had an acknowledged write.
 import { h } from '../drawing/dom.js';
+import type { Configuration } from '../engine/configurations.js';
 import { fatesOf, goneAt, holdersAt, isDurableVote, votesFor } from '../engine/evidence.js';
 import { nameOf } from '../engine/names.js';
 import { type Retry, retryBetween } from '../engine/retries.js';
@@ -115,17 +116,29 @@ function votes(model: Model, seq: Seq): Node[] {
   const node = run.trace.events.node[seq];
   const term = run.trace.events.term[seq];
   const list = h('ul', { class: 'holders' });
-  for (const vote of votesFor(run, node, term, seq)) {
+  const configuration = run.configurations.of(node, seq);
+  const counted = votesFor(run, node, term, seq);
+  for (const vote of counted) {
     const isDurable = isDurableVote(run, vote);
     const words = isDurable ? 'vote was on disk' : 'vote was not on disk when it was sent';
     list.append(h('li', { class: isDurable ? '' : 'bad' },
       h('button', { class: 'event-link', click: () => model.goTo(vote.counted) },
         h('span', { class: 'when' }, nameOf(vote.voter)),
-        h('span', { class: 'what' }, words))));
+        h('span', { class: 'what' }, words + voterNote(configuration, vote.voter)))));
   }
-  const majority = Math.floor(run.servers.length / 2) + 1;
-  const count = `${list.childElementCount} of ${run.servers.length}`;
-  return [h('h3', {}, `Votes: ${count}, a majority is ${majority}`), list];
+  const count = configuration.share(counted.map(({ voter }) => voter));
+  return [h('h3', {}, `Votes: ${count}, a majority is ${configuration.majority}`), list];
+}
+
+function voterNote({ voters }: Configuration, node: number): string {
+  return voters.includes(node) ? '' : ' (not a voter)';
+}
+
+// Returns the configuration in which the entry was committed, or the current one if it wasn't yet.
+function decidingConfiguration({ landmarks, run }: Model, index: number, seq: Seq): Configuration {
+  const commit = landmarks.firstCommit(index);
+  return commit === 0 || commit > seq ? run.configurations.current(seq)
+    : run.configurations.of(run.trace.events.node[commit], commit);
 }
 
 // Lists which servers had the entry, [index, term], after `seq`.
@@ -133,24 +146,25 @@ function holders(
   model: Model, seq: Seq, [index, term]: [number, number], when: string): Node[] {
   const { run } = model;
   const list = h('ul', { class: 'holders' });
-  let durable = 0;
+  const configuration = decidingConfiguration(model, index, seq);
+  const durable: number[] = [];
   for (const holder of holdersAt(run, index, term, seq)) {
-    if (holder.state === 'on disk') ++durable;
+    if (holder.state === 'on disk') durable.push(holder.node);
+    const note = voterNote(configuration, holder.node);
     const isHeld = /disk|memory/.test(holder.state);
     const gone = isHeld ? goneAt(run, holder.node, index, seq) : 0;
     const lost = gone !== 0 && h('button', { class: 'value', click: () => model.goTo(gone) },
       `lost at ${formatTime(run.trace.events.time[gone])}`);
-    list.append(h('li', { class: holder.state === 'on disk' ? '' : 'bad' },
+    list.append(h('li', { class: holder.state === 'on disk' || note ? '' : 'bad' },
       h('span', { class: 'when' }, nameOf(holder.node)),
-      h('span', { class: 'what' }, holder.state, lost)));
+      h('span', { class: 'what' }, holder.state + note, lost)));
   }
-  const majority = Math.floor(run.servers.length / 2) + 1;
-  const verdict = `${durable || 'None'} of ${run.servers.length} servers had it on disk. ` +
-    `A majority is ${majority}.`;
+  const verdict = `${configuration.share(durable).replace(/^0/, 'None')} ${configuration.noun} ` +
+    `had it on disk. A majority is ${configuration.majority}.`;
   return [
     h('h3', {}, `Where the entry was ${when}`),
     h('p', { class: 'quiet' }, printable(entryText(run, index, term))), list,
-    h('p', { class: durable >= majority ? 'good' : 'bad' }, verdict),
+    h('p', { class: configuration.isQuorum(durable) ? 'good' : 'bad' }, verdict),
   ];
 }
 

@@ -1,9 +1,10 @@
 // The Node tab: what a server has on disk and in memory, its log, and its store.
 import { h } from '../drawing/dom.js';
 import { nameOf } from '../engine/names.js';
-import { elided, quotedWord } from '../engine/text.js';
+import { elided, printable, quotedWord } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
+import { untilText } from '../engine/words.js';
 import { entryLabel } from './entry_label.js';
 import { gaugeBox } from './gauge.js';
 import type { Model } from './model.js';
@@ -15,7 +16,8 @@ export function nodePanel(model: Model): Node[] {
   const { run, view } = model;
   const chosen = view.node || run.servers[0];
   if (!chosen) return [h('p', { class: 'quiet' }, 'There are no servers in this run.')];
-  const parts = [state, disk, log, store].flatMap((part) => part(model, chosen));
+  const parts = [state, leadership, configuration, disk, log, store]
+    .flatMap((part) => part(model, chosen));
   return [chooser(model, chosen), ...parts];
 }
 
@@ -68,6 +70,29 @@ function state(model: Model, node: number): Node[] {
       section('In memory', s.isUp ? 'lost in a crash' : 'as it was when it stopped', inMemory)),
     gaugeBox(s.last, s.durable),
   ];
+}
+
+function leadership(model: Model, node: number): Node[] {
+  const { run, view } = model;
+  const lease = run.leadership.lease(node, view.seq);
+  const transfer = run.leadership.transfer(node, view.seq);
+  if (!lease && !transfer) return [];
+  return [h('h3', {}, 'Leadership'), h('dl', { class: 'facts' },
+    ...lease ? value(model, 'lease', untilText(lease.until), lease.since) : [],
+    ...transfer ? value(model, 'transfer', `to ${nameOf(transfer.to)}`, transfer.since) : [])];
+}
+
+function configuration(model: Model, node: number): Node[] {
+  const { run: { configurations }, view } = model;
+  if (configurations.isFixed) return [];
+  const own = configurations.of(node, view.seq);
+  const committed = configurations.committed(view.seq);
+  return [h('h3', {}, own.isJoint ? 'Configuration, joint' : 'Configuration'),
+    h('dl', { class: 'facts' },
+      ...value(model, 'uses', printable(own.text), own.seq),
+      ...value(model, 'majority', `${own.neededShare} voters`, 0),
+      ...value(model, 'committed', printable(committed.text), committed.seq),
+      ...value(model, 'status', configurations.membership(node, view.seq) || 'voter', 0))];
 }
 
 function disk(model: Model, node: number): Node[] {

@@ -196,6 +196,7 @@ export class RingView {
       if (this.words.take(place.x - half, place.x + half, y)) pen.text(place.x, y, words, style);
     };
     if (!s.isUp) return say('down', theme.down);
+    const membership = this.model.run.configurations.membership(s.node, this.model.view.seq);
     if (this.radius < 17 && s.role === 'follower' && s.last === s.durable) return;
     const unsynced = s.last - s.durable;
     if (unsynced > 0 && !this.isRoomBelow(place, y + 14))
@@ -208,7 +209,7 @@ export class RingView {
       say(s.role.replace('_', '-'), theme.role[s.role], 600);
     } else {
       const voted = s.vote !== 0 ? `voted ${nameOf(s.vote)}` : '';
-      say(s.leader !== 0 ? `follows ${nameOf(s.leader)}` : voted, theme.quiet);
+      say(membership || (s.leader !== 0 ? `follows ${nameOf(s.leader)}` : voted), theme.quiet);
     }
   }
 
@@ -223,6 +224,7 @@ export class RingView {
   private drawElectionTimer(
     pen: Pen, theme: Theme, s: ServerState, place: Place, time: number): void {
     if (!s.isUp || s.role === 'leader' || this.radius < 12) return;
+    if (!this.model.run.configurations.mayStand(s.node, this.model.view.seq)) return;
     const share = Math.min(1, electionTimerShare(this.model, s.node, time));
     if (share <= 0.02) return;
     const points: number[] = [];

@@ -1,4 +1,5 @@
 // The texts about the planted bugs. The menu “Add a bug” has the first seven.
+import { extensionBugTexts } from './extension_bug_texts.js';
 
 export interface BugText {
   title: string; // what the broken code does
@@ -253,46 +254,5 @@ export const bugTexts: Record<string, BugText> = {
     chip: 'only one server recognizes retries',
     sources: 'LogCabin (445f383) and Copycat (PR 134)', time: 710_000,
   },
-  session_not_in_snapshot: {
-    title: 'Leave the sessions out of a snapshot', consequence: 'different data',
-    text: 'A server that loads the snapshot executes a retry again.',
-    chip: 'snapshots lack the sessions',
-    sources: 'LogCabin (445f383)', time: 722_000,
-  },
-  snapshot_term_wrong: {
-    title: 'Label a snapshot with the current term', consequence: 'different logs',
-    text: 'The snapshot names an entry that never existed.',
-    chip: 'snapshots get the current term',
-    sources: 'ScyllaDB (e9632ee986)', time: 956_000,
-  },
-  last_term_zero_after_snapshot: {
-    title: 'Forget the last term when the log is empty', consequence: 'lost write',
-    text: 'After a snapshot, a voter thinks that any candidate is up to date.',
-    chip: 'an empty log has term 0',
-    sources: 'ScyllaDB (af8770da63) and braft (04092b2)', time: 1_270_000,
-  },
-  ack_snapshot_unpersisted: {
-    title: 'Acknowledge a snapshot before it is on disk', consequence: 'false promise',
-    text: 'The leader counts a copy that a crash can lose.',
-    chip: 'snapshots are acknowledged too early',
-    sources: 'cowsql (e514f78f)', time: 877_000,
-  },
-  stale_snapshot_installed: {
-    title: 'Install a snapshot that arrives late', consequence: 'lost entries',
-    text: 'The follower removes entries that the leader already counts on.',
-    chip: 'old snapshots are installed',
-    sources: 'openraft (eed681d5) and hashicorp/raft (#248)', time: 1_000_000,
-  },
-  snapshot_keeps_conflicting_log: {
-    title: 'Keep a log that conflicts with a snapshot', consequence: 'different data',
-    text: 'The follower commits entries that the others have replaced.',
-    chip: 'snapshots leave conflicts in the log',
-    sources: 'openraft (674e78aa) and hashicorp/raft (#697)', time: 1_305_000,
-  },
-  term_goes_back: {
-    title: 'Take over the term of a snapshot', consequence: 'term goes back',
-    text: 'The follower returns to an old term, in which it may vote again.',
-    chip: 'snapshots set the term back',
-    sources: 'willemt/raft, according to SandTable', time: 1_249_000,
-  },
+  ...extensionBugTexts,
 };

@@ -58,6 +58,8 @@ export const groups: BugGroup[] = [
         'succeeds. The server must stop and read its disk again.',
       rotten_log_truncated: 'A crash can only damage records that weren’t synced. If an older ' +
         'one is damaged, the server has lost what it promised to keep, and must not start.',
+      truncated_entries_resurrect: 'Recovery replays truncations, too, in the order in which ' +
+        'they happened.',
     },
   },
   {
@@ -126,6 +128,33 @@ export const groups: BugGroup[] = [
     },
   },
   {
+    id: 'members', title: 'Members',
+    text: 'Servers learn of a membership change at different times. Any two majorities that ' +
+      'are in use must still share a server.',
+    rules: {
+      conf_without_noop: 'A leader changes the members only after it has committed an entry of ' +
+        'its own term. That rules out the unfinished changes of earlier leaders.',
+      two_conf_in_flight: 'Only neighboring configurations are sure to overlap. So a change ' +
+        'waits until the last one is committed.',
+      leave_joint_early: 'The new voters decide alone only after both majorities have the ' +
+        'joint configuration.',
+      joint_skipped: 'A change of several voters goes through a joint configuration, which ' +
+        'needs both majorities.',
+      joint_single_majority: 'In a joint configuration, a candidate needs a majority of the ' +
+        'old voters and one of the new.',
+      union_quorum: 'The two sets of a joint configuration are counted separately.',
+      learner_counted: 'A learner has no vote, so its copy protects no entry.',
+      removed_leader_counts_itself: 'A leader that removes itself still leads until that is ' +
+        'committed, but it no longer counts.',
+      no_conf_rollback: 'A server uses the last configuration in its log. If that entry goes, ' +
+        'the one before it counts again.',
+      snapshot_without_config: 'Each snapshot has the configuration, even if its entry was ' +
+        'compacted long ago.',
+      stale_effective_membership: 'A snapshot that replaces the log also replaces all ' +
+        'configurations in it.',
+    },
+  },
+  {
     id: 'reads', title: 'Reads',
     text: 'A read returns the newest acknowledged value, even if another server has just taken ' +
       'over.',
@@ -134,6 +163,17 @@ export const groups: BugGroup[] = [
         'leads. Otherwise, a newer leader may have changed the value.',
       readindex_before_own_term: 'A new leader answers reads only after it has committed an ' +
         'entry of its own term. Before that, it doesn’t know all that is committed.',
+      lease_from_answer: 'A lease counts from the sending of the heartbeat. No follower can ' +
+        'have heard it earlier.',
+      lease_clock_drift: 'A lease is shorter than an election timeout by the most that clocks ' +
+        'can differ.',
+      lease_survives_transfer: 'A leader gives up its lease before it tells a successor to ' +
+        'start an election.',
+      lease_without_stickiness: 'A follower that has just heard from its leader votes for ' +
+        'nobody else.',
+      learner_in_read_quorum: 'Only voters can confirm that there is no newer leader.',
+      readindex_ctx_reuse: 'A read waits for the answers to messages that left after it ' +
+        'arrived.',
     },
   },
   {
@@ -145,6 +185,10 @@ export const groups: BugGroup[] = [
         'and doesn’t execute it a second time.',
       session_outside_state: 'Each server’s store remembers the last command of every client. So ' +
         'all servers recognize a retry in the same way.',
+      session_age_not_in_snapshot: 'Sessions expire at the same entry on every server, so ' +
+        'their age is part of the state.',
+      expired_session_revived: 'A command of an expired session is refused. Nobody knows ' +
+        'whether it is a retry.',
     },
   },
 ];

@@ -6,6 +6,7 @@ export interface Center {
   kind: 'entry' | 'vote' | 'idle';
   title: string; // "city = Nashik", "votes for n2", or "Term 1, n1 leads"
   boxes: { node: number; isFilled: boolean }[]; // one per voter; none when idle
+  split?: number; // in a joint configuration, the number of old voters; the new ones follow
   note: string; // "on 1 of 5 disks, 3 needed"; may be empty
 }
 

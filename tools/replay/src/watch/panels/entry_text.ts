@@ -2,14 +2,14 @@
 import type { Entry } from '../../engine/logs.js';
 import type { Operation } from '../../engine/operations.js';
 import type { Run } from '../../engine/run.js';
-import { elided, quotedWord } from '../../engine/text.js';
+import { elided, printable, quotedWord } from '../../engine/text.js';
 import type { Seq } from '../../engine/trace.js';
 
 export interface EntryText {
   key: string; // the small line above; may be empty
   value: string; // empty for the entry that a new leader appends
   note: string; // "again" if the log already has this command
-  hasNoEffect: boolean; // a cas whose expected value didn't match
+  hasNoEffect: boolean; // a cas whose expected value didn't match, or an expired session
   words: string; // "river: Mula → Mutha"
 }
 
@@ -18,7 +18,9 @@ export function entryText(run: Run, node: number, entry: Entry, seq: Seq): Entry
   const plain = (value: string, words: string) =>
     ({ key: '', value, note: '', hasNoEffect: false, words });
   if (entry.kind === 'noop') return plain('', 'new leader');
-  if (entry.kind === 'configuration') return plain('members', 'new members');
+  if (entry.kind === 'session') return plain('session', 'new session');
+  if (entry.kind === 'configuration')
+    return { ...plain('members', 'new members'), ...configurationText(run, entry) };
   const operation = run.operations.of(entry.op);
   if (!operation) return plain('command', 'command');
   const isRetry = run.logs.proposalsOf(entry.op).some((proposal) => {
@@ -26,11 +28,24 @@ export function entryText(run: Run, node: number, entry: Entry, seq: Seq): Entry
     return index < entry.index && run.entry(node, index, seq)?.op === entry.op;
   });
   const isKnown = operation.result > 0 && operation.result <= seq;
-  const hasNoEffect = isKnown && operation.outcome.startsWith('failed');
+  const hasNoEffect = (isKnown && operation.outcome.startsWith('failed')) ||
+    (run.logs.isExpired(entry.index, entry.term) && entry.index <= run.value(node, 'applied', seq));
   const note = isRetry ? 'again' : '';
   const end = `${isRetry ? ', sent again' : ''}${hasNoEffect ? ', no effect' : ''}`;
   const { value, words } = formsOf(operation);
   return { key: short(operation.key), value, note, hasNoEffect, words: `${words}${end}` };
+}
+
+// The box has room only for the number of voters. The number of learners follows a plus.
+function configurationText(run: Run, { index, term }: Entry): Partial<EntryText> {
+  const configuration = run.configurations.inEntry(index, term);
+  if (!configuration) return {};
+  const { isJoint, learners, sets, text } = configuration;
+  return {
+    key: isJoint ? 'joint' : 'members', words: `voters ${printable(text)}`,
+    value: sets.map((set) => set.length).join(' → ') +
+      (learners.length > 0 && !isJoint ? ` + ${learners.length}` : ''),
+  };
 }
 
 const short = (text: string) => elided(quotedWord(text), 40);

@@ -2,6 +2,7 @@
 import { drawLinks } from '../../drawing/links_view.js';
 import type { Pen } from '../../drawing/pen.js';
 import type { Theme } from '../../drawing/theme.js';
+import { nameOf } from '../../engine/names.js';
 import type { Moment } from '../moment.js';
 import { drawCenter } from './draw_center.js';
 import { drawFlights } from './draw_flights.js';
@@ -47,7 +48,8 @@ export function drawStage(
       layout, time: moment.time, isConflicting,
       isSelected: isSelected && !focus?.link && focus?.servers.length === 1,
     });
-    drawLabels(own, theme, labelsOf(theme, server, options), { x, y }, layout);
+    const labels = [...labelsOf(theme, server, options), ...statusOf(theme, server, moment.time)];
+    drawLabels(own, theme, labels, { x, y }, layout);
   }
   if (options.cut) drawCut(pen, theme, options.cut);
 }
@@ -70,6 +72,16 @@ function labelsOf(theme: Theme, server: ServerFacts, { conflict }: StageOptions)
   if (server.role === 'leader') return [{ text: 'leader', color: theme.good }, ...faults];
   if (!server.role.endsWith('candidate')) return faults;
   return [{ text: server.role.replace('_', '-'), color: theme.role.candidate }, ...faults];
+}
+
+// Returns the words for a server's membership, lease, and leadership transfer.
+function statusOf(theme: Theme, server: ServerFacts, time: number): Label[] {
+  const { leaseEnd, membership, successor } = server;
+  return [
+    { text: membership, color: membership === 'not a member' ? theme.quiet : theme.accent },
+    { text: leaseEnd > time ? 'has a lease' : '', color: theme.good },
+    { text: successor ? `transfers to ${nameOf(successor)}` : '', color: theme.accent },
+  ].filter(({ text }) => text !== '');
 }
 
 function drawConflictLine(

@@ -16,7 +16,9 @@ export function drawCenter(pen: Pen, theme: Theme, center: Center, layout: Stage
   };
   const note: TextStyle = { color: theme.quiet, size: 14, align: 'center', max: ring * 1.5 };
   const [box, height, step] = isWide ? [19, 14, 25.5] : [11, 10, 14];
-  const boxes = (center.boxes.length - 1) * step + box;
+  const { split = Infinity } = center;
+  const offset = (i: number) => i * step + (i >= split ? box : 0);
+  const boxes = offset(center.boxes.length - 1) + box;
   const hasNote = isWide && center.note !== '';
   const width = Math.min(ring * 1.5, Math.max(
     pen.measure(center.title, title), boxes, hasNote ? pen.measure(center.note, note) : 0));
@@ -28,7 +30,7 @@ export function drawCenter(pen: Pen, theme: Theme, center: Center, layout: Stage
   const color = center.kind === 'vote' ? theme.message.vote : theme.message.entries;
   const top = y - height / 2 + (isWide ? 0 : 6);
   center.boxes.forEach(({ isFilled }, i) => {
-    const left = x - boxes / 2 + i * step;
+    const left = x - boxes / 2 + offset(i);
     const [fill, stroke] = isFilled ? [color, color] : [theme.paper, theme.quiet];
     pen.rect(left, top, box, height, { fill, stroke, width: 1.2, radius: 3 });
   });

@@ -10,6 +10,9 @@ import type { StageLayout } from './types.js';
 export interface ServerFacts extends ServerState {
   timer: ElectionTimer | undefined; // of a follower
   isIsolated: boolean;
+  membership: string; // "learner"; empty for a usual voter
+  leaseEnd: number; // 0: it has no lease
+  successor: number; // 0: it doesn't transfer its leadership
   faults: string[]; // "clock 5% fast"
 }
 
@@ -31,13 +34,17 @@ export function serversAt({ run, seq }: Moment, layout: StageLayout): ServerFact
 function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   const state = run.server(node, seq);
   const isFollower = state.isUp && state.role === 'follower';
+  const membership = run.configurations.membership(node, seq);
   const isAlone = isIsolated(run, node, seq);
   const faults = run.faults.activeAt(seq)
     .filter(({ text }) => addressesIn(text).includes(node)).flatMap(({ text }) => faultWords(text));
   if (isAlone) faults.unshift('isolated');
   return {
     ...state, isIsolated: isAlone, faults: [...new Set(faults)],
-    timer: isFollower ? electionTimer(run, node, seq) : undefined,
+    membership, leaseEnd: run.leadership.lease(node, seq)?.until ?? 0,
+    successor: run.leadership.transfer(node, seq)?.to ?? 0,
+    timer: isFollower && run.configurations.mayStand(node, seq)
+      ? electionTimer(run, node, seq) : undefined,
   };
 }
 

@@ -5,11 +5,14 @@ import type { Seq } from '../../engine/trace.js';
 import { nameOf } from '../../engine/names.js';
 import type { Caption, Conflict } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
-import { hasLabel, isAsking, isRunning, leadersAt, majorityOf } from './cluster.js';
+import { changeCaptions } from './change_captions.js';
+import {
+  hasLabel, hasRunningMajority, isAsking, isRunning, leadersAt, runningMembers,
+} from './cluster.js';
 import { electionCaptions } from './election_captions.js';
 import { faultCaptions, situation } from './fault_captions.js';
 import { logCaptions } from './log_captions.js';
-import { capitalized, countWord } from './phrases.js';
+import { capitalized, countWord, nodeList, noMajorityWords, shareWords } from './phrases.js';
 import { caption } from './priorities.js';
 import { violationCaptions } from './violation_captions.js';
 import { writeCaptions } from './write_captions.js';
@@ -22,7 +25,7 @@ const quiet = 2.6; // after so many message times without a sentence, say how th
 export function captionsOf(run: Run, conflict?: Conflict): Caption[] {
   const events = [
     startCaption(run), ...faultCaptions(run), ...electionCaptions(run), ...writeCaptions(run),
-    ...logCaptions(run), ...violationCaptions(run, conflict?.seq),
+    ...logCaptions(run), ...changeCaptions(run), ...violationCaptions(run, conflict?.seq),
   ];
   if (conflict)
     events.push(caption(run, conflict.seq, 'violation', [conflict.title, conflict.detail]));
@@ -37,8 +40,10 @@ function startCaption(run: Run): Caption {
   const text = leader !== undefined ? `${nameOf(leader)} leads.`
     : count === 1 ? 'One server starts.'
     : `${capitalized(countWord(count))} servers start, and none of them leads.`;
-  const detail = leader === undefined && count > 1
-    ? 'The first one whose election timeout expires asks for votes.' : '';
+  const { isPlain, voters } = run.configurations.first;
+  const detail = !isPlain ? `Only ${nodeList(voters)} can vote.`
+    : leader === undefined && count > 1
+      ? 'The first one whose election timeout expires asks for votes.' : '';
   return { ...caption(run, 0, 'replication', [text, detail]), time: 0 };
 }
 
@@ -69,18 +74,23 @@ function quietCaptions(run: Run, events: Caption[]): Caption[] {
 function stateWords(run: Run, seq: Seq): [string, string] | undefined {
   const special = situation(run, seq);
   if (special) return special;
-  const running = run.servers.filter((node) => isRunning(run, node, seq)).length;
+  const configuration = run.configurations.current(seq);
+  const { isJoint, members } = configuration;
+  const running = runningMembers(run, seq);
   if (run.servers.some((node) => isAsking(run, node, seq))) return undefined;
-  const share = `${capitalized(countWord(running))} of ${countWord(run.servers.length)} servers`;
   const [leader] = leadersAt(run, seq).filter((node) => isRunning(run, node, seq));
-  if (leader !== undefined && run.servers.length === 1)
+  if (leader !== undefined && members.every((node) => node === leader))
     return [`${nameOf(leader)} leads alone.`, 'If it crashes, nobody can take over.'];
+  if (leader !== undefined && isJoint)
+    return [`${nameOf(leader)} leads in the joint phase.`,
+      `It needs ${configuration.neededShare} voters to commit.`];
   if (leader !== undefined)
-    return [`${nameOf(leader)} leads and sends heartbeats.`, running === run.servers.length
-      ? 'As long as they arrive, no other server asks for votes.'
-      : `${share} are running, which is enough.`];
-  if (running === 0) return ['No server is running.', ''];
-  if (running < majorityOf(run))
-    return ['No server can lead.', `${share} ${running === 1 ? 'isn’t' : 'aren’t'} a majority.`];
+    return [`${nameOf(leader)} leads and sends heartbeats.`, running.length === members.length
+      ? `As long as they arrive, no other ${configuration.noun.slice(0, -1)} asks for votes.`
+      : !configuration.isQuorum(running) ? ''
+      : `${capitalized(shareWords(configuration, running))} are running, which is enough.`];
+  if (!run.servers.some((node) => isRunning(run, node, seq))) return ['No server is running.', ''];
+  if (!configuration.isQuorum(running) && !hasRunningMajority(run, seq))
+    return ['No server can lead.', `${capitalized(noMajorityWords(configuration, running))}.`];
   return ['No server leads.', 'The first one whose election timeout expires asks for votes.'];
 }

@@ -3,6 +3,7 @@ import { nameOf } from '../../engine/names.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { StepRow } from '../facts.js';
+import { configuredWords } from './change_captions.js';
 import { isRunning, leadersAt, passes } from './cluster.js';
 import { entryWords } from './entry_words.js';
 import { lostWords } from './fault_captions.js';
@@ -20,6 +21,10 @@ const causes: Record<string, (run: Run, seq: Seq) => Cause | undefined> = {
   resume: (run, seq) => ({ icon: 'heal', words: `${whoAt(run, seq)} resumes` }),
   role: newLeader,
   result: answer,
+  configured: (run, seq) => {
+    const words = configuredWords(run, seq, whoAt(run, seq));
+    return words && { icon: 'event', words: words[0].slice(0, -1) };
+  },
   truncate: (run, seq) => {
     const { a, node } = run.trace.events;
     const removed = entryWords(run, run.entry(node[seq], a[seq], seq - 1));
@@ -29,7 +34,7 @@ const causes: Record<string, (run: Run, seq: Seq) => Cause | undefined> = {
   proposed: (run, seq) => {
     const { op } = run.trace.events;
     const operation = run.operations.of(op[seq]);
-    if (!operation || run.logs.proposalsOf(op[seq])[0] === seq) return undefined;
+    if (!operation || run.logs.proposalsOf(op[seq]).indexOf(seq) < 1) return undefined;
     const words = `${whoAt(run, seq)} appends ${effectOf(operation)} to its log again`;
     return { icon: 'event', words };
   },

@@ -1,5 +1,6 @@
 // Finds what the center of the ring shows: the votes of an election, the copies of an entry, or who
 // leads.
+import type { Configuration } from '../../engine/configurations.js';
 import { votesFor } from '../../engine/evidence.js';
 import { nameOf } from '../../engine/names.js';
 import type { Run } from '../../engine/run.js';
@@ -7,8 +8,8 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Center } from '../facts.js';
 import type { Moment } from '../moment.js';
 import { planCenter, type Stretch } from './center_plan.js';
-import { holdersOf, isRunning, leadersAt, majorityOf } from './cluster.js';
-import { effectOf } from './phrases.js';
+import { holdersOf, isRunning, leadersAt } from './cluster.js';
+import { disksOf, effectOf } from './phrases.js';
 
 interface Plan {
   stretches: Stretch[];
@@ -53,28 +54,34 @@ function voteCenter(run: Run, seq: number, { node, term }: Stretch): Center {
   const own = term || run.value(node, 'term', seq);
   const isAsking = run.role(node, seq) === 'candidate' || run.role(node, seq) === 'leader';
   const voters = isAsking ? votesFor(run, node, own, seq).map(({ voter }) => voter) : [];
+  const configuration = run.configurations.of(node, seq);
   return {
-    kind: 'vote', title: `votes for ${nameOf(node)}`, boxes: boxesFor(run, voters),
-    note: noteFor(run, `${voters.length} of ${run.servers.length} votes`, voters.length),
+    kind: 'vote', title: `votes for ${nameOf(node)}`, ...boxesFor(configuration, voters),
+    note: noteFor(configuration, `${configuration.share(voters)} votes`, voters),
   };
 }
 
 function entryCenter(run: Run, seq: number, { index, node, op, term }: Stretch): Center {
-  const operation = run.operations.of(op);
+  const operation = run.logs.opensSession(index, term) ? undefined : run.operations.of(op);
   const holders = holdersOf(run, index, term, seq);
   const isCommitted = run.value(node, 'committed', seq) >= index;
-  const disks = `on ${holders.length} of ${run.servers.length} disks`;
+  const configuration = run.configurations.of(node, seq);
+  const disks = `on ${configuration.share(holders)} ${disksOf(configuration)}`;
   return {
     kind: 'entry', title: operation ? effectOf(operation) : `entry ${index}`,
-    boxes: boxesFor(run, holders),
-    note: isCommitted ? `${disks}, committed` : noteFor(run, disks, holders.length),
+    ...boxesFor(configuration, holders),
+    note: isCommitted ? `${disks}, committed` : noteFor(configuration, disks, holders),
   };
 }
 
-function boxesFor(run: Run, filled: number[]): Center['boxes'] {
-  return run.servers.map((node) => ({ node, isFilled: filled.includes(node) }));
+function boxesFor(
+  { isJoint, sets }: Configuration, filled: number[]): Pick<Center, 'boxes' | 'split'> {
+  const boxes = sets.flat().map((node) => ({ node, isFilled: filled.includes(node) }));
+  return isJoint ? { boxes, split: sets[0].length } : { boxes };
 }
 
-function noteFor(run: Run, share: string, count: number): string {
-  return count >= majorityOf(run) ? share : `${share}, ${majorityOf(run)} needed`;
+// The two shares of a joint configuration leave no room for its majorities.
+function noteFor(configuration: Configuration, share: string, nodes: number[]): string {
+  return configuration.isJoint || configuration.isQuorum(nodes) ? share
+    : `${share}, ${configuration.majority} needed`;
 }

@@ -1,11 +1,25 @@
 // Answers questions about the cluster at one event: who leads, who reaches whom, and who could
 // commit.
+import { among } from '../../engine/configurations.js';
 import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 
-export function majorityOf(run: Run): number {
-  return Math.floor(run.servers.length / 2) + 1;
+// Returns the running servers that are members of the cluster.
+export function runningMembers(run: Run, seq: Seq): number[] {
+  return run.configurations.current(seq).members.filter((node) => isRunning(run, node, seq));
+}
+
+// Returns true if a running server has a majority of running voters in its own configuration.
+export function hasRunningMajority(run: Run, seq: Seq): boolean {
+  const running = run.servers.filter((node) => isRunning(run, node, seq));
+  return running.some((node) => run.configurations.of(node, seq).isQuorum(running));
+}
+
+// Returns the other running members of the server's configuration.
+export function peersOf(run: Run, node: number, seq: Seq): number[] {
+  return among(run.servers, run.configurations.of(node, seq).members)
+    .filter((other) => other !== node && isRunning(run, other, seq));
 }
 
 export function isRunning(run: Run, node: number, seq: Seq): boolean {
@@ -24,9 +38,9 @@ export function leadersAt(run: Run, seq: Seq): number[] {
     .sort((a, b) => run.value(b, 'term', seq) - run.value(a, 'term', seq));
 }
 
-// Returns the other running servers that `node` can talk with: messages pass in both directions.
+// Returns the other running members that `node` can talk with: messages pass in both directions.
 export function reachableFrom(run: Run, node: number, seq: Seq): number[] {
-  return run.servers.filter((other) => other !== node && isRunning(run, other, seq) &&
+  return peersOf(run, node, seq).filter((other) =>
     passes(run, node, other, seq) && passes(run, other, node, seq));
 }
 
@@ -36,7 +50,7 @@ export function passes(run: Run, from: number, to: number, seq: Seq): boolean {
 
 // Returns true if the server and those that it can talk with are a majority.
 export function reachesMajority(run: Run, node: number, seq: Seq): boolean {
-  return 1 + reachableFrom(run, node, seq).length >= majorityOf(run);
+  return run.configurations.of(node, seq).isQuorum([node, ...reachableFrom(run, node, seq)]);
 }
 
 // Returns the servers whose disks have this entry after `seq`. A crashed server's disk counts.

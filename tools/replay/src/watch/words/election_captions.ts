@@ -6,11 +6,11 @@ import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import {
-  hasLabel, isAsking as isAskingNow, isRunning, leadersAt, majorityOf, passes, reachableFrom,
-  reachesMajority,
+  effectsAtOnce, hasLabel, isAsking as isAskingNow, isRunning, leadersAt, passes, peersOf,
+  reachableFrom, reachesMajority,
 } from './cluster.js';
 import { refusalWords } from './entry_words.js';
-import { capitalized, countWord, nodeList } from './phrases.js';
+import { capitalized, nodeList, noMajorityWords } from './phrases.js';
 import { caption } from './priorities.js';
 
 export function electionCaptions(run: Run): Caption[] {
@@ -27,9 +27,9 @@ export function electionCaptions(run: Run): Caption[] {
 function leaderCaptions(run: Run, seq: Seq): Caption[] {
   const { node: nodes, term: terms } = run.trace.events;
   const [node, term] = [nodes[seq], terms[seq]];
-  const count = run.servers.length;
-  const votes = votesFor(run, node, term, seq).length;
-  const won = votes === 0 ? '' : `It won ${votes} of ${count} votes.`;
+  const voters = votesFor(run, node, term, seq).map(({ voter }) => voter);
+  const won = voters.length === 0 ? ''
+    : `It won ${run.configurations.of(node, seq).share(voters)} votes.`;
   const found = [caption(run, seq, 'leader', [`${nameOf(node)} is leader of term ${term}.`, won])];
   const both = rivalWords(run, seq);
   if (both) found.push(caption(run, seq, 'vote', both));
@@ -45,6 +45,7 @@ export function rivalWords(run: Run, seq: Seq): [string, string] | undefined {
   if (stale.length === 0) return undefined;
   const all = nodeList([...stale, newest].sort((a, b) => a - b));
   const able = [newest, ...stale].filter((node) => reachesMajority(run, node, seq));
+  if (able.length > 1) return [`${all} believe they lead.`, ''];
   if (able.length !== 1) return [`${all} believe they lead, but none of them can commit.`, ''];
   const [other] = stale;
   return [`${all} believe they lead, but only ${nameOf(able[0])} can commit.`,
@@ -53,17 +54,24 @@ export function rivalWords(run: Run, seq: Seq): [string, string] | undefined {
 
 // Returns "Two of five servers aren’t a majority.", about those that the leader can count on.
 export function minorityWords(run: Run, node: number, seq: Seq): string {
-  const near = 1 + reachableFrom(run, node, seq).length;
-  const of = countWord(run.servers.length);
-  return near === 1 ? `${nameOf(node)} is alone, and one of ${of} servers isn’t a majority.`
-    : `${nameOf(node)} reaches only ${nodeList(reachableFrom(run, node, seq))}, and ` +
-      `${countWord(near)} of ${of} servers aren’t a majority.`;
+  const near = reachableFrom(run, node, seq);
+  return `${nameOf(node)} ${near.length === 0 ? 'is alone' : `reaches only ${nodeList(near)}`}, ` +
+    `and ${noMajorityWords(run.configurations.of(node, seq), [node, ...near])}.`;
+}
+
+function neededWords(run: Run, node: number, seq: Seq): string {
+  const { neededShare, voters } = run.configurations.of(node, seq);
+  return `It needs ${neededShare} votes, ` +
+    (voters.includes(node) ? 'including its own.' : 'and its own doesn’t count.');
 }
 
 function candidateCaption(run: Run, seq: Seq): Caption {
-  const { node: nodes, term: terms } = run.trace.events;
+  const { cause, node: nodes, peer, term: terms } = run.trace.events;
   const [node, term] = [nodes[seq], terms[seq]];
   const name = nameOf(node);
+  if (hasLabel(run, cause[seq], 'timeout_now'))
+    return caption(run, seq, 'leader', [`${name} asks for votes in term ${term}.`,
+      `${nameOf(peer[cause[seq]])} told it to take over, so it doesn’t wait for a timeout.`]);
   const rivals = run.servers.filter((other) => other !== node && isRunning(run, other, seq) &&
     run.role(other, seq) === 'candidate' && run.value(other, 'term', seq) === term);
   if (rivals.length > 0)
@@ -71,8 +79,7 @@ function candidateCaption(run: Run, seq: Seq): Caption {
       `${nodeList([...rivals, node].sort((a, b) => a - b))} ask for votes in term ${term}.`,
       'Each server votes only once per term, so at most one of them can win.']);
   if (run.role(node, seq - 1) !== 'pre_candidate') return attemptCaption(run, seq);
-  const needed = `It needs ${majorityOf(run)} of ${run.servers.length} votes, ` +
-    'including its own.';
+  const needed = neededWords(run, node, seq);
   return caption(run, seq, 'vote', [`${name} asks for votes in term ${term}.`, needed]);
 }
 
@@ -80,7 +87,9 @@ function candidateCaption(run: Run, seq: Seq): Caption {
 function attemptCaption(run: Run, seq: Seq): Caption {
   const node = run.trace.events.node[seq];
   const isAsking = hasLabel(run, seq, 'candidate');
-  const others = run.servers.filter((other) => other !== node && isRunning(run, other, seq));
+  const configuration = run.configurations.of(node, seq);
+  const isEnough = (peers: number[]) => configuration.isQuorum([node, ...peers]);
+  const others = peersOf(run, node, seq);
   const hears = others.filter((other) => passes(run, other, node, seq));
   const reaches = others.filter((other) => passes(run, node, other, seq));
   const name = nameOf(node);
@@ -90,20 +99,27 @@ function attemptCaption(run: Run, seq: Seq): Caption {
   const isFirst = !others.some((other) => isAskingNow(run, other, seq) &&
     time[seq] - time[run.writer(other, 'role', seq)] < 3 * messageTime(run));
   let words: [string, string];
-  if (reaches.length === 0)
+  if (run.configurations.membership(node, seq) === 'not a member')
+    words = [`${name} asks for votes, but is no longer a member.`,
+      'It doesn’t know that its removal is committed.'];
+  else if (isEnough([]) && !configuration.isPlain)
+    words = [`${name} is the only voter.`, 'So its own vote is enough.'];
+  else if (reaches.length === 0)
     words = [`${name} hears nobody and reaches nobody.`, 'So it can’t win an election.'];
-  else if (1 + Math.min(reaches.length, hears.length) < majorityOf(run))
+  else if (!isEnough(reaches) || !isEnough(hears))
     words = hears.length === 0
       ? [`${name} hears nobody, so it asks for votes.`, leader === undefined ? ''
         : `The others still hear from ${nameOf(leader)}, and no answer reaches ${name}.`]
+      : isEnough(reaches) ? [
+        `${name} asks for votes, but hears only ${nodeList(hears)}.`,
+        `${capitalized(noMajorityWords(configuration, [node, ...hears]))}.`]
       : [`${name} asks for votes, but reaches only ${nodeList(reaches)}.`,
-        `${capitalized(countWord(1 + reaches.length))} of ${countWord(run.servers.length)} ` +
-        'servers aren’t a majority.'];
+        `${capitalized(noMajorityWords(configuration, [node, ...reaches]))}.`];
   else if (!isFirst)
     return caption(run, seq, 'replication', [`${name} hasn’t heard from a leader, either.`]);
   else if (isAsking)
     words = [`${name} hasn’t heard from a leader and asks for votes.`,
-      `It needs ${majorityOf(run)} of ${run.servers.length} votes, including its own.`];
+      neededWords(run, node, seq)];
   else
     words = [`${name} hasn’t heard from a leader.`,
       'It asks whether the others would vote for it.'];
@@ -140,7 +156,7 @@ function refusalCaptions(run: Run): Caption[] {
   return found;
 }
 
-// A leader that becomes a follower has heard of a later term, or of too few servers.
+// A leader that becomes a follower has heard of a later term or of too few servers, or it retires.
 function deposedCaptions(run: Run, seq: Seq): Caption[] {
   const { cause, node: nodes, peer, term } = run.trace.events;
   const node = nodes[seq];
@@ -151,9 +167,17 @@ function deposedCaptions(run: Run, seq: Seq): Caption[] {
     return [caption(run, seq, 'leader', [
       `${name} hears from ${nameOf(peer[seq])} and follows it.`,
       `${nameOf(peer[seq])} leads a later term, so ${name} steps down.`])];
+  const successor = run.leadership.transfer(node, seq - 1)?.to;
+  if (isNewTerm && successor === peer[cause[seq]])
+    return [caption(run, seq, 'leader', [
+      `${name} steps down for ${nameOf(successor)}.`, `Its successor is in term ${term[seq]}.`])];
   if (isNewTerm)
     return [caption(run, seq, 'leader', [
       `${name} hears of term ${term[seq]} and steps down.`, 'A later term always wins.'])];
+  const handover = effectsAtOnce(run, cause[seq]).find((at) => hasLabel(run, at, 'timeout_now'));
+  if (handover)
+    return [caption(run, seq, 'leader', [`${name} steps down, because it is no longer a voter.`,
+      `It tells ${nameOf(peer[handover])} to take over.`])];
   return [caption(run, seq, 'leader', [
     `${name} steps down.`, 'It no longer hears from a majority, so it can’t commit anything.'])];
 }

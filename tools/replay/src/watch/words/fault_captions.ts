@@ -1,15 +1,16 @@
 // Sentences about faults: what breaks, what is lost, and what still works.
+import { among } from '../../engine/configurations.js';
 import { nameOf } from '../../engine/names.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import {
-  effectsAtOnce, isRunning, leadersAt, majorityOf, reachableFrom, reachesMajority,
+  effectsAtOnce, hasRunningMajority, isRunning, leadersAt, peersOf, reachableFrom, reachesMajority,
 } from './cluster.js';
 import { rivalWords } from './election_captions.js';
 import { entryWords } from './entry_words.js';
 import { faultWords } from './fault_words.js';
-import { capitalized, countWord, nodeList } from './phrases.js';
+import { capitalized, countWord, nodeList, noMajorityWords, shareWords } from './phrases.js';
 import { caption } from './priorities.js';
 
 export function faultCaptions(run: Run): Caption[] {
@@ -50,18 +51,19 @@ function crashCaption(run: Run, group: Seq[]): Caption {
   const first = group[0];
   const last = group[group.length - 1];
   const { node } = run.trace.events;
-  const count = run.servers.length;
-  const running = run.servers.filter((server) => isRunning(run, server, last)).length;
+  const configuration = run.configurations.current(last);
+  const running = run.servers.filter((server) => isRunning(run, server, last));
+  const share = `${shareWords(configuration, running)} still ` +
+    (among(running, configuration.voters).length === 1 ? 'runs' : 'run');
+  const outlook = hasRunningMajority(run, last) ? '' : ', so nothing can be committed';
   const isLeader = group.length === 1 && run.role(node[first], first - 1) === 'leader';
   const who = isLeader ? `${nameOf(node[first])}, the leader,` : subject(run, group);
   const lost = group.length === 1 ? lostWords(run, first) : '';
-  const detail = running === 0 ? 'No server runs anymore. Only what is on their disks survives.'
-    : running < majorityOf(run)
-      ? `Only ${countWord(running)} of ${countWord(count)} servers still ` +
-        `${running === 1 ? 'runs' : 'run'}, so nothing can be committed.`
+  const detail = running.length === 0
+    ? 'No server runs anymore. Only what is on their disks survives.'
+    : !configuration.isQuorum(running) ? `Only ${share}${outlook}.`.replace('Only none', 'None')
     : lost || (isLeader ? 'The others will notice, because its heartbeats stop.'
-      : `${capitalized(countWord(running))} of ${countWord(count)} servers still run, ` +
-        'which is enough.');
+      : `${capitalized(share)}, which is enough.`);
   return caption(run, first, 'fault',
     [`${who} ${group.length > 1 ? 'crash' : 'crashes'}.`, detail]);
 }
@@ -89,8 +91,11 @@ export function lostWords(run: Run, crash: Seq): string {
 
 function restartCaption(run: Run, group: Seq[]): Caption {
   const [first] = group;
-  const { a } = run.trace.events;
+  const { a, node } = run.trace.events;
   const who = subject(run, group);
+  if (run.kindName(first - 1) === 'replaced' && node[first - 1] === node[first])
+    return caption(run, first, 'repair',
+      [`${who} ${group.length > 1 ? 'are' : 'is'} replaced.`, 'A new server has an empty disk.']);
   if (group.length > 1)
     return caption(run, first, 'repair', [`${who} restart.`, 'They read their logs from disk.']);
   const recovered = effectsAtOnce(run, first).find((seq) => run.kindName(seq) === 'recovered');
@@ -181,19 +186,12 @@ export function situation(run: Run, seq: Seq): [string, string] | undefined {
   if (leader === undefined) return undefined;
   const near = reachableFrom(run, leader, seq);
   const name = nameOf(leader);
+  const share = noMajorityWords(run.configurations.of(leader, seq), [leader, ...near]);
   if (!reachesMajority(run, leader, seq))
     return [`${name} still leads, but reaches ${near.length === 0 ? 'nobody'
-      : `only ${nodeList(near)}`}.`, `${shareWords(near.length + 1, run)} a majority, ` +
-      'so it can’t commit anything.'];
-  const far = run.servers.filter((node) => isRunning(run, node, seq) && node !== leader &&
-    !near.includes(node));
+      : `only ${nodeList(near)}`}.`, `${capitalized(share)}, so it can’t commit anything.`];
+  const far = peersOf(run, leader, seq).filter((node) => !near.includes(node));
   if (far.length === 0) return undefined;
   return [`${name} still leads, because it reaches a majority.`,
     `${nodeList([leader, ...near].sort((a, b) => a - b))} can go on without ${nodeList(far)}.`];
 }
-
-function shareWords(count: number, run: Run): string {
-  return `${capitalized(countWord(count))} of ${countWord(run.servers.length)} servers ` +
-    `${count === 1 ? 'isn’t' : 'aren’t'}`;
-}
-

@@ -4,9 +4,9 @@ import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
-import { electionsOf, holdersOf, isCommitted, majorityOf } from './cluster.js';
+import { electionsOf, holdersOf, isCommitted } from './cluster.js';
 import { entryWords } from './entry_words.js';
-import { capitalized, countWord } from './phrases.js';
+import { capitalized, countWord, disksOf } from './phrases.js';
 import { caption } from './priorities.js';
 
 export function logCaptions(run: Run): Caption[] {
@@ -85,10 +85,11 @@ function oldCopiesCaption(run: Run, election: Seq): Caption | undefined {
     const later = run.seqAt(time[seq] + 4 * messageTime(run));
     if (run.value(leader, 'term', seq) !== term[election] ||
       isCommitted(run, index, entry.term, later)) return undefined;
-    const disks = holdersOf(run, index, entry.term, seq).length;
-    if (disks < majorityOf(run)) continue;
+    const disks = holdersOf(run, index, entry.term, seq);
+    const configuration = run.configurations.of(leader, seq);
+    if (!configuration.isQuorum(disks)) continue;
     return caption(run, seq, 'leader', [
-      `${capitalized(countWord(disks))} of ${countWord(run.servers.length)} disks have ` +
+      `${capitalized(configuration.share(disks, countWord))} ${disksOf(configuration)} have ` +
         `${entryWords(run, entry)}, but it isn’t committed.`,
       `It is from term ${entry.term}, so another server can still win and replace it.`]);
   }

@@ -1,4 +1,5 @@
 // Small parts of sentences: names, lists, counts, times, and what an operation writes.
+import { among, type Configuration } from '../../engine/configurations.js';
 import { nameOf } from '../../engine/names.js';
 import type { Operation } from '../../engine/operations.js';
 import { elided, quotedWord } from '../../engine/text.js';
@@ -30,6 +31,28 @@ export function listed(parts: string[]): string {
 // Returns "n1, n2, and n3".
 export function nodeList(nodes: number[]): string {
   return listed(nodes.map(nameOf));
+}
+
+// Returns "three of five servers", or "two of three old and none of three new voters".
+export function shareWords(configuration: Configuration, nodes: number[]): string {
+  const share = configuration.share(nodes, (count) => (count === 0 ? 'none' : countWord(count)));
+  return `${share} ${configuration.noun}`;
+}
+
+// Returns "two of five servers aren’t a majority", about the voters of which `nodes` are too few.
+export function noMajorityWords(configuration: Configuration, nodes: number[]): string {
+  const { isJoint, noun, sets } = configuration;
+  const short = Math.max(0, configuration.shortSet(nodes));
+  const count = among(sets[short], nodes).length;
+  const which = isJoint ? ['old ', 'new '][short] : '';
+  if (count === 0) return `no ${which}voter is available`;
+  return `${countWord(count)} of ${countWord(sets[short].length)} ${which}${noun} ` +
+    `${count === 1 ? 'isn’t' : 'aren’t'} a majority`;
+}
+
+// Returns the noun for the disks that count.
+export function disksOf({ isPlain, isJoint }: Configuration): string {
+  return isPlain ? 'disks' : isJoint ? 'voters' : 'voters’ disks';
 }
 
 // Returns a key or a value for a sentence. Long ones lose their middle.

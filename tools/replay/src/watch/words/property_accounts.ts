@@ -4,7 +4,7 @@ import { nameOf } from '../../engine/names.js';
 import { lastUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
-import { electionsOf, hasLabel, majorityOf } from './cluster.js';
+import { electionsOf, hasLabel } from './cluster.js';
 import { effectOf, nodeList, shown } from './phrases.js';
 import { type Account, culpritOf, entryOf, type Violation } from './violation.js';
 
@@ -74,13 +74,20 @@ function rivals(v: Violation): Account {
       parties.push({ address: both, words: 'voted twice' });
     return { ...common, detail: `${story} ${rule}` };
   }
-  const short = now.length < majorityOf(run) ? newer : older;
-  const votes = (short === newer ? now : before).length;
-  return {
-    ...common,
-    detail: votes < majorityOf(run) ? `${nameOf(short)} took over with ${votes} of ` +
-      `${run.servers.length} votes, which isn’t a majority. ${rule}` : rule,
-  };
+  const short = shortWords(run, newer, term, seq) || shortWords(run, older, term, seq);
+  return { ...common, detail: short + rule };
+}
+
+// Says that a leader had too few votes in the configuration of its election, or returns ''.
+function shortWords(run: Run, leader: number, term: number, seq: Seq): string {
+  const configuration = run.configurations.of(leader, electedAt(run, leader, term, seq) ?? seq);
+  const voters = votersOf(run, leader, term, seq);
+  return configuration.isQuorum(voters) ? '' : `${nameOf(leader)} took over with ` +
+    `${configuration.share(voters)} votes, which isn’t a majority. `;
+}
+
+function electedAt(run: Run, leader: number, term: number, seq: Seq): Seq | undefined {
+  return run.kinds.of('role').filter((at) => at <= seq && isElection(run, at, leader, term)).at(-1);
 }
 
 function isElection(run: Run, seq: Seq, leader: number, term: number): boolean {
@@ -89,8 +96,7 @@ function isElection(run: Run, seq: Seq, leader: number, term: number): boolean {
 }
 
 function votersOf(run: Run, leader: number, term: number, seq: Seq): number[] {
-  const elected = run.kinds.of('role')
-    .filter((at) => at <= seq && isElection(run, at, leader, term)).at(-1);
+  const elected = electedAt(run, leader, term, seq);
   return elected === undefined ? []
     : votesFor(run, leader, term, elected).map(({ voter }) => voter);
 }

@@ -1,9 +1,9 @@
 // Says in plain words how each rule of Raft was broken. The rules are those of
 // raft/safety/names.hpp.
-import { votesFor } from '../../engine/evidence.js';
+import { isDurableVote, votesFor } from '../../engine/evidence.js';
 import { nameOf } from '../../engine/names.js';
-import { holdersOf, majorityOf } from './cluster.js';
-import { countWord, nodeList } from './phrases.js';
+import { holdersOf } from './cluster.js';
+import { countWord, nodeList, shareWords } from './phrases.js';
 import { type Account, culpritOf, entryOf, type Violation } from './violation.js';
 
 type Words = (v: Violation, who: string) => [string, string];
@@ -44,6 +44,14 @@ const rules: Record<string, Words> = {
   monotonic_commit: (_, who) => [`${who} forgets that entries are committed.`, ''],
   monotonic_match: (v, who) => [`${who} forgets how much of the log ${other(v)} has.`, ''],
   vote_once_per_term: (v, who) => voteWords(v, who),
+  overlapping_quorums: (_, who) => [`${who} changes too many voters in one step.`,
+    'A majority of the old voters and one of the new voters can decide without each other.'],
+  one_change_at_a_time: (_, who) => [`${who} changes the members again too early.`,
+    'The last change isn’t committed yet, so two majorities may have no server in common.'],
+  latest_configuration: (_, who) => [`${who} uses the wrong configuration.`,
+    'It isn’t the latest one in its log, so it may count the wrong servers.'],
+  exclusive_lease: (v, who) => [`${who} acts as leader while ${other(v)} has a lease.`,
+    `The holder answers reads without asking anybody, so it can miss the writes of ${who}.`],
 };
 
 // Returns undefined if this rule is unknown.
@@ -71,10 +79,15 @@ function promiseWords(v: Violation, who: string): [string, string] {
 
 // Votes that are only in memory don't count.
 function voteCountWords({ nodes: [leader], run, seq }: Violation): string {
-  const needed = majorityOf(run);
-  const votes = votesFor(run, leader, run.value(leader, 'term', seq), seq).length;
-  return votes < needed ? `It won ${votes} of ${run.servers.length} votes, but needs ${needed}.`
-    : `It needs ${needed} of ${run.servers.length} votes, and fewer are safe on disk.`;
+  const configuration = run.configurations.of(leader, seq);
+  const { majority, neededShare } = configuration;
+  const votes = votesFor(run, leader, run.value(leader, 'term', seq), seq);
+  const voters = votes.map(({ voter }) => voter);
+  if (!configuration.isQuorum(voters))
+    return `It won ${configuration.share(voters)} votes, but needs ${majority}.`;
+  // If all votes were safe, it used the wrong configuration.
+  if (!run.configurations.isFixed && votes.every((vote) => isDurableVote(run, vote))) return '';
+  return `It needs ${neededShare} votes, and fewer are safe on disk.`;
 }
 
 function other({ nodes }: Violation): string {
@@ -97,12 +110,15 @@ function nameIn(name: string, who: string): string {
 }
 
 // Returns "Only n1’s disk has it." for the entry of a violation.
-function copiesWords({ run, seq, entries }: Violation): string {
+function copiesWords({ run, seq, check, entries, nodes }: Violation): string {
   const [entry] = entries;
   if (!entry) return '';
   const holders = holdersOf(run, entry.index, entry.term, seq);
-  if (holders.length >= majorityOf(run)) return '';
+  const configuration = check === 'quorum_recount' ? run.configurations.of(nodes[0], seq)
+    : run.configurations.current(seq);
+  if (configuration.isQuorum(holders)) return '';
   if (holders.length === 0) return 'It isn’t on any disk yet.';
+  if (!configuration.isPlain) return `It is on disk at ${shareWords(configuration, holders)}.`;
   return holders.length === 1 ? `It is only on the disk of ${nameOf(holders[0])}.`
     : `It is only on ${countWord(holders.length)} disks: those of ${nodeList(holders)}.`;
 }

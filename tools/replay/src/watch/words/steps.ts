@@ -31,7 +31,7 @@ export function stepsOf(run: Run, report: Report): StepRow[] {
     rows.push(eventRow(run, seq, 'leader',
       `${nameOf(node[seq])} becomes leader of term ${term[seq]}`));
   }
-  rows.push(...indirectFaults(run));
+  rows.push(...indirectFaults(run), ...chaosRequests(run));
   return rows.filter(({ seq }) => seq < end).sort((x, y) => x.seq - y.seq);
 }
 
@@ -77,8 +77,8 @@ function withLasting(fault: string, source: string): string {
 }
 
 function otherWords(verb: string, source: string): string {
-  const rest = source.slice(verb.length + 1);
-  const [lasting = ''] = / ?for [\d.]+[mu]?s$/.exec(rest) ?? [];
+  const [lasting = ''] = / for [\d.]+[mu]?s$/.exec(source) ?? [];
+  const rest = source.slice(verb.length + 1, source.length - lasting.length);
   const span = lasting && ` for ${spaced(lasting.replace(/^ ?for /, ''))}`;
   const clients = rest.match(/^(c\d+ )+/)?.[0].trim().split(' ') ?? [];
   const words: Record<string, string> = {
@@ -87,13 +87,23 @@ function otherWords(verb: string, source: string): string {
     chaos: `Random faults happen${span}`,
     elect: `${rest.replace(/ within .*/, '')} should win the next election`,
     transfer: `${rest.replace('leadership to ', '')} should take over as leader`,
-    add: `${rest.replace(/ as learner$/, '')} joins the cluster`,
-    promote: `${rest} may vote from now on`,
-    remove: `${rest} leaves the cluster`,
-    members: `The cluster changes its members to ${listed(rest.split(' '))}`,
+    add: rest.replace(/( as learner)?$/, ' should join the cluster$1'),
+    promote: `${rest} should get a vote`,
+    remove: `${rest} should leave the cluster`,
+    members: `The voters should change to ${listed(rest.split(' '))}`,
     snapshot: `${rest} takes a snapshot`,
   };
   return Object.hasOwn(words, verb) ? words[verb] : source;
+}
+
+// Returns the requests of the administrator that have no step of their own.
+function chaosRequests(run: Run): StepRow[] {
+  const { cause } = run.trace.events;
+  return [...run.kinds.of('requested')].filter((seq) => run.text(cause[seq]).startsWith('chaos'))
+    .map((seq) => {
+      const text = printable(run.text(seq));
+      return eventRow(run, seq, 'event', otherWords(text.split(' ')[0], text));
+    });
 }
 
 // Returns true for a `heal` or `release` while there was nothing to end.

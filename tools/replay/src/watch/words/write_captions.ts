@@ -1,5 +1,6 @@
 // Sentences about operations: a client asks, a leader copies the entry, a majority has it, and the
 // client gets its answer.
+import type { Configuration } from '../../engine/configurations.js';
 import { nameOf } from '../../engine/names.js';
 import type { Operation } from '../../engine/operations.js';
 import { countUpTo } from '../../engine/rows.js';
@@ -8,11 +9,13 @@ import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import {
-  hasLabel, holdersOf, isRunning, leadersAt, majorityOf, reachableFrom, reachesMajority,
+  effectsAtOnce, hasLabel, holdersOf, leadersAt, peersOf, reachableFrom, reachesMajority,
 } from './cluster.js';
 import { rivalWords } from './election_captions.js';
 import { entryWords } from './entry_words.js';
-import { capitalized, countWord, deedOf, effectOf, nodeList, shown } from './phrases.js';
+import {
+  capitalized, countWord, deedOf, disksOf, effectOf, nodeList, noMajorityWords, shown,
+} from './phrases.js';
 import { caption } from './priorities.js';
 
 export function writeCaptions(run: Run): Caption[] {
@@ -44,6 +47,8 @@ function requestCaptions(run: Run): Caption[] {
     const isLeader = leadersAt(run, seq).includes(before);
     const again = before === peer[seq] ? `asks ${server} again` : `asks ${server} instead`;
     const reason = !wasAnswered ? `No answer came from ${nameOf(before)}`
+      : isReplyTo(run, cause[seq], 'opened') ? 'The session is open'
+      : isReplyTo(run, cause[seq], 'expired') ? 'The session has expired'
       : isLeader ? `${nameOf(before)} can’t answer yet` : `${nameOf(before)} doesn’t lead`;
     found.push(caption(run, seq, wasAnswered ? 'reply' : 'replication', [
       `${reason}, so ${client} ${again}.`,
@@ -52,16 +57,31 @@ function requestCaptions(run: Run): Caption[] {
   return found;
 }
 
+// Returns true if `seq` delivers the reply to an entry that was applied with this effect.
+function isReplyTo(run: Run, seq: Seq, effect: string): boolean {
+  const { a, cause, msg, op, term } = run.trace.events;
+  return effectsAtOnce(run, cause[msg[seq]]).some((apply) => hasLabel(run, apply, effect) &&
+    run.kinds.of('proposed').some((at) =>
+      op[at] === op[seq] && a[at] === a[apply] && term[at] === term[apply]));
+}
+
 function proposalCaption(run: Run, seq: Seq): Caption {
-  const { node, op } = run.trace.events;
+  const { a, node, op, term } = run.trace.events;
   const leader = node[seq];
   const name = nameOf(leader);
   const operation = run.operations.of(op[seq]);
   const effect = operation ? effectOf(operation) : 'an entry';
+  if (run.logs.opensSession(a[seq], term[seq]))
+    return caption(run, seq, 'replication', [`${name} appends an entry that opens a session.`,
+      'With a session, the servers can recognize a client’s retries.']);
   if (!reachesMajority(run, leader, seq)) return strandedCaption(run, seq, operation);
+  if (run.logs.isExpired(a[seq], term[seq]))
+    return caption(run, seq, 'commit', [`${name} gets ${effect} from an expired session.`,
+      'The servers can’t tell whether it is a retry, so they won’t execute it.']);
   if (hasCopy(run, seq))
     return caption(run, seq, 'commit', [`${name} gets ${effect} for the second time.`,
-      isAppliedAgain(run, seq) ? 'It doesn’t recognize the retry, so it will apply it twice.'
+      hasLabel(run, appliedAt(run, seq), 'executed')
+        ? 'It doesn’t recognize the retry, so it will apply it twice.'
         : 'It recognizes the retry, so the servers will apply it only once.']);
   return caption(run, seq, 'replication', [`${name} sends ${effect} to its followers.`]);
 }
@@ -73,13 +93,13 @@ function hasCopy(run: Run, seq: Seq): boolean {
     run.entry(node[seq], a[before], seq)?.term === term[before]);
 }
 
-// Returns true if the server later executes the entry, although it is a copy.
-function isAppliedAgain(run: Run, seq: Seq): boolean {
+// Returns the event at which the server later applies the proposed index, or 0.
+function appliedAt(run: Run, seq: Seq): Seq {
   const { a, node } = run.trace.events;
   const applies = run.kinds.of('apply');
   let i = countUpTo(applies, seq);
   while (i < applies.length && (node[applies[i]] !== node[seq] || a[applies[i]] < a[seq])) ++i;
-  return i < applies.length && a[applies[i]] === a[seq] && hasLabel(run, applies[i], 'executed');
+  return i < applies.length && a[applies[i]] === a[seq] ? applies[i] : 0;
 }
 
 // A leader without a majority accepts the operation but can’t commit it.
@@ -89,14 +109,12 @@ function strandedCaption(run: Run, seq: Seq, operation: Operation | undefined): 
   if (both) return caption(run, seq, priority, both);
   const leader = run.trace.events.node[seq];
   const near = reachableFrom(run, leader, seq);
-  const of = countWord(run.servers.length);
   const effect = operation ? effectOf(operation) : 'the entry';
-  const share = capitalized(countWord(near.length + 1));
+  const share = noMajorityWords(run.configurations.of(leader, seq), [leader, ...near]);
   return caption(run, seq, priority, [
     `${nameOf(leader)} still leads, but reaches ${near.length === 0 ? 'nobody'
       : `only ${nodeList(near)}`}.`,
-    `${share} of ${of} servers ${near.length === 0 ? 'isn’t' : 'aren’t'} a majority, ` +
-      `so ${effect} can’t be committed.`]);
+    `${capitalized(share)}, so ${effect} can’t be committed.`]);
 }
 
 // Says which entries a leader has committed, and how many disks have the last one.
@@ -112,6 +130,7 @@ function commitCaptions(run: Run): Caption[] {
       const entry = run.entry(node[seq], index, seq);
       const effect = entryWords(run, entry);
       if (!effect || committed.has(entry!.op)) continue; // a retry changes nothing
+      if (run.logs.isExpired(index, entry!.term)) continue;
       committed.add(entry!.op);
       effects.push(effect);
     }
@@ -119,30 +138,30 @@ function commitCaptions(run: Run): Caption[] {
     known = a[seq];
     if (effects.length === 0) continue;
     const term = run.entry(node[seq], known, seq)?.term ?? 0;
-    const disks = holdersOf(run, known, term, seq).length;
+    const disks = holdersOf(run, known, term, seq);
     const what = effects.length === 1 ? effects[0] : effects.length === 2
       ? effects.join(' and ') : `${known - first + 1} entries`;
     const [is, it] = effects.length === 1 ? ['is', 'it'] : ['are', 'them'];
     found.push(caption(run, seq, 'commit', [`${capitalizedNoun(what)} ${is} committed.`,
-      missedWords(run, seq) || diskWords(run, disks, it)]));
+      missedWords(run, seq) || diskWords(run.configurations.of(node[seq], seq), disks, it)]));
   }
   return found;
 }
 
 // Returns "3 of 5 disks have it, which is a majority."
-function diskWords(run: Run, disks: number, it: string): string {
-  const needed = majorityOf(run);
-  if (disks < needed || run.servers.length === 1) return '';
-  return `${disks} of ${run.servers.length} disks have ${it}, ` +
-    (disks === needed ? 'which is a majority.' : `and ${needed} are enough.`);
+function diskWords(configuration: Configuration, disks: number[], it: string): string {
+  const { isJoint, majority, neededShare, voters } = configuration;
+  if (!configuration.isQuorum(disks) || voters.length === 1) return '';
+  const share = configuration.share(disks);
+  return `${share} ${disksOf(configuration)} have ${it}, ` + (isJoint ? 'a majority of each.'
+    : share === neededShare ? 'which is a majority.' : `and ${majority} are enough.`);
 }
 
 // Says how far a server is behind that faults separate from the leader of this commit.
 function missedWords(run: Run, seq: Seq): string {
   const { a, node } = run.trace.events;
   const near = reachableFrom(run, node[seq], seq);
-  const far = run.servers.filter((other) => other !== node[seq] && !near.includes(other) &&
-    isRunning(run, other, seq));
+  const far = peersOf(run, node[seq], seq).filter((other) => !near.includes(other));
   const missed = a[seq] - run.value(far[0] ?? node[seq], 'last', seq);
   return far.length === 1 && missed > 2
     ? `${nameOf(far[0])} has missed ${countWord(missed)} entries so far.` : '';
@@ -169,7 +188,8 @@ function resultCaption(run: Run, operation: Operation): Caption {
     value: [`${client} reads ${key}: it is ${shown(operation.value)}.`],
     none: [`${client} reads ${key}: it has no value.`],
     refused: [`No server accepts ${client}’s request.`],
-    timeout: [`${client} gives up waiting for an answer.`,
+    timeout: [isReplyTo(run, run.trace.events.cause[result], 'expired')
+      ? `${client}’s session has expired.` : `${client} gives up waiting for an answer.`,
       `It can’t know whether its request to ${deedOf(operation, 'write')} took effect.`],
   };
   const failed: [string, string?] =

@@ -1,0 +1,167 @@
+// The texts about planted bugs beyond the core of Raft: snapshots, members, leases, and sessions.
+
+export const extensionBugTexts = {
+  session_not_in_snapshot: {
+    title: 'Leave the sessions out of a snapshot', consequence: 'different data',
+    text: 'A server that loads the snapshot executes a retry again.',
+    chip: 'snapshots lack the sessions',
+    sources: 'LogCabin (445f383)', time: 722_000,
+  },
+  snapshot_term_wrong: {
+    title: 'Label a snapshot with the current term', consequence: 'different logs',
+    text: 'The snapshot names an entry that never existed.',
+    chip: 'snapshots get the current term',
+    sources: 'ScyllaDB (e9632ee986)', time: 956_000,
+  },
+  last_term_zero_after_snapshot: {
+    title: 'Forget the last term when the log is empty', consequence: 'lost write',
+    text: 'After a snapshot, a voter thinks that any candidate is up to date.',
+    chip: 'an empty log has term 0',
+    sources: 'ScyllaDB (af8770da63) and braft (04092b2)', time: 1_270_000,
+  },
+  ack_snapshot_unpersisted: {
+    title: 'Acknowledge a snapshot before it is on disk', consequence: 'false promise',
+    text: 'The leader counts a copy that a crash can lose.',
+    chip: 'snapshots are acknowledged too early',
+    sources: 'cowsql (e514f78f)', time: 877_000,
+  },
+  stale_snapshot_installed: {
+    title: 'Install a snapshot that arrives late', consequence: 'lost entries',
+    text: 'The follower removes entries that the leader already counts on.',
+    chip: 'old snapshots are installed',
+    sources: 'openraft (eed681d5) and hashicorp/raft (#248)', time: 1_000_000,
+  },
+  snapshot_keeps_conflicting_log: {
+    title: 'Keep a log that conflicts with a snapshot', consequence: 'different data',
+    text: 'The follower commits entries that the others have replaced.',
+    chip: 'snapshots leave conflicts in the log',
+    sources: 'openraft (674e78aa) and hashicorp/raft (#697)', time: 1_305_000,
+  },
+  term_goes_back: {
+    title: 'Take over the term of a snapshot', consequence: 'term goes back',
+    text: 'The follower returns to an old term, in which it may vote again.',
+    chip: 'snapshots set the term back',
+    sources: 'willemt/raft, according to SandTable', time: 1_249_000,
+  },
+  conf_without_noop: {
+    title: 'Change members right after the election', consequence: 'lost entry',
+    text: 'An earlier leader may have begun another change. The two majorities need not ' +
+      'overlap.',
+    chip: 'new leaders change members too early',
+    sources: 'the dissertation on Raft, until 2015', time: 815_000,
+  },
+  two_conf_in_flight: {
+    title: 'Begin a change before the last is committed', consequence: 'two majorities',
+    text: 'A leader that is cut off can shrink the cluster until it is a majority.',
+    chip: 'changes overlap',
+    sources: 'hashicorp/raft (#84)', time: 250_000,
+  },
+  leave_joint_early: {
+    title: 'Leave a joint configuration too early', consequence: 'two majorities',
+    text: 'The old voters never agreed, and go on by themselves.',
+    chip: 'joint changes end too early',
+    sources: 'Camunda (#60086)', time: 228_000,
+  },
+  joint_skipped: {
+    title: 'Switch all voters at once', consequence: 'two majorities',
+    text: 'Servers switch at different times, so old and new ones can each elect a leader.',
+    chip: 'no joint configuration',
+    sources: 'the dissertation, as a warning (Figure 4.2)', time: 169_000,
+  },
+  joint_single_majority: {
+    title: 'Elect a leader with only the new voters', consequence: 'two leaders',
+    text: 'The old voters may elect another one.',
+    chip: 'the old voters aren’t asked',
+    sources: 'async-raft (#62) and ScyllaDB (b3cb4f3966)', time: 501_000,
+  },
+  union_quorum: {
+    title: 'Count old and new voters together', consequence: 'commit without a majority',
+    text: 'A majority of all can be a minority of the old voters.',
+    chip: 'old and new voters count together',
+    sources: 'CCF (#3837)', time: 211_000,
+  },
+  learner_counted: {
+    title: 'Count learners', consequence: 'commit without a majority',
+    text: 'The voters can elect a leader that lacks the entry.',
+    chip: 'learners count',
+    sources: 'hashicorp/raft (#308)', time: 109_000,
+  },
+  removed_leader_counts_itself: {
+    title: 'Count a leader that removes itself', consequence: 'commit without a majority',
+    text: 'Its copy leaves with it.',
+    chip: 'removed leaders count',
+    sources: 'the dissertation, as a warning (§4.2.2)', time: 205_000,
+  },
+  no_conf_rollback: {
+    title: 'Keep a configuration that was overwritten', consequence: 'wrong members',
+    text: 'The server counts other voters than everybody else.',
+    chip: 'changes aren’t rolled back',
+    sources: 'canonical/raft (#250)', time: 606_000,
+  },
+  snapshot_without_config: {
+    title: 'Lose the members in the second snapshot', consequence: 'wrong members',
+    text: 'After a restart, removed servers count again.',
+    chip: 'snapshots lose the members',
+    sources: 'RedisRaft (51c1b78)', time: 487_000,
+  },
+  stale_effective_membership: {
+    title: 'Keep the members of a replaced log', consequence: 'wrong members',
+    text: 'That configuration was never committed, although its index is higher.',
+    chip: 'snapshots leave old members',
+    sources: 'openraft (#1808)', time: 684_000,
+  },
+  lease_from_answer: {
+    title: 'Count a lease from the answers', consequence: 'two leaders serve reads',
+    text: 'The followers began to count when they got the heartbeat.',
+    chip: 'leases begin too late',
+    sources: 'sofa-jraft (PR 34)', time: 1_312_000,
+  },
+  lease_clock_drift: {
+    title: 'Trust that all clocks agree', consequence: 'two leaders serve reads',
+    text: 'A slow clock stretches the lease.',
+    chip: 'leases ignore drift',
+    sources: 'TiKV (#964)', time: 1_053_000,
+  },
+  lease_survives_transfer: {
+    title: 'Keep a lease during a transfer', consequence: 'two leaders serve reads',
+    text: 'The successor doesn’t wait for the lease to end.',
+    chip: 'transfers keep the lease',
+    sources: 'TiKV (#1593) and raft-rs (#234)', time: 680_000,
+  },
+  lease_without_stickiness: {
+    title: 'Vote during a lease', consequence: 'two leaders serve reads',
+    text: 'The old leader relies on the silence of its followers.',
+    chip: 'followers ignore leases',
+    sources: 'etcd (#8450)', time: 628_000,
+  },
+  learner_in_read_quorum: {
+    title: 'Let learners confirm a leader', consequence: 'stale read',
+    text: 'They don’t know whom the voters have elected.',
+    chip: 'learners confirm reads',
+    sources: 'hashicorp/raft (#308)', time: 1_422_000,
+  },
+  readindex_ctx_reuse: {
+    title: 'Confirm a read with older answers', consequence: 'stale read',
+    text: 'They only prove who led before the read arrived.',
+    chip: 'old answers confirm new reads',
+    sources: 'etcd (#20418)', time: 1_158_000,
+  },
+  truncated_entries_resurrect: {
+    title: 'Recover entries that were overwritten', consequence: 'lost entries',
+    text: 'The server has acknowledged those that replaced them.',
+    chip: 'overwritten entries come back',
+    sources: 'etcd (#22442)', time: 625_000,
+  },
+  session_age_not_in_snapshot: {
+    title: 'Leave the age of sessions out of a snapshot', consequence: 'servers disagree',
+    text: 'One server refuses a command that the others execute.',
+    chip: 'snapshots age the sessions',
+    sources: 'LogCabin (445f383)', time: 598_000,
+  },
+  expired_session_revived: {
+    title: 'Reopen an expired session', consequence: 'executed twice',
+    text: 'The new session doesn’t know what the old one executed.',
+    chip: 'expired sessions come back',
+    sources: 'the dissertation, as a warning (§6.3)', time: 980_000,
+  },
+};

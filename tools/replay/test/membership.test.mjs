@@ -1,0 +1,106 @@
+// Tests of what the page says about configurations, transfers, leases, overload, and sessions.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { test } from 'node:test';
+import { engine } from './engine.mjs';
+import { browser, open, out, pageAround, root, whitewater } from './support.mjs';
+
+const { readTrace, Run, Configuration, captionsOf, centerAt, describeServer, electionsOf } =
+  await engine(['engine/configurations', 'watch/spots', 'watch/words/captions',
+    'watch/words/center', 'watch/words/cluster']);
+
+// Runs a scenario of the library. `said` has one line for each caption.
+async function play(name) {
+  const trace = join(out, `membership.${basename(name)}.trace`);
+  const scenario = join(root, 'scenarios/library', `${name}.scenario`);
+  execFileSync(whitewater, ['run', scenario, '--trace', trace], { stdio: 'pipe' });
+  const bytes = new Uint8Array(readFileSync(trace));
+  const run = new Run(await readTrace(bytes));
+  const said = captionsOf(run).map(({ text, detail }) => `${text} ${detail}`).join('\n');
+  return { bytes, run, said };
+}
+
+// Returns the center when the first write has reached all running servers.
+function centerOfWrite(run) {
+  const time = run.trace.events.time[run.kinds.of('proposed')[0]] + 40_000;
+  return centerAt({ run, time, seq: run.seqAt(time) });
+}
+
+const joint = await play('membership/a_joint_change_needs_the_new_majority');
+
+test('a joint configuration needs both majorities', () => {
+  const configuration = new Configuration('n1 n2 n3 -> n1 n4 n5, learners n6', 0, []);
+  assert.ok(configuration.isQuorum([1, 2, 4]));
+  assert.ok(!configuration.isQuorum([1, 2, 3, 6, 7]));
+  assert.ok(!configuration.isQuorum([1, 4, 5, 6, 7]));
+  assert.equal(centerOfWrite(joint.run).note, 'on 3 of 3 old and 1 of 3 new voters');
+  assert.match(joint.said, /One of three new voters isn’t a majority, so x = 1 can’t/);
+});
+
+test('the phases of a change have captions and labels', () => {
+  const { run, said } = joint;
+  assert.match(said, /starts to change.*joint configuration is.*ends the joint.*voters are n4/s);
+  const labels = [...run.kinds.of('members')].map((seq) =>
+    [1, 4].map((node) => run.configurations.membership(node, seq)));
+  assert.deepEqual(labels, [['', 'learner'], ['leaving', 'joining'], ['not a member', '']]);
+});
+
+test('learners don’t count', async () => {
+  const { run, said } = await play('membership/learners_do_not_count');
+  assert.equal(centerOfWrite(run).note, 'on 1 of 3 voters’ disks, 2 needed');
+  assert.match(said, /Only one of three voters still runs, so nothing can be committed/);
+  assert.doesNotMatch(said, /of (5|five)/);
+});
+
+test('a leader that retires hasn’t lost its majority', async () => {
+  const { said } = await play('membership/a_leader_removes_itself');
+  assert.match(said, /n1 removes itself.*no longer a voter.*n1 told it to take over/s);
+  assert.doesNotMatch(said.split('removes itself')[1], /no longer hears|hasn’t heard/);
+});
+
+test('a transfer lasts until the leader steps down or gives up', async () => {
+  for (const [name, to, end] of [['a_transfer_needs_no_timeout', 2, /n1 steps down for n2/],
+    ['a_failed_transfer_ends_in_time', 3, /n1 gives up the transfer/]]) {
+    const { run, said } = await play(`transfer/${name}`);
+    assert.equal(run.leadership.transfer(1, run.kinds.of('transferring')[0]).to, to);
+    assert.equal(run.leadership.transfer(1, run.last), undefined);
+    assert.match(said, end);
+  }
+});
+
+test('a lease ends by itself', async () => {
+  const { run, said } = await play('reads/a_lease_read_needs_no_message');
+  assert.match(said, /n1 answers a read without asking the others/);
+  assert.match(describeServer(run, 1, run.kinds.of('read_served')[0]), /has a lease/);
+  assert.doesNotMatch(describeServer(run, 1, electionsOf(run)[1]), /lease/);
+});
+
+test('an overloaded leader says why it refuses', async () => {
+  assert.match((await play('replication/an_overloaded_leader_says_so')).said, /n1 is overloaded/);
+});
+
+test('an entry that opens a session is neither a write nor a retry', async () => {
+  const { run, said } = await play('clients/an_expired_session_executes_nothing');
+  assert.equal(run.entry(1, 2, run.last).kind, 'session');
+  assert.match(said, /session is open.* = a is committed.*c1’s session has expired/s);
+  assert.doesNotMatch(said, /second time/);
+});
+
+test('Investigate counts in the configuration of the server', async (t) => {
+  const chromium = await browser();
+  t.after(() => chromium.close());
+  const file = pageAround(joint.bytes, 'membership');
+  const election = electionsOf(joint.run)[1];
+  for (const [hash, words] of [
+    [`e=${election}&tab=event`, /Votes: . of 3 old and . of 3 new, a majority is 2 old and 2 new/],
+    [`e=${election}&tab=node`, /Configuration, joint.*n1 n2 n3 -> n4 n5 n6/],
+    [`e=${joint.run.kinds.of('result').at(-1)}&tab=event`, /not a voter.* of 3 voters had it/],
+  ]) {
+    const { page, problems, close } = await open(chromium, file, { hash });
+    assert.match((await page.locator('[role=tabpanel]').allTextContents()).join(), words);
+    assert.deepEqual(problems.errors, []);
+    await close();
+  }
+});
