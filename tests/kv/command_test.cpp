@@ -25,7 +25,8 @@ Worded arbitrary_command() {
     made.expected = *rc::gen::arbitrary<std::string>();
     made.command.op = OperationId{*rc::gen::arbitrary<std::uint64_t>()};
     made.command.client = client(*rc::gen::inRange<std::uint32_t>(1, max_clients + 1));
-    made.command.sequence = *rc::gen::arbitrary<std::uint64_t>();
+    made.command.sequence = *rc::gen::arbitrary<std::uint32_t>();
+    made.command.session = *rc::gen::arbitrary<std::uint32_t>();
     made.command.attempt = *rc::gen::arbitrary<std::uint32_t>();
     made.command.kind =
         *rc::gen::element(OperationKind::get, OperationKind::put, OperationKind::remove,
@@ -71,6 +72,7 @@ RC_GTEST_PROP(CommandCodec, DecodesAnEncodedCommand, ()) {
     RC_ASSERT(read->op == made.command.op);
     RC_ASSERT(read->client == made.command.client);
     RC_ASSERT(read->sequence == made.command.sequence);
+    RC_ASSERT(read->session == made.command.session);
     RC_ASSERT(read->attempt == made.command.attempt);
     RC_ASSERT(read->kind == made.command.kind);
     RC_ASSERT(read->key == made.key);
@@ -162,7 +164,7 @@ TEST(CommandCodec, RejectsUnknownKindsStatusesAndOutcomes) {
     EXPECT_FALSE(decode_command(bytes).has_value());
 
     Reply reply;
-    reply.status = static_cast<ReplyStatus>(2);
+    reply.status = static_cast<ReplyStatus>(5);
     EXPECT_FALSE(decode_reply(encoded(reply)).has_value());
     reply.status = ReplyStatus::done;
     EXPECT_TRUE(decode_reply(encoded(reply)).has_value());

@@ -30,6 +30,7 @@ class OperationTrackerTest : public ::testing::Test {
     std::optional<std::uint64_t> apply(std::uint64_t index, std::uint64_t number,
                                        std::uint64_t sequence,
                                        Store::Taken taken = Store::Taken::executed) {
+        if (!operations.history().find(op(number))) invoke(number, Request::put("x", "1"));
         Command command;
         command.op = op(number);
         command.client = client(1);

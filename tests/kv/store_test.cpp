@@ -192,5 +192,21 @@ TEST_F(StoreTest, TheHashForgetsDeletedValues) {
     EXPECT_EQ(store.hash(), by_detour);
 }
 
+TEST(Sessions, ExpireAtTheSameIndexAfterASnapshot) {
+    Store store(3);
+    Command append{{1}, client(1), 1, 1, OperationKind::append, "x", "a", ""};
+    EXPECT_EQ(store.apply(append, 5, 1).taken, Store::Taken::opened);
+    EXPECT_EQ(store.apply(append, 6, 1).index, 5U);  // a copy gets the same session
+    append.session = 5;
+    EXPECT_EQ(store.apply(append, 7, 1).taken, Store::Taken::executed);
+    Store restored = Store::restore(store.snapshot(), 3).value();
+    for (Store* each : {&store, &restored}) {
+        EXPECT_EQ(each->apply(append, 10, 1).taken, Store::Taken::duplicate);
+        EXPECT_EQ(each->apply(append, 14, 1).taken, Store::Taken::expired);
+        EXPECT_EQ(each->read("x"), "a");
+    }
+    EXPECT_EQ(restored.hash(), store.hash());
+}
+
 }  // namespace
 }  // namespace whitewater::kv

@@ -152,6 +152,15 @@ TEST(Disk, FilesAreIndependent) {
     EXPECT_TRUE(disk.read(200).empty());
 }
 
+TEST(FileImage, DoesNotBringBackWhatWasCutAtEitherEnd) {
+    FileImage image;
+    image.write(0, Bytes(10'000, 7));
+    image.discard_before(4'095);
+    image.truncate(4'097);
+    image.write(4'099, Bytes{1});
+    EXPECT_EQ(image.bytes(), (Bytes{7, 7, 0, 0, 1}));
+}
+
 }  // namespace
 
 }  // namespace whitewater::sim

@@ -79,8 +79,7 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
     const std::size_t before = files.size();
     for (const std::string& name : names)
         if (name == chosen || name.starts_with(folder) || chosen == "all")
-            files.push_back(
-                {"@" + name, (library / name).string().append(extension), name != chosen});
+            files.push_back({"@" + name, (library / name).string().append(extension)});
     if (files.size() > before) return "";
     return "there is no such scenario" + hint_for(chosen, names);
 }
@@ -95,7 +94,7 @@ std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& fi
     const Words names = names_in(path);
     for (const std::string& name : names) {
         const std::string file = (fs::path(path) / name).string().append(extension);
-        files.push_back({file, file, true});
+        files.push_back({file, file});
     }
     return names.empty() ? "no file in this folder ends in .scenario" : "";
 }

@@ -17,9 +17,8 @@ inline constexpr std::string_view about_names =
     "@election/a_leader_emerges. @election is that whole folder, and @all is everything.\n";
 
 struct ScenarioFile {
-    std::string name;               // for output: the path as given, or a name that starts with @
-    std::string path;               // where the file is
-    bool is_from_a_folder = false;  // chosen by its folder or by @all, not by its own name
+    std::string name;  // for output: the path as given, or a name that starts with @
+    std::string path;  // where the file is
 };
 
 // Returns the files that the words of a command line stand for: the path of a file or a folder,

@@ -14,8 +14,6 @@ namespace whitewater::tools {
 Result<scenarios::Scenario> load_scenario(const ScenarioFile& file);
 
 // Returns the scenarios of `files` with the `settings` of --set applied, or all their errors.
-// Leaves out the scenarios from a folder of the library that need a feature which doesn't exist
-// yet, and says so on standard error.
 Result<std::vector<scenarios::Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
                                                         const Words& settings);
 
