@@ -9,7 +9,7 @@ namespace whitewater::kv {
 
 namespace {
 
-// No run has the memory for 2^32 entries.
+// No run has the memory for 2^32 entries. Terms and events are only displayed.
 std::uint32_t small(std::uint64_t number) {
     return static_cast<std::uint32_t>(number);
 }
@@ -70,7 +70,7 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
     const std::size_t operation = history_.index_of(task.op);
     services_[operation].index = small(result.index);
     services_[operation].term = small(result.term);
-    services_[operation].answer = event;
+    services_[operation].answer = small(event);
     if (result.term != 0) return real_time_order_.answered_from_log(operation, result.index, now);
     reads_.push_back({small(result.index), small(operation)});
     real_time_order_.answered_without_log_entry(operation, result.index, now);
@@ -82,7 +82,8 @@ sim::Seq OperationTracker::answer_to(OperationId op) const {
 }
 
 void OperationTracker::proposed(raft::EntryId entry, OperationId op) {
-    proposals_.push_back({small(entry.index.value), history_.index_of(op), entry.term});
+    proposals_.push_back(
+        {small(entry.index.value), history_.index_of(op), small(entry.term.value)});
 }
 
 std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, const Command& command,
@@ -135,7 +136,7 @@ const std::vector<raft::EntryId>& OperationTracker::entries_writing(std::string_
                               request.kind == OperationKind::append ||
                               request.kind == OperationKind::cas;
         if (is_write && request.argument == value)
-            writes.entries.push_back({proposal.term, {proposal.index}});
+            writes.entries.push_back({{proposal.term}, {proposal.index}});
     }
     return writes.entries;
 }

@@ -76,11 +76,11 @@ class OperationTracker {
     struct Proposal {
         std::uint32_t index = 0;
         std::uint32_t operation = 0;
-        raft::Term term;
+        std::uint32_t term = 0;
     };
     // The operation's answer, and the last server that handled the operation.
     struct Service {
-        sim::Seq answer = 0;  // the event; 0: none yet
+        std::uint32_t answer = 0;  // the event; 0: none yet
         std::uint32_t index = 0;
         std::uint32_t term = 0;      // of the entry; 0 for a read without a log entry
         std::uint32_t believed = 0;  // the server's term

@@ -144,7 +144,7 @@ void Server::conclude(Effects& effects) const {
     effects.committed = raft_->commit();
     effects.durable = raft_->durable();
     effects.wants_snapshot = raft_->wants_snapshot();
-    effects.lease_end = raft_->lease_end();
+    if (settings_.reads == ReadMode::lease) effects.lease_end = raft_->lease_end();
     effects.deadline = raft_->deadline();
     if (raft_->role() != Role::leader) effects.election_due = effects.deadline;
 }

@@ -20,7 +20,7 @@ std::uint64_t RepeatCounter::count(const Key& key, Unknown unknown) {
     const std::uint64_t place = key.major + key.minor;
     Slot& slot = ring_[place % ring_size];
     // Keys mostly count up, so the next slot is needed soon and is probably not in the cache.
-    __builtin_prefetch(&ring_[(place + 1) % ring_size], 1);
+    __builtin_prefetch(&ring_[(place + 1) % ring_size].forgotten.minor, 1);  // its far end
     if (slot.uses > 0 && slot.key == key) return slot.uses++;
 
     const bool is_new = unknown == Unknown::is_new || slot.uses == 0 || key > slot.forgotten;

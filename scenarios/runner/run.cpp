@@ -265,8 +265,12 @@ class Run {
 
     void judge_history() {
         const linearizability::History& history = cluster_.operations().history();
-        const linearizability::Verdict verdict =
-            linearizability::check(history, cluster_.operations().commit_order(), options_.budget);
+        // Unlike check(), this doesn't copy the order.
+        if (!verify_order(history, cluster_.operations().commit_order())) {
+            result_.figures.linearizability = name_of(linearizability::Path::witness);
+            return;
+        }
+        const linearizability::Verdict verdict = linearizability::check(history, options_.budget);
         result_.figures.linearizability = linearizability::name_of(verdict.path);
         if (verdict.judgement == linearizability::Judgement::not_linearizable) {
             add_not_linearizable(*verdict.violation);
