@@ -37,7 +37,7 @@ void OperationTracker::invoked(NodeId client, const Task& task, Time now) {
 
 void OperationTracker::served(OperationId op, NodeId by, raft::Role role, raft::Term term) {
     const std::size_t operation = history_.index_of(op);
-    if (operation == history_.nowhere) return;
+    if (operation == linearizability::History::nowhere) return;
     Service& service = services_[operation];
     service.by = static_cast<std::uint8_t>(by.value);
     service.role = role;
@@ -91,7 +91,8 @@ std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, cons
     if (entry.index <= frontier_) return std::nullopt;
     frontier_ = entry.index;
     const std::uint32_t operation = history_.index_of(command.op);
-    if (taken != Store::Taken::executed || operation == history_.nowhere) return std::nullopt;
+    if (taken != Store::Taken::executed || operation == linearizability::History::nowhere)
+        return std::nullopt;
     const std::size_t slot = command.client.value - 65;
     if (slot >= sequences_.size()) sequences_.resize(slot + 1);
     // Only an operation with an old sequence number can have been executed before.
@@ -129,7 +130,7 @@ const std::vector<raft::EntryId>& OperationTracker::entries_writing(std::string_
     Writes& writes = found->second;
     for (; writes.examined < proposals_.size(); ++writes.examined) {
         const Proposal& proposal = proposals_[writes.examined];
-        if (proposal.operation == history_.nowhere) continue;
+        if (proposal.operation == linearizability::History::nowhere) continue;
         const linearizability::RequestView& request =
             history_.operations()[proposal.operation].request;
         const bool is_write = request.kind == OperationKind::put ||

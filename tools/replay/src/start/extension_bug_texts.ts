@@ -48,13 +48,13 @@ export const extensionBugTexts = {
     text: 'An earlier leader may have begun another change. The two majorities need not ' +
       'overlap.',
     chip: 'new leaders change members too early',
-    sources: 'the dissertation on Raft, until 2015', time: 815_000,
+    sources: 'the dissertation on Raft, until 2015', time: 816_000,
   },
   two_conf_in_flight: {
     title: 'Begin a change before the last is committed', consequence: 'two majorities',
     text: 'A leader that is cut off can shrink the cluster until it is a majority.',
     chip: 'changes overlap',
-    sources: 'hashicorp/raft (#84)', time: 250_000,
+    sources: 'hashicorp/raft (#84), Redpanda (#17675), and etcd (bd3c759)', time: 250_000,
   },
   leave_joint_early: {
     title: 'Leave a joint configuration too early', consequence: 'two majorities',
@@ -66,7 +66,7 @@ export const extensionBugTexts = {
     title: 'Switch all voters at once', consequence: 'two majorities',
     text: 'Servers switch at different times, so old and new ones can each elect a leader.',
     chip: 'no joint configuration',
-    sources: 'the dissertation, as a warning (Figure 4.2)', time: 169_000,
+    sources: 'the dissertation, as a warning (Figure 4.2)', time: 170_000,
   },
   joint_single_majority: {
     title: 'Elect a leader with only the new voters', consequence: 'two leaders',
@@ -78,25 +78,25 @@ export const extensionBugTexts = {
     title: 'Count old and new voters together', consequence: 'commit without a majority',
     text: 'A majority of all can be a minority of the old voters.',
     chip: 'old and new voters count together',
-    sources: 'CCF (#3837)', time: 211_000,
+    sources: 'CCF (#3837)', time: 212_000,
   },
   learner_counted: {
     title: 'Count learners', consequence: 'commit without a majority',
     text: 'The voters can elect a leader that lacks the entry.',
     chip: 'learners count',
-    sources: 'hashicorp/raft (#308)', time: 109_000,
+    sources: 'hashicorp/raft (#308) and NuRaft (1a76f48)', time: 110_000,
   },
   removed_leader_counts_itself: {
     title: 'Count a leader that removes itself', consequence: 'commit without a majority',
     text: 'Its copy leaves with it.',
     chip: 'removed leaders count',
-    sources: 'the dissertation, as a warning (§4.2.2)', time: 205_000,
+    sources: 'the dissertation, as a warning (§4.2.2); compare CCF (#5919)', time: 206_000,
   },
   no_conf_rollback: {
     title: 'Keep a configuration that was overwritten', consequence: 'wrong members',
     text: 'The server counts other voters than everybody else.',
     chip: 'changes aren’t rolled back',
-    sources: 'canonical/raft (#250)', time: 606_000,
+    sources: 'canonical/raft (#250) and rafter (#34)', time: 607_000,
   },
   snapshot_without_config: {
     title: 'Lose the members in the second snapshot', consequence: 'wrong members',
@@ -114,13 +114,13 @@ export const extensionBugTexts = {
     title: 'Count a lease from the answers', consequence: 'two leaders serve reads',
     text: 'The followers began to count when they got the heartbeat.',
     chip: 'leases begin too late',
-    sources: 'sofa-jraft (PR 34)', time: 1_188_000,
+    sources: 'sofa-jraft (PR 34) and TiKV (#9728)', time: 1_188_000,
   },
   lease_clock_drift: {
     title: 'Trust that all clocks agree', consequence: 'two leaders serve reads',
     text: 'A slow clock stretches the lease.',
     chip: 'leases ignore drift',
-    sources: 'TiKV (#964)', time: 929_000,
+    sources: 'TiKV (#964) and hashicorp/raft (#108)', time: 930_000,
   },
   lease_survives_transfer: {
     title: 'Keep a lease during a transfer', consequence: 'two leaders serve reads',
@@ -132,19 +132,19 @@ export const extensionBugTexts = {
     title: 'Vote during a lease', consequence: 'two leaders serve reads',
     text: 'The old leader relies on the silence of its followers.',
     chip: 'followers ignore leases',
-    sources: 'etcd (#8450)', time: 1_059_000,
+    sources: 'etcd (#8450) and raft-rs (#140)', time: 1_059_000,
   },
   learner_in_read_quorum: {
     title: 'Let learners confirm a leader', consequence: 'stale read',
     text: 'They don’t know whom the voters have elected.',
     chip: 'learners confirm reads',
-    sources: 'hashicorp/raft (#308)', time: 1_422_000,
+    sources: 'hashicorp/raft (#308) and MicroRaft (c768342)', time: 1_423_000,
   },
   readindex_ctx_reuse: {
     title: 'Confirm a read with older answers', consequence: 'stale read',
     text: 'They only prove who led before the read arrived.',
     chip: 'old answers confirm new reads',
-    sources: 'etcd (#20418)', time: 1_158_000,
+    sources: 'etcd (#20418)', time: 1_159_000,
   },
   truncated_entries_resurrect: {
     title: 'Recover entries that were overwritten', consequence: 'lost entries',
@@ -156,7 +156,7 @@ export const extensionBugTexts = {
     title: 'Leave the age of sessions out of a snapshot', consequence: 'servers disagree',
     text: 'One server refuses a command that the others execute.',
     chip: 'snapshots age the sessions',
-    sources: 'LogCabin (445f383)', time: 598_000,
+    sources: 'LogCabin (445f383)', time: 599_000,
   },
   expired_session_revived: {
     title: 'Reopen an expired session', consequence: 'executed twice',
