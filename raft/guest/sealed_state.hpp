@@ -21,7 +21,7 @@ struct SealedState {
         for (const std::uint64_t word :
              {state.state_hash, configured.term.value, configured.index.value})
             Writer(facts).u64(word);
-        return Snapshot(log.id_at(state.applied), log.hash_at(state.applied), state.state, facts);
+        return {log.id_at(state.applied), log.hash_at(state.applied), state.state, facts};
     }
 
     // Throws ConsensusFailure unless these are the bytes for `index`.
