@@ -125,7 +125,7 @@ class AppendedTexts {
 
     // Describes the appends of a chain that begins with the key's initial value.
     std::string appends_text() const {
-        const std::string first = describe(*chain_[1]);
+        std::string first = describe(*chain_[1]);
         if (chain_.size() == 2) return first;
         return fmt::format("{} and {} more after it", first, chain_.size() - 2);
     }

@@ -183,6 +183,7 @@ class Narrowing {
     static std::vector<std::uint32_t> operations_of(const std::vector<Item>& items,
                                                     const KeyHistory& key) {
         std::vector<std::uint32_t> operations;
+        operations.reserve(items.size());
         for (const Item item : items) operations.push_back(key.items[item].operation);
         return operations;
     }
