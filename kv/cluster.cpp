@@ -42,7 +42,7 @@ Cluster::Cluster(const ClusterSettings& settings)
       client_of_(max_addresses, nullptr),
       safety_(configuration().voters(), configuration().learners()),
       world_(complete(settings.world, settings.seed)),
-      emitter_(world_) {
+      emitter_(world_.timeline()) {
     safety_.findings().ignore(settings.known);
     world_.recorder().attach(settings.trace);
     settings_.client.seed = settings.seed;
@@ -101,6 +101,8 @@ void Cluster::step() {
 // -- Reports of servers ---------------------------------------------------------------------------
 
 void Cluster::on_observation(const raft::Observation& said) {
+    if (!leases_.empty() && said.kind == raft::ObservationKind::commit_advanced)
+        report_moved_leases();
     ++changes_;
     const sim::Seq event = emitter_.emit(said);
     ServerView& view = views_[said.node];
@@ -116,7 +118,7 @@ void Cluster::on_observation(const raft::Observation& said) {
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
     }
-    if (membership_.follow(said, view)) members_changed();
+    if (Membership::cares_about(said.kind) && membership_.follow(said, view)) members_changed();
     safety_.observe(said, world_.now(), event);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
 }

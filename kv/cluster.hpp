@@ -158,6 +158,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     };
 
     void report_lease(NodeId node, Time end);
+    void report_moved_leases();
     void members_changed();
     void add_server(NodeId id);
     void add_client(NodeId id);

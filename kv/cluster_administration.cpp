@@ -33,18 +33,23 @@ void Cluster::members_changed() {
     if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
 }
 
-// The checkers need true times. Those of the other leases may have moved, if a clock has changed.
 void Cluster::on_lease(NodeId node, std::optional<LocalTime> end) {
     leases_.erase(node);
     if (!end) return report_lease(node, {});
-    for (auto& [other, lease] : leases_) {
-        const Time true_end = world_.true_time(other, lease.end);
-        if (true_end == std::max(lease.reported, world_.now())) continue;
-        lease.reported = true_end;
-        report_lease(other, true_end);
-    }
+    report_moved_leases();
     leases_[node] = {*end, world_.true_time(node, *end)};
     report_lease(node, leases_[node].reported);
+}
+
+// The checkers need true times, and those move when a clock changes. Call this before each event
+// that the checkers compare with the leases.
+void Cluster::report_moved_leases() {
+    for (auto& [holder, lease] : leases_) {
+        const Time true_end = world_.true_time(holder, lease.end);
+        if (true_end == std::max(lease.reported, world_.now())) continue;
+        lease.reported = true_end;
+        report_lease(holder, true_end);
+    }
 }
 
 void Cluster::report_lease(NodeId node, Time end) {

@@ -34,7 +34,7 @@ void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& ap
     last = committed = end;
 }
 
-void ServerViews::follow(const Observation& said) {
+[[gnu::flatten]] void ServerViews::follow(const Observation& said) {
     if (said.kind == ObservationKind::applied && said.entry.index > applied_.last().index)
         applied_.extend(said.entry.term, said.entry.index);
     views_[said.node.value].follow(said, applied_);

@@ -12,8 +12,8 @@ using raft::ObservationKind;
 
 sim::Record TraceEmitter::record(TraceKind kind, NodeId node) const {
     sim::Record record;
-    record.time = world_.now();
-    record.cause = world_.current_cause();
+    record.time = timeline_.now;
+    record.cause = timeline_.cause;
     record.kind = static_cast<sim::Kind>(kind);
     record.node = node;
     return record;
@@ -31,7 +31,8 @@ std::uint64_t field_b(const Observation& said) {
 
 }  // namespace
 
-sim::Seq TraceEmitter::emit(const Observation& said) {
+// This is the most frequent event. Inlining lets the compiler skip its empty fields.
+[[gnu::flatten]] sim::Seq TraceEmitter::emit(const Observation& said) {
     sim::Record event = record(trace_kind(said.kind), said.node);
     event.peer = said.peer;
     event.term = is_about_entry(said.kind) ? said.entry.term.value : said.term.value;
@@ -40,12 +41,12 @@ sim::Seq TraceEmitter::emit(const Observation& said) {
     event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
                                                              : said.detail;
     if (said.kind == ObservationKind::configured) [[unlikely]]
-        return world_.recorder().record(std::move(event), describe(said.configuration));
-    return world_.recorder().record(std::move(event));
+        return timeline_.recorder.record(std::move(event), describe(said.configuration));
+    return timeline_.recorder.record(std::move(event));
 }
 
 void TraceEmitter::emit_change(NodeId node, const ServerState& before, const ServerState& after) {
-    sim::Recorder& recorder = world_.recorder();
+    sim::Recorder& recorder = timeline_.recorder;
     const auto fact = [&recorder, node](Field field, std::uint64_t was, std::uint64_t is) {
         recorder.fact(node, static_cast<std::uint8_t>(field), was, is);
     };
@@ -71,7 +72,7 @@ sim::Seq TraceEmitter::emit_invoke(NodeId client, const Task& task) {
     event.label = static_cast<std::uint8_t>(task.request.kind);
     words_.clear();
     append_words(task.request, words_);
-    return world_.recorder().record(std::move(event), words_);
+    return timeline_.recorder.record(std::move(event), words_);
 }
 
 sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const OperationResult& result) {
@@ -83,16 +84,16 @@ sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const Operat
     event.label = static_cast<std::uint8_t>(word_for(task.request.kind, result));
     const bool has_value =
         result.ending == OperationResult::Ending::answered && result.response.value.has_value();
-    return world_.recorder().record(std::move(event), has_value
-                                                          ? std::string_view(*result.response.value)
-                                                          : std::string_view());
+    return timeline_.recorder.record(
+        std::move(event),
+        has_value ? std::string_view(*result.response.value) : std::string_view());
 }
 
 sim::Seq TraceEmitter::emit_read(NodeId node, OperationId op, raft::Index applied) {
     sim::Record event = record(TraceKind::read_served, node);
     event.op = op;
     event.a = applied.value;
-    return world_.recorder().record(std::move(event));
+    return timeline_.recorder.record(std::move(event));
 }
 
 sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId entry) {
@@ -100,30 +101,30 @@ sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId 
     event.op = op;
     event.term = entry.term.value;
     event.a = entry.index.value;
-    return world_.recorder().record(std::move(event));
+    return timeline_.recorder.record(std::move(event));
 }
 
 sim::Seq TraceEmitter::emit_step(std::string_view text, int line) {
-    return world_.recorder().record_from_line(record(TraceKind::step, nobody), text, line);
+    return timeline_.recorder.record_from_line(record(TraceKind::step, nobody), text, line);
 }
 
 sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
     sim::Record event = record(TraceKind::members, nobody);
     event.term = committed.id.term.value;
     event.a = committed.id.index.value;
-    return world_.recorder().record(std::move(event), describe(committed.configuration));
+    return timeline_.recorder.record(std::move(event), describe(committed.configuration));
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text) {
-    return world_.recorder().record(record(TraceKind::requested, nobody), text);
+    return timeline_.recorder.record(record(TraceKind::requested, nobody), text);
 }
 
 sim::Seq TraceEmitter::emit_converged() {
-    return world_.recorder().record(record(TraceKind::converged, nobody));
+    return timeline_.recorder.record(record(TraceKind::converged, nobody));
 }
 
 sim::Seq TraceEmitter::emit_violation(std::string_view text) {
-    return world_.recorder().record(record(TraceKind::violation, nobody), text);
+    return timeline_.recorder.record(record(TraceKind::violation, nobody), text);
 }
 
 }  // namespace whitewater::kv

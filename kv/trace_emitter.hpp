@@ -8,14 +8,14 @@
 #include "kv/trace_schema.hpp"
 #include "raft/configuration_log.hpp"
 #include "raft/observation.hpp"
-#include "sim/world.hpp"
+#include "sim/trace.hpp"
 
 namespace whitewater::kv {
 
 class TraceEmitter {
   public:
-    // `world` must outlive the emitter.
-    explicit TraceEmitter(sim::World& world) : world_(world) {}
+    // `timeline` must outlive the emitter.
+    explicit TraceEmitter(sim::Timeline& timeline) : timeline_(timeline) {}
 
     // Records an observation completely, so that judge_offline() finds the same violations as the
     // live run. All emit functions return the number of the event.
@@ -38,7 +38,7 @@ class TraceEmitter {
   private:
     sim::Record record(TraceKind kind, NodeId node) const;
 
-    sim::World& world_;
+    sim::Timeline& timeline_;
     std::string words_;  // of the latest request
 };
 

@@ -41,12 +41,38 @@ struct DiskFault {
     MachineFault fault;
 };
 
-struct Host {
-    // Takes a machine because only the world can construct one.
-    Host(Machine new_machine, World::Program new_program, Disk new_disk)
-        : machine(new_machine), program(std::move(new_program)), disk(std::move(new_disk)) {}
+// Passes the calls of a process on to the world.
+class SimulatedMachine final : public Machine {
+  public:
+    SimulatedMachine(World& world, NodeId id) : world_(world), id_(id) {}
 
-    Machine machine;
+    NodeId id() const override { return id_; }
+    std::uint64_t incarnation() const override;
+    LocalTime now() const override;
+    void set_timer(LocalTime deadline) override;
+    Seq send(NodeId to, const MessageLabel& label, ByteView bytes) override;
+    WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes) override;
+    void sync(std::uint8_t file, Ticket ticket) override;
+    void discard(std::uint8_t file, std::uint64_t before) override;
+    std::uint64_t discarded(std::uint8_t file) const override;
+    void truncate(std::uint8_t file, std::uint64_t size) override;
+    Bytes read(std::uint8_t file) const override;
+    void halt() override;
+    Seq record(Record record, std::string_view text) override;
+    bool is_dying() const override;
+
+  private:
+    World& world_;
+    NodeId id_;
+};
+
+struct Host {
+    Host(SimulatedMachine new_machine, World::Program new_program, Disk new_disk)
+        : machine(std::move(new_machine)),
+          program(std::move(new_program)),
+          disk(std::move(new_disk)) {}
+
+    SimulatedMachine machine;
     World::Program program;
     std::unique_ptr<Process> process;  // null while down
     std::uint64_t incarnation = 0;

@@ -41,7 +41,8 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
 
 // -- I/O ----------------------------------------------------------------------------------------
 
-Seq World::State::send(Host& host, NodeId to, const MessageLabel& label, ByteView bytes) {
+[[gnu::flatten]] Seq World::State::send(Host& host, NodeId to, const MessageLabel& label,
+                                        ByteView bytes) {
     const NodeId from = host.machine.id();
     const Seq sent = record({.kind = Kind::send,
                              .label = label.kind,
@@ -81,8 +82,8 @@ Seq World::State::send(Host& host, NodeId to, const MessageLabel& label, ByteVie
     return sent;
 }
 
-WriteResult World::State::write(Host& host, std::uint8_t file, std::uint64_t offset,
-                                ByteView bytes) {
+[[gnu::flatten]] WriteResult World::State::write(Host& host, std::uint8_t file,
+                                                 std::uint64_t offset, ByteView bytes) {
     const std::optional<std::size_t> fails_after =
         host.disk_faults.empty() ? std::nullopt : fail_write(host, file, offset, bytes.size());
     if (fails_after == 0U) return WriteResult::failed;
@@ -96,7 +97,7 @@ WriteResult World::State::write(Host& host, std::uint8_t file, std::uint64_t off
     return fails_after ? WriteResult::failed : WriteResult::written;
 }
 
-void World::State::begin_sync(Host& host, std::uint8_t file, Ticket ticket) {
+[[gnu::flatten]] void World::State::begin_sync(Host& host, std::uint8_t file, Ticket ticket) {
     const NodeId id = host.machine.id();
     const Duration slower_by = slow_down_sync(host);
     const Disk::Sync extent = host.disk.begin_sync(file, now, slower_by);
@@ -122,24 +123,20 @@ void World::State::set_timer(Host& host, LocalTime deadline) {
 
 // -- The interface for programs -------------------------------------------------------------------
 
-NodeId Machine::id() const {
-    return id_;
-}
-
-std::uint64_t Machine::incarnation() const {
+std::uint64_t SimulatedMachine::incarnation() const {
     return world_.state_->host(id_).incarnation;
 }
 
-LocalTime Machine::now() const {
+LocalTime SimulatedMachine::now() const {
     return world_.local_time(id_);
 }
 
-void Machine::set_timer(LocalTime deadline) {
+void SimulatedMachine::set_timer(LocalTime deadline) {
     Host& host = world_.state_->host(id_);
     if (host.is_up) world_.state_->set_timer(host, deadline);
 }
 
-Seq Machine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
+Seq SimulatedMachine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
     CHECK(to != id_, "{} sends to itself", name_of(id_));
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
@@ -148,7 +145,7 @@ Seq Machine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
     return sent;
 }
 
-WriteResult Machine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
+WriteResult SimulatedMachine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     WriteResult result = WriteResult::failed;
@@ -156,43 +153,43 @@ WriteResult Machine::write(std::uint8_t file, std::uint64_t offset, ByteView byt
     return result;
 }
 
-void Machine::sync(std::uint8_t file, Ticket ticket) {
+void SimulatedMachine::sync(std::uint8_t file, Ticket ticket) {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     s.perform(host, CrashAt::IoAction::sync, [&] { s.begin_sync(host, file, ticket); });
 }
 
-void Machine::discard(std::uint8_t file, std::uint64_t before) {
+void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     s.perform(host, CrashAt::IoAction::write, [&] { host.disk.discard(file, before); });
 }
 
-void Machine::truncate(std::uint8_t file, std::uint64_t size) {
+void SimulatedMachine::truncate(std::uint8_t file, std::uint64_t size) {
     world_.state_->host(id_).disk.truncate(file, size);
 }
 
-std::uint64_t Machine::discarded(std::uint8_t file) const {
+std::uint64_t SimulatedMachine::discarded(std::uint8_t file) const {
     return world_.state_->host(id_).disk.begin(file);
 }
 
-Bytes Machine::read(std::uint8_t file) const {
+Bytes SimulatedMachine::read(std::uint8_t file) const {
     return world_.state_->host(id_).disk.read(file);
 }
 
-void Machine::halt() {
+void SimulatedMachine::halt() {
     Host& host = world_.state_->host(id_);
     if (host.is_up) world_.state_->halt(host);
 }
 
-Seq Machine::record(Record record, std::string_view text) {
+Seq SimulatedMachine::record(Record record, std::string_view text) {
     World::State& s = *world_.state_;
     if (!s.host(id_).is_up) return 0;
     record.node = id_;
     return s.record(std::move(record), text);
 }
 
-bool Machine::is_dying() const {
+bool SimulatedMachine::is_dying() const {
     return !world_.state_->host(id_).is_up;
 }
 

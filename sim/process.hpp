@@ -1,4 +1,4 @@
-// The interface between a program and the simulated machine that it runs on.
+// The interface between a program and the machine that it runs on, simulated or real.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,6 @@
 #include "sim/trace.hpp"
 
 namespace whitewater::sim {
-
-class World;
 
 // Names a sync in progress. The process chooses it and gets it back when the sync ends.
 using Ticket = std::uint64_t;
@@ -47,54 +45,50 @@ class Process {
     virtual bool verifies_messages_from(NodeId) const { return false; }
 };
 
-// The machine that a process runs on. It exists as long as the world.
+// The machine that a process runs on. It outlives the process. The simulator has one implementation
+// (host.hpp), and the server on a real network has the other (tools/server/machine).
 class Machine {
   public:
-    NodeId id() const;
-    std::uint64_t incarnation() const;  // 1 after the first boot, then one more per restart
+    virtual ~Machine() = default;
+
+    virtual NodeId id() const = 0;
+    virtual std::uint64_t incarnation() const = 0;  // 1 at the first boot, one more per restart
 
     // Returns the time on this machine's clock, which may be wrong.
-    LocalTime now() const;
+    virtual LocalTime now() const = 0;
 
     // Sets the only timer, and replaces its deadline. LocalTime::never() disarms it. A deadline in
     // the past fires as soon as the current call returns.
-    void set_timer(LocalTime deadline);
+    virtual void set_timer(LocalTime deadline) = 0;
 
     // Sends a copy of the bytes. Returns the number of the trace event; 0 if the process crashed
     // before. REQUIRES: `to` is another machine.
-    Seq send(NodeId to, const MessageLabel& label, ByteView bytes);
+    virtual Seq send(NodeId to, const MessageLabel& label, ByteView bytes) = 0;
 
     // Writes to the page cache. The bytes are durable once a sync that began later has ended.
     // A failed write may have written its first bytes.
-    WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes);
+    virtual WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes) = 0;
     // Starts to make all earlier writes to the file durable. Process::synced reports the end.
-    void sync(std::uint8_t file, Ticket ticket);
+    virtual void sync(std::uint8_t file, Ticket ticket) = 0;
     // Frees the beginning of a file, as deleting old segments of a log does. Offsets stay the same.
     // This is durable at once, so it can overtake unsynced writes.
-    void discard(std::uint8_t file, std::uint64_t before);
-    std::uint64_t discarded(std::uint8_t file) const;
+    virtual void discard(std::uint8_t file, std::uint64_t before) = 0;
+    virtual std::uint64_t discarded(std::uint8_t file) const = 0;
     // Shortens a file and blocks until that is durable. Call it only at startup, before any write.
-    void truncate(std::uint8_t file, std::uint64_t size);
+    virtual void truncate(std::uint8_t file, std::uint64_t size) = 0;
     // Returns the rest of the file, including unsynced writes. Slow, so call it only at startup.
-    Bytes read(std::uint8_t file) const;
+    virtual Bytes read(std::uint8_t file) const = 0;
 
     // Stops the machine like a crash, because the program can't use its disk. If a write or sync
     // had failed, the machine restarts when the disk is repaired.
-    void halt();
+    virtual void halt() = 0;
 
     // Adds an event of the program to the trace. Fills in the node, the time, and the cause.
-    Seq record(Record record, std::string_view text = {});
+    virtual Seq record(Record record, std::string_view text) = 0;
 
     // Returns true if the process crashed during the current call ("crash n1 before write #3").
     // Its remaining actions in this call have no effect.
-    bool is_dying() const;
-
-  private:
-    friend class World;
-    Machine(World& world, NodeId id) : world_(world), id_(id) {}
-
-    World& world_;
-    NodeId id_;
+    virtual bool is_dying() const = 0;
 };
 
 }  // namespace whitewater::sim

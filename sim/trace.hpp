@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/base/hash.hpp"
@@ -124,6 +125,19 @@ class Recorder {
     Sink* sink_ = nullptr;
     Seq last_ = 0;
     std::uint64_t fingerprint_ = 0;
+};
+
+// A recorder, with the time and the cause of the events that happen now.
+struct Timeline {
+    Recorder recorder;
+    Time now;
+    Seq cause = 0;
+
+    Seq record(Record&& event, std::string_view text = {}) {
+        event.time = now;
+        event.cause = cause;
+        return recorder.record(std::move(event), text);
+    }
 };
 
 // The names of kinds, fields, and labels. A trace file includes its schema, so tools can read it

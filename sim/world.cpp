@@ -17,6 +17,10 @@ World::World(const WorldSettings& settings) : state_(std::make_unique<State>(*th
 
 World::~World() = default;
 
+Timeline& World::timeline() {
+    return *state_;
+}
+
 Recorder& World::recorder() {
     return state_->recorder;
 }
@@ -31,7 +35,7 @@ void World::add_machine(NodeId id, Program program, std::span<const Bytes> files
     State& s = *state_;
     CHECK(is_node(id) || is_client(id), "{} is no address", id.value);
     CHECK(!s.machines.contains(id), "{} is there already", name_of(id));
-    s.hosts[id.value] = std::make_unique<Host>(Machine(*this, id), std::move(program),
+    s.hosts[id.value] = std::make_unique<Host>(SimulatedMachine(*this, id), std::move(program),
                                                Disk(s.settings.seed, id, s.settings.disk));
     s.machines.insert(id);
     Host& host = *s.hosts[id.value];

@@ -79,6 +79,7 @@ class World {
     ~World();
     World(const World&) = delete;
 
+    Timeline& timeline();
     Recorder& recorder();
     Time now() const;
 
@@ -154,7 +155,7 @@ class World {
     std::uint64_t messages_sent(std::uint8_t kind, NodeId from, NodeId to) const;  // so far
 
   private:
-    friend class Machine;
+    friend class SimulatedMachine;
     struct State;
     std::unique_ptr<State> state_;
 };

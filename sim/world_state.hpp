@@ -55,7 +55,7 @@ struct ActiveFault {
     bool will_be_undone = false;  // the queue has an event for that
 };
 
-struct World::State {
+struct World::State : Timeline {
     State(World& its_world, const WorldSettings& its_settings);
 
     // -- Events (world_events.cpp) ----------------------------------------------------------------
@@ -148,16 +148,9 @@ struct World::State {
         const NodeSet known = machines & nodes;
         for (const NodeId id : known) action(*hosts[id.value]);
     }
-    // Records an event with the present time and cause.
-    Seq record(Record&& event, std::string_view text = {}) {
-        event.time = now;
-        event.cause = cause;
-        return recorder.record(std::move(event), text);
-    }
 
     World& world;
     WorldSettings settings;
-    Recorder recorder;
     EventQueue queue;
     Network network;
     Slab<Packet> packets;
@@ -167,8 +160,6 @@ struct World::State {
     std::array<std::unique_ptr<Host>, max_addresses> hosts;
     NodeSet machines;
 
-    Time now;
-    Seq cause = 0;  // of events that are recorded now
     std::uint64_t steps = 0;
     Host* running = nullptr;                        // the machine whose process is in a call
     std::vector<std::unique_ptr<Process>> crashed;  // processes to destroy

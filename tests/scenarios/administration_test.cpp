@@ -106,6 +106,15 @@ TEST(CorrectRaft, IsNotBlamedForWhatTheRunnerDoes) {
     }
 }
 
+TEST(Leases, LastLongerIfTheirClockSlowsDownAfterTheLastRenewal) {
+    const RunResult result = play(
+        "nodes 3\nclients 2\nraft reads lease drift-bound 0%\nawait converged within 5s\n"
+        "c1 put x 1 -> ok\nlet old = leader\nclock old drift -50%\nisolate old\n"
+        "await leader among all except old within 5s\nc1 put x 2 via leader -> ok\nwait 1s\n");
+    ASSERT_EQ(result.verdict, Verdict::safety);
+    EXPECT_EQ(result.findings.front().name, "exclusive_lease");
+}
+
 // The audit reports any byte that stays after the last record.
 TEST(Recovery, CutsATornRecord) {
     const std::string text =

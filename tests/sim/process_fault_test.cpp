@@ -234,7 +234,7 @@ TEST(CrashAt, ADyingProcessHasNoFurtherEffect) {
                     dying.push_back(machine.is_dying());
                     machine.set_timer(machine.now());
                     machine.write(0, 0, as_bytes("x"));
-                    EXPECT_EQ(machine.record({.kind = Kind::first_program_kind}), 0U);
+                    EXPECT_EQ(machine.record({.kind = Kind::first_program_kind}, ""), 0U);
                 }});
     harness.add(n2);
     harness.world().inject(

@@ -94,14 +94,14 @@ TEST(Causes, LeadFromADeliveryToTheBootThatArmedTheTimer) {
     harness.add(
         n1, {.start = [](Machine& machine) { machine.set_timer(machine.now() + milliseconds(10)); },
              .timer_fired = [](Machine& machine) { machine.send(n2, {}, {}); }});
-    harness.add(n2,
-                {.receive =
-                     [](Machine& machine, NodeId, std::string_view) {
-                         machine.write(0, 0, as_bytes("x"));
-                         machine.sync(0, 1);
-                     },
-                 .synced = [](Machine& machine, std::uint8_t, Ticket,
-                              SyncResult) { machine.record({.kind = Kind::first_program_kind}); }});
+    harness.add(
+        n2, {.receive =
+                 [](Machine& machine, NodeId, std::string_view) {
+                     machine.write(0, 0, as_bytes("x"));
+                     machine.sync(0, 1);
+                 },
+             .synced = [](Machine& machine, std::uint8_t, Ticket,
+                          SyncResult) { machine.record({.kind = Kind::first_program_kind}, ""); }});
     harness.run_until(time_at(seconds(1)));
     EXPECT_EQ(chain_of_last(harness, Kind::first_program_kind),
               "program < sync_done < sync_begun < deliver < send < timer_fired < boot");
