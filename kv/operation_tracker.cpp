@@ -39,6 +39,7 @@ void OperationTracker::served(OperationId op, NodeId by, raft::Role role, raft::
     const std::size_t operation = history_.index_of(op);
     if (operation == linearizability::History::nowhere) return;
     Service& service = services_[operation];
+    if (service.answer != 0) return;  // a late attempt, whose answer nobody waits for
     service.by = static_cast<std::uint8_t>(by.value);
     service.role = role;
     service.believed = small(term.value);
@@ -52,6 +53,8 @@ std::string OperationTracker::service_details(OperationId op) const {
     if (service.index != 0) details = fmt::format("index {}", service.index);
     if (service.term != 0) details += fmt::format(" of term {}", service.term);
     if (service.by == 0) return details;
+    if (service.believed == 0)
+        return fmt::format("{}, served by {}", details, name_of(node(service.by)));
     return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
                        details.empty() ? "" : ", ", name_of(node(service.by)),
                        raft::name_of(service.role), service.believed);
@@ -68,6 +71,9 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
     ++answered_;
     history_.complete(task.op, result.response, now);
     const std::size_t operation = history_.index_of(task.op);
+    if (result.by != nobody && services_[operation].by != 0 &&
+        services_[operation].by != result.by.value)
+        services_[operation] = {.by = static_cast<std::uint8_t>(result.by.value)};
     services_[operation].index = small(result.index);
     services_[operation].term = small(result.term);
     services_[operation].answer = small(event);

@@ -78,12 +78,12 @@ class OperationTracker {
         std::uint32_t operation = 0;
         std::uint32_t term = 0;
     };
-    // The operation's answer, and the last server that handled the operation.
+    // The operation's answer, and the server that gave it or, until then, handled it last.
     struct Service {
         std::uint32_t answer = 0;  // the event; 0: none yet
         std::uint32_t index = 0;
         std::uint32_t term = 0;      // of the entry; 0 for a read without a log entry
-        std::uint32_t believed = 0;  // the server's term
+        std::uint32_t believed = 0;  // the server's term; 0: unknown
         std::uint8_t by = 0;
         raft::Role role{};
     };

@@ -38,9 +38,14 @@ void TraceIndex::add(const Record& each) {
     const auto known = call_of_.find(each.op);
     if (known == call_of_.end()) return;
     Call& call = calls_[known->second];
-    if (is(each.seq, TraceKind::result)) call.result = each.seq;
+    if (is(each.seq, TraceKind::result)) {
+        call.result = each.seq;
+        // Only the server that answered has read what the client saw.
+        if (each.peer != nobody)
+            std::erase_if(call.reads, [&](sim::Seq read) { return event(read).node != each.peer; });
+    }
     if (is(each.seq, TraceKind::proposed)) call.proposals.push_back(each.seq);
-    if (is(each.seq, TraceKind::read_served)) call.reads.push_back(each.seq);
+    if (is(each.seq, TraceKind::read_served) && call.result == 0) call.reads.push_back(each.seq);
 }
 
 // A restarted server reports the length of its log (`recovered`), then its snapshot, if any, and
