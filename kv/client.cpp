@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/transactions/requests.hpp"
 #include "raft/consensus.hpp"
 #include "sim/base/check.hpp"
 
@@ -30,7 +31,7 @@ std::string describe(OperationKind kind, const OperationResult& result) {
 }
 
 Client::Client(sim::Machine& machine, ClientListener& listener, ClientSettings settings)
-    : machine_(machine), listener_(listener), settings_(settings) {}
+    : machine_(machine), listener_(listener), settings_(settings), sequence_(settings.sequence) {}
 
 Key Client::key() const {
     return Key(settings_.seed)
@@ -41,8 +42,16 @@ Key Client::key() const {
 }
 
 void Client::submit(Task task) {
+    if (settings_.uses_transactions)
+        if (const auto same = as_transaction(task.request)) task.transaction = encode(*same);
     queue_.push_back(std::move(task));
     if (queue_.size() == 1) begin();
+}
+
+void Client::follow(NodeId leader) {
+    leader_ = leader;
+    if (!queue_.empty() && queue_.front().via == nobody && (target_ != leader || is_pausing_))
+        attempt();
 }
 
 void Client::abandon_all() {
@@ -54,7 +63,7 @@ void Client::begin() {
     ++sequence_;
     attempts_ = 0;
     refused_ = 0;
-    give_up_at_ = machine_.now() + settings_.timeout;
+    give_up_at_ = machine_.now() + queue_.front().timeout.value_or(settings_.timeout);
     listener_.on_invoke(machine_.id(), queue_.front());
     attempt();
 }
@@ -71,9 +80,15 @@ void Client::attempt() {
     command.session = session_;
     command.attempt = attempts_;
     command.kind = task.request.kind;
-    command.key = task.request.key;
-    command.argument = task.request.argument;
-    command.expected = task.request.expected;
+    command.is_transaction = !task.transaction.empty();
+    if (command.is_transaction) {
+        if (command.kind != OperationKind::get) command.kind = OperationKind::put;
+        command.argument = task.transaction;
+    } else {
+        command.key = task.request.key;
+        command.argument = task.request.argument;
+        command.expected = task.request.expected;
+    }
     scratch_.clear();
     encode(command, scratch_);
     sim::MessageLabel label;
@@ -103,7 +118,7 @@ NodeId Client::choose_server() const {
 }
 
 void Client::receive(NodeId from, ByteView bytes) {
-    const std::optional<Reply> reply = decode_reply(bytes);
+    std::optional<Reply> reply = decode_reply(bytes);
     if (!reply.has_value() || queue_.empty() || reply->op != queue_.front().op) return;
     if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
         return handle_refusal(*reply);
@@ -111,7 +126,13 @@ void Client::receive(NodeId from, ByteView bytes) {
     if (reply->status != ReplyStatus::done) return handle_session(*reply);
     OperationResult result;
     result.ending = OperationResult::Ending::answered;
-    result.response = reply->response;
+    result.response = std::move(reply->response);
+    if (settings_.uses_transactions && !queue_.front().transaction.empty()) {
+        const std::optional<Answer> answer = decode_answer(result.response.value.value_or(""));
+        CHECK(answer.has_value(), "a transaction got a malformed answer");
+        if (answer->failure != Failure::none) result.ending = OperationResult::Ending::timed_out;
+        result.response = response_to(queue_.front().request, *answer);
+    }
     result.index = reply->index;
     result.term = reply->entry_term;
     result.by = from;

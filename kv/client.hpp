@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "kv/command.hpp"
@@ -35,6 +36,10 @@ struct Task {
     Request request;
     NodeId via;  // ask only this replica and ignore redirects; nobody: find the leader
     std::function<void(const OperationResult&)> done;  // may submit more tasks; may be empty
+    // An encoded transaction to send instead of `request`, whose kind must be get if it changes
+    // nothing. The value of the response is then its encoded answer.
+    std::string transaction{};
+    std::optional<Duration> timeout{};  // instead of ClientSettings::timeout
 };
 
 class ClientListener {
@@ -49,6 +54,10 @@ struct ClientSettings {
     NodeSet servers;
     Duration attempt = milliseconds(300);  // timeout of one request
     Duration timeout = seconds(5);         // of the operation, including retries and pauses
+    bool uses_transactions = false;        // it converts requests to transactions, and answers back
+    // Its operations are numbered from the next number on. If an earlier client had the same
+    // address, this must be at least the last number of that one.
+    std::uint64_t sequence = 0;
 };
 
 // Carries out one operation at a time and queues the others. All retries of an operation have the
@@ -66,6 +75,8 @@ class Client : public sim::Process {
     void submit(Task task);
     // Tells the client whom it can ask after a membership change, as a directory would (§6.1).
     void use_servers(NodeSet servers) { settings_.servers = servers; }
+    // Tells the client who leads now. If it waits for another server, it retries at once.
+    void follow(NodeId leader);
     bool is_idle() const { return queue_.empty(); }
     // Drops the current operation and all queued ones. Their outcome stays unknown.
     void abandon_all();

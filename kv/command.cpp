@@ -7,6 +7,14 @@ namespace whitewater::kv {
 
 namespace {
 
+// Marks in the byte of a command's kind.
+constexpr std::uint8_t transaction_mark = 0x80;
+constexpr std::uint8_t wide_mark = 0x40;  // the high bits of the client and the sequence follow
+
+std::uint64_t high_bits(const Command& command) {
+    return command.client.value >> 8 | (command.sequence >> 32) << 32;
+}
+
 std::uint8_t address(NodeId id) {
     return static_cast<std::uint8_t>(id.value);
 }
@@ -20,33 +28,45 @@ void write_text(std::string_view text, FixedWriter& to) {
 }  // namespace
 
 void encode(const Command& command, Bytes& out) {
-    constexpr std::size_t fixed = 8 + 1 + 1 + 4 + 8 + 3 * 4;
+    const std::uint64_t high = high_bits(command);
+    const std::size_t fixed = 8 + 1 + 1 + 4 + 8 + (high == 0 ? 0 : 8) + 3 * 4;
     FixedWriter to = appending(
         fixed + command.key.size() + command.argument.size() + command.expected.size(), out);
+    const int marks = (command.is_transaction ? transaction_mark : 0) | (high == 0 ? 0 : wide_mark);
     to.u64(command.op.value);
     to.u8(address(command.client));
-    to.u8(static_cast<std::uint8_t>(command.kind));
+    to.u8(static_cast<std::uint8_t>(static_cast<int>(command.kind) | marks));
     to.u32(command.attempt);
-    to.u64(command.sequence | std::uint64_t{command.session} << 32);
+    to.u32(static_cast<std::uint32_t>(command.sequence));
+    to.u32(command.session);
+    if (high != 0) to.u64(high);
     for (const std::string_view text : {command.key, command.argument, command.expected})
         write_text(text, to);
 }
 
-std::optional<Command> decode_command(ByteView bytes) {
+[[gnu::flatten]] std::optional<Command> decode_command(ByteView bytes) {
     Reader reader(bytes);
     Command command;
     command.op = OperationId{reader.u64()};
     command.client = NodeId{reader.u8()};
-    const std::uint8_t kind = reader.u8();
+    const std::uint8_t marked = reader.u8();
+    const int kind = marked & ~(transaction_mark | wide_mark);
+    command.is_transaction = (marked & transaction_mark) != 0;
     command.attempt = reader.u32();
     command.sequence = reader.u32();
     command.session = reader.u32();
+    if ((marked & wide_mark) != 0) {
+        const std::uint64_t high = reader.u64();
+        command.client.value |= static_cast<std::uint32_t>(high << 8);
+        command.sequence |= (high >> 32) << 32;
+        if (high == 0 || high != high_bits(command)) return std::nullopt;
+    }
     command.key = as_text(reader.blob());
     command.argument = as_text(reader.blob());
     command.expected = as_text(reader.blob());
     if (!reader.ok() || !reader.at_end()) return std::nullopt;
-    if (kind > static_cast<std::uint8_t>(OperationKind::cas)) return std::nullopt;
-    if (!is_client(command.client) || command.client.value >= max_addresses) return std::nullopt;
+    if (kind > static_cast<int>(OperationKind::cas)) return std::nullopt;
+    if (!is_client(command.client)) return std::nullopt;
     command.kind = static_cast<OperationKind>(kind);
     return command;
 }

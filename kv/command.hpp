@@ -20,7 +20,7 @@ using OperationKind = linearizability::Kind;
 // decoded command refers to the bytes from which it was decoded.
 struct Command {
     OperationId op;
-    NodeId client;
+    NodeId client;               // any address from 65 on
     std::uint64_t sequence = 0;  // number of the client's operation, from 1 (§6.3)
     std::uint32_t attempt = 0;   // number of the attempt, from 1
     OperationKind kind{};
@@ -28,6 +28,9 @@ struct Command {
     std::string_view argument;  // put, append, cas: the value to write
     std::string_view expected;  // cas: the expected value
     std::uint32_t session = 0;  // 0: the client has none, which matters only if sessions expire
+    // True: `argument` is an encoded Transaction, and the value of the response will be its encoded
+    // Answer. `kind` is then get if it changes nothing, and put otherwise.
+    bool is_transaction = false;
 };
 
 void encode(const Command& command, Bytes& out);

@@ -44,6 +44,9 @@ class ReplicaListener {
 struct ReplicaSettings {
     raft::ReadMode reads = raft::ReadMode::index;
     std::uint64_t session_expiry = 0;  // see Store
+    // True: it loads each snapshot that it takes, so the checkers notice a wrong one even if nobody
+    // else loads it. That takes longer than the snapshot itself.
+    bool reloads_snapshots = true;
 };
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only
@@ -90,7 +93,8 @@ class Replica : public sim::Process {
         NodeId client;
         OperationId op;
         std::uint32_t attempt = 0;
-        std::string key;
+        std::string question;  // a key, or an encoded transaction
+        bool is_transaction = false;
         bool is_answered = false;  // by consensus
         raft::Index at;            // serve the read once this index is applied
     };

@@ -15,8 +15,15 @@ void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
         command.kind == OperationKind::get && settings_.reads != raft::ReadMode::log;
     if (without_entry) {
         const raft::ReadId id{++reads_asked_};
-        readings_.push_back(
-            {id, client, command.op, command.attempt, std::string(command.key), false, {}});
+        const std::string_view question = command.is_transaction ? command.argument : command.key;
+        readings_.push_back({id,
+                             client,
+                             command.op,
+                             command.attempt,
+                             std::string(question),
+                             command.is_transaction,
+                             false,
+                             {}});
         consensus_->step(machine_.now(), raft::ReadRequest{id}, effects_);
     } else {
         const raft::ProposalId id{++proposals_};
@@ -184,7 +191,8 @@ void Replica::serve_reads() {
         reply.op = reading.op;
         reply.attempt = reading.attempt;
         reply.status = ReplyStatus::done;
-        reply.response = Response::read(store_.read(reading.key));
+        reply.response = reading.is_transaction ? store_.query(reading.question)
+                                                : Response::read(store_.read(reading.question));
         reply.index = applied_.value;
         answer(reading.client, reply);
     }

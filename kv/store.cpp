@@ -1,17 +1,18 @@
 // How the store executes commands, each one at most once.
 #include "kv/store.hpp"
 
+#include <algorithm>
+#include <utility>
+
+#include "kv/transactions/transaction.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-// The hash of the state is the exclusive or of one word for each pair and each session. So the cost
-// of a change does not depend on the size of the store.
-std::uint64_t pair_word(std::uint64_t key_hash, std::string_view value) {
-    return mix(hash_text(value, key_hash));
-}
+// Sessions are in each snapshot, and there may be thousands. So they forget larger answers.
+constexpr std::size_t max_kept_answer = 4'096;
 
 std::uint64_t session_word(NodeId client, std::uint64_t sequence, const Store::Result& result) {
     std::uint64_t word = combine(client.value, sequence);
@@ -23,10 +24,17 @@ std::uint64_t session_word(NodeId client, std::uint64_t sequence, const Store::R
 
 }  // namespace
 
+// Clients that are numbered without gaps need no search.
 Store::Session& Store::session_of(NodeId client) {
-    const std::size_t slot = client.value - 65;
-    if (slot >= session_by_client_.size()) session_by_client_.resize(slot + 1);
-    return session_by_client_[slot];
+    const std::size_t guess = client.value - 65;
+    if (guess < sessions_.size() && sessions_[guess].client == client) return sessions_[guess];
+    auto found = std::lower_bound(sessions_.begin(), sessions_.end(), client,
+                                  [](const Session& each, NodeId id) { return each.client < id; });
+    if (found == sessions_.end() || found->client != client) {
+        found = sessions_.emplace(found);
+        found->client = client;
+    }
+    return *found;
 }
 
 const Store::Result& Store::apply(const Command& command, std::uint64_t index, std::uint64_t term) {
@@ -42,15 +50,24 @@ const Store::Result& Store::apply(const Command& command, std::uint64_t index, s
     session.result.index = index;
     session.result.term = term;
     execute(command, session.result.response);
-    update_hash(command.client, session);
-    return session.result;
+    const linearizability::Value& answer = session.result.response.value;
+    const bool is_kept = !command.is_transaction || !answer || answer->size() <= max_kept_answer;
+    if (!is_kept) {
+        passing_ = std::move(session.result);
+        session.result = {Taken::executed, Response::read(encode(Answer{Failure::lost_answer})),
+                          index, term};
+    }
+    update_hash(session);
+    return is_kept ? session.result : passing_;
 }
 
 void Store::expire_sessions(std::uint64_t index) {
-    for (Session& each : session_by_client_) {
+    for (Session& each : sessions_) {
         if (index - each.used <= session_expiry_) continue;
-        hash_ ^= each.word;
+        sessions_hash_ ^= each.word;
+        const NodeId client = each.client;
         each = {};
+        each.client = client;
     }
 }
 
@@ -64,75 +81,65 @@ bool Store::keep_alive(const Command& command, Session& session, std::uint64_t i
     }
     if (session.id == 0) session.id = static_cast<std::uint32_t>(index);
     session.used = index;
-    update_hash(command.client, session);
+    update_hash(session);
     passing_ = {Taken::opened, {}, session.id, 0};
     return command.session != 0;
 }
 
-void Store::update_hash(NodeId client, Session& session) {
-    std::uint64_t word = session_word(client, session.sequence, session.result);
+void Store::update_hash(Session& session) {
+    std::uint64_t word = session_word(session.client, session.sequence, session.result);
     if (session.id != 0) word = mix(combine(combine(word, session.id), session.used));
-    hash_ ^= session.word ^ word;
+    sessions_hash_ ^= session.word ^ word;
     session.word = word;
 }
 
 // Overwrites `response`.
 void Store::execute(const Command& command, Response& response) {
-    const auto found = values_.find(command.key);
-    const bool is_there = found != values_.end();
     response.outcome = Outcome::ok;
     response.value.reset();
+    if (!command.is_transaction)
+        change(command, response);
+    else if (const std::optional<Transaction> transaction = decode_transaction(command.argument))
+        response.value = encode(kv::execute(*transaction, keys_));
+    else
+        response.outcome = Outcome::not_done;
+    keys_.end_revision();
+}
+
+// Executes a command for one key.
+void Store::change(const Command& command, Response& response) {
     switch (command.kind) {
         case OperationKind::get:
-            if (is_there) response.value = found->second.value;
+            response.value = read(command.key);
             break;
         case OperationKind::put:
-            set(found, command.key, command.argument);
+            keys_.put(command.key, command.argument);
             break;
         case OperationKind::remove:
-            if (is_there) remove(found);
+            keys_.remove(command.key);
             break;
         case OperationKind::append:
-            set(found, command.key,
-                (is_there ? found->second.value : std::string()) + std::string(command.argument));
+            keys_.put(command.key, read(command.key).value_or("").append(command.argument));
             break;
         case OperationKind::cas:
-            if (is_there && found->second.value == command.expected)
-                return set(found, command.key, command.argument);
-            response.outcome = Outcome::failed_seeing;
-            if (is_there) response.value = found->second.value;
+            if (auto value = read(command.key); value != command.expected)
+                response = Response::cas_failed_seeing(std::move(value));
+            else
+                keys_.put(command.key, command.argument);
             break;
     }
-}
-
-// `found` is the position of the key, or the end if the key is new.
-void Store::set(Values::iterator found, std::string_view key, std::string_view value) {
-    if (found == values_.end())
-        found = values_.emplace(std::string(key), Held{{}, hash_text(key), 0}).first;
-    Held& held = found->second;
-    const std::uint64_t word = pair_word(held.key_hash, value);
-    hash_ ^= held.word ^ word;
-    held.value = value;
-    held.word = word;
-}
-
-void Store::remove(Values::iterator found) {
-    hash_ ^= found->second.word;
-    values_.erase(found);
 }
 
 // The pairs come first. The sessions must follow, or a server that loads the snapshot would execute
 // a retry again (§6.3).
 Bytes Store::snapshot() const {
     Bytes bytes;
+    bytes.reserve(static_cast<std::size_t>(keys_.size()) + 64 * (sessions_.size() + 1));
     Writer to(bytes);
-    to.u64(values_.size());
-    for (const auto& [key, held] : values_) {
-        to.blob(as_bytes(key));
-        to.blob(as_bytes(held.value));
-    }
-    for (const Session& session : session_by_client_) {
+    keys_.save(to);
+    for (const Session& session : sessions_) {
         const Result& result = session.result;
+        to.u32(session.client.value);
         for (const std::uint64_t word : {session.sequence, result.index, result.term}) to.u64(word);
         to.u8(static_cast<std::uint8_t>(result.response.outcome));
         to.u8(result.response.value ? 1 : 0);
@@ -147,12 +154,13 @@ Bytes Store::snapshot() const {
 std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_expiry) {
     Store store(session_expiry);
     Reader from(snapshot);
-    for (std::uint64_t left = from.u64(); left > 0 && from.ok(); --left) {
-        const std::string_view key = as_text(from.blob());
-        store.set(store.values_.end(), key, as_text(from.blob()));
-    }
-    for (std::uint32_t ordinal = 1; from.ok() && !from.at_end(); ++ordinal) {
-        Session& session = store.session_by_client_.emplace_back();
+    std::optional<Keyspace> keys = Keyspace::load(from);
+    if (!keys) return std::nullopt;
+    store.keys_ = std::move(*keys);
+    for (NodeId last = client(0); from.ok() && !from.at_end();) {
+        Session& session = store.sessions_.emplace_back();
+        session.client = {from.u32()};
+        if (session.client <= std::exchange(last, session.client)) return std::nullopt;
         session.sequence = from.u64();
         session.result.index = from.u64();
         session.result.term = from.u64();
@@ -162,7 +170,7 @@ std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_exp
             session.id = from.u32();
             session.used = from.u64();
         }
-        if (session.sequence > 0 || session.id != 0) store.update_hash(client(ordinal), session);
+        if (session.sequence > 0 || session.id != 0) store.update_hash(session);
     }
     if (!from.ok()) return std::nullopt;
     return store;
@@ -170,14 +178,20 @@ std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_exp
 
 std::map<std::string, std::string> Store::contents() const {
     std::map<std::string, std::string> pairs;
-    for (const auto& [key, held] : values_) pairs.emplace(key, held.value);
+    for (const auto& [key, held] : keys_.pairs()) pairs.emplace(key, held.value);
     return pairs;
 }
 
 std::optional<std::string> Store::read(std::string_view key) const {
-    const auto found = values_.find(key);
-    if (found == values_.end()) return std::nullopt;
-    return found->second.value;
+    const Keyspace::Held* const held = keys_.find(key);
+    if (held == nullptr) return std::nullopt;
+    return held->value;
+}
+
+Response Store::query(std::string_view transaction) const {
+    const std::optional<Transaction> decoded = decode_transaction(transaction);
+    if (!decoded || !changed_by(*decoded).empty()) return Response::not_done();
+    return Response::read(encode(kv::query(*decoded, keys_)));
 }
 
 }  // namespace whitewater::kv

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kv/command.hpp"
+#include "kv/keyspace.hpp"
 
 namespace whitewater::kv {
 
@@ -41,6 +42,9 @@ class Store {
 
     // Returns the value of a key; nullopt if the key does not exist.
     std::optional<std::string> read(std::string_view key) const;
+    // Returns the response to an encoded transaction; `not_done` if it would change something.
+    Response query(std::string_view transaction) const;
+    const Keyspace& keys() const { return keys_; }
 
     // Returns all keys, values, and sessions as bytes. Equal stores give equal bytes.
     Bytes snapshot() const;
@@ -48,11 +52,12 @@ class Store {
     static std::optional<Store> restore(ByteView snapshot, std::uint64_t session_expiry = 0);
 
     // Returns a hash of all keys, values, and sessions, in O(1).
-    std::uint64_t hash() const { return hash_; }
+    std::uint64_t hash() const { return keys_.hash() ^ sessions_hash_; }
     std::map<std::string, std::string> contents() const;
 
   private:
     struct Session {
+        NodeId client;
         std::uint64_t sequence = 0;  // of its last command; clients count from 1
         Result result;               // of that command
         std::uint64_t word = 0;      // the session's part of the hash
@@ -60,36 +65,18 @@ class Store {
         std::uint64_t used = 0;      // and that of its last command
     };
 
-    struct Held {
-        std::string value;
-        std::uint64_t key_hash = 0;
-        std::uint64_t word = 0;  // the pair's part of the hash
-    };
-    // Most keys are so short that a call of memcmp takes longer than the comparison.
-    struct KeyOrder {
-        using is_transparent = void;
-        bool operator()(std::string_view a, std::string_view b) const {
-            if (a.size() != b.size()) return a.size() < b.size();
-            for (std::size_t i = 0; i < a.size(); ++i)
-                if (a[i] != b[i]) return std::char_traits<char>::lt(a[i], b[i]);
-            return false;
-        }
-    };
-    using Values = std::map<std::string, Held, KeyOrder>;
-
     void expire_sessions(std::uint64_t index);
     bool keep_alive(const Command& command, Session& session, std::uint64_t index);
     void execute(const Command& command, Response& response);
-    void set(Values::iterator found, std::string_view key, std::string_view value);
-    void remove(Values::iterator found);
-    void update_hash(NodeId client, Session& session);
+    void change(const Command& command, Response& response);
+    void update_hash(Session& session);
     Session& session_of(NodeId client);
 
     std::uint64_t session_expiry_ = 0;
-    Values values_;
-    std::vector<Session> session_by_client_;  // indexed by the client's address - 65
-    Result passing_;                          // the last result that no session keeps
-    std::uint64_t hash_ = 0;
+    Keyspace keys_;
+    std::vector<Session> sessions_;    // by increasing client
+    Result passing_;                   // the last result that no session keeps
+    std::uint64_t sessions_hash_ = 0;  // the exclusive or of their words
 };
 
 }  // namespace whitewater::kv

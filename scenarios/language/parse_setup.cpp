@@ -125,10 +125,12 @@ class SetupParser {
             setup_.attempt = positive("an attempt");
         } else if (part("timeout", Setting::client_timeout)) {
             setup_.timeout = positive("the timeout");
+        } else if (part("transactions", Setting::client_transactions)) {
+            setup_.transactions = on_or_off();
         } else {
             if (read_count(line_.peek().text).value)
                 line_.fail_here("to set the number of clients, write 'clients', not 'client'");
-            line_.fail_choice("a client setting", {"attempt", "timeout"});
+            line_.fail_choice("a client setting", {"attempt", "timeout", "transactions"});
         }
     }
 

@@ -46,6 +46,8 @@ constexpr Form forms[] = {
     {"clients", [](const Setup& s) { return std::to_string(s.clients); }},
     {"client", [](const Setup& s) { return "attempt " + to_text(s.attempt); }},
     {"client", [](const Setup& s) { return "timeout " + to_text(s.timeout); }},
+    {"client",
+     [](const Setup& s) { return fmt::format("transactions {}", on_or_off(s.transactions)); }},
     {"limit", [](const Setup& s) { return to_text(s.limit); }},
     {"seed", [](const Setup& s) { return std::to_string(s.seed); }},
     {"raft", [](const Setup& s) { return "election " + to_text(s.raft.election); }},

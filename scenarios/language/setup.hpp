@@ -101,6 +101,7 @@ struct Setup {
     std::uint32_t clients = 1;             // from c1 on
     Duration attempt = milliseconds(300);  // how long a client waits for one server's answer
     Duration timeout = seconds(5);         // how long a client works on one operation
+    bool transactions = false;             // clients send their operations as transactions
     Duration limit = seconds(600);  // simulated time for the steps, without the liveness phase
     std::uint64_t seed = 1;         // used if the command line gives no seed
     RaftSettings raft;
@@ -128,6 +129,7 @@ enum class Setting {
     clients,
     client_attempt,
     client_timeout,
+    client_transactions,
     limit,
     seed,
     raft_election,

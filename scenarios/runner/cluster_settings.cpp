@@ -97,6 +97,7 @@ kv::ClusterSettings cluster_settings(const Setup& setup, std::uint64_t seed) {
     cluster.raft = raft_settings(setup);
     cluster.client.attempt = setup.attempt;
     cluster.client.timeout = setup.timeout;
+    cluster.client.uses_transactions = setup.transactions;
     cluster.world = world_settings(setup);
     cluster.disks = disks(setup);
     return cluster;

@@ -20,6 +20,8 @@ constexpr Copier copiers[] = {
     {Setting::clients, [](const Setup& from, Setup& to) { to.clients = from.clients; }},
     {Setting::client_attempt, [](const Setup& from, Setup& to) { to.attempt = from.attempt; }},
     {Setting::client_timeout, [](const Setup& from, Setup& to) { to.timeout = from.timeout; }},
+    {Setting::client_transactions,
+     [](const Setup& from, Setup& to) { to.transactions = from.transactions; }},
     {Setting::limit, [](const Setup& from, Setup& to) { to.limit = from.limit; }},
     {Setting::seed, [](const Setup& from, Setup& to) { to.seed = from.seed; }},
     {Setting::raft_election,

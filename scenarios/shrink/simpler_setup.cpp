@@ -101,6 +101,7 @@ class DefaultSettings {
         reset(&Setup::disk, &DiskSettings::crash);
         reset(&Setup::attempt);
         reset(&Setup::timeout);
+        reset(&Setup::transactions);
         reset(&Setup::limit);
         reset(&Setup::logs);
         reset(&Setup::seed);

@@ -53,6 +53,7 @@ class SetupDraw {
         const Draws nodes = draws_["nodes"];
         set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(1, 7));
         set(Setting::clients, setup_.clients, draws_["clients"].any_of({1U, 2U, 3U, 3U, 5U, 12U}));
+        set(Setting::client_transactions, setup_.transactions, draws_["transactions"].one_in(5));
         if (draws_["core"].one_in(4)) set(Setting::liveness, setup_.liveness, LivenessScope::core);
         using enum CrashStyle;
         set(Setting::disk_crash, setup_.disk.crash,

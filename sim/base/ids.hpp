@@ -25,7 +25,7 @@ using NodeId = Id<struct NodeTag, std::uint32_t>;
 inline constexpr NodeId nobody{0};
 inline constexpr std::uint32_t max_nodes = 63;
 inline constexpr std::uint32_t max_clients = 63;
-inline constexpr std::uint32_t max_addresses = 128;  // every NodeId::value is below this
+inline constexpr std::uint32_t max_addresses = 128;  // every simulated address is below this
 
 constexpr NodeId node(std::uint32_t ordinal) {
     return NodeId{ordinal};

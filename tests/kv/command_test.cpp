@@ -26,6 +26,9 @@ Worded arbitrary_command() {
     made.command.op = OperationId{*rc::gen::arbitrary<std::uint64_t>()};
     made.command.client = client(*rc::gen::inRange<std::uint32_t>(1, max_clients + 1));
     made.command.sequence = *rc::gen::arbitrary<std::uint32_t>();
+    if (*rc::gen::arbitrary<bool>()) made.command.client.value += *rc::gen::inRange(0U, 1U << 31);
+    if (*rc::gen::arbitrary<bool>()) made.command.sequence = *rc::gen::arbitrary<std::uint64_t>();
+    made.command.is_transaction = *rc::gen::arbitrary<bool>();
     made.command.session = *rc::gen::arbitrary<std::uint32_t>();
     made.command.attempt = *rc::gen::arbitrary<std::uint32_t>();
     made.command.kind =
@@ -75,6 +78,7 @@ RC_GTEST_PROP(CommandCodec, DecodesAnEncodedCommand, ()) {
     RC_ASSERT(read->session == made.command.session);
     RC_ASSERT(read->attempt == made.command.attempt);
     RC_ASSERT(read->kind == made.command.kind);
+    RC_ASSERT(read->is_transaction == made.command.is_transaction);
     RC_ASSERT(read->key == made.key);
     RC_ASSERT(read->argument == made.argument);
     RC_ASSERT(read->expected == made.expected);
@@ -126,7 +130,6 @@ RC_GTEST_PROP(CommandCodec, RejectsExcessBytes, (std::uint8_t further)) {
 void expect_sound(const Bytes& bytes) {
     if (const auto command = decode_command(bytes)) {
         RC_ASSERT(is_client(command->client));
-        RC_ASSERT(command->client.value < max_addresses);
         RC_ASSERT(command->kind <= OperationKind::cas);
         Bytes again;
         encode(*command, again);
@@ -195,7 +198,7 @@ TEST(CommandCodec, RejectsASecondEncodingOfAReply) {
 }
 
 TEST(CommandCodec, RejectsASenderThatIsNoClient) {
-    for (const NodeId stranger : {nobody, node(1), NodeId{64}, NodeId{128}, NodeId{255}}) {
+    for (const NodeId stranger : {nobody, node(1), NodeId{64}}) {
         Command command;
         command.client = stranger;
         Bytes bytes;

@@ -181,15 +181,34 @@ TEST_F(StoreTest, TheHashCoversTheOutcomesInSessions) {
     EXPECT_NE(hash_after(Request::get("x")), hash_after(Request::cas("x", "0", "2")));
 }
 
-TEST_F(StoreTest, TheHashForgetsDeletedValues) {
-    run(Request::put("x", "1"));
-    run(Request::remove("x"));
-    run(Request::get("y"));
-    const std::uint64_t by_detour = store.hash();
+TEST_F(StoreTest, TheHashForgetsDeletedValuesButNotTheRevision) {
+    const auto hash_after_deleting = [this](const char* key, const char* value) {
+        store = Store();
+        index = 0;
+        apply(1, 1, Request::put(key, value));
+        apply(1, 2, Request::remove(key));
+        return store.hash();
+    };
+    const std::uint64_t by_detour = hash_after_deleting("x", "1");
+    EXPECT_EQ(hash_after_deleting("y", "2"), by_detour);
     store = Store();
-    index = 2;
-    apply(1, 3, Request::get("y"));
-    EXPECT_EQ(store.hash(), by_detour);
+    index = 1;
+    apply(1, 2, Request::remove("x"));
+    EXPECT_NE(store.hash(), by_detour);
+}
+
+TEST_F(StoreTest, KeepsAnyNumberOfSessionsInASnapshot) {
+    constexpr std::uint64_t late = std::uint64_t{7} << 40;
+    const auto some_client = [](std::uint32_t i) { return i * 7'919 % 100'003 + 1; };
+    for (std::uint32_t i = 0; i < 1'000; ++i)
+        apply(some_client(i), late, Request::append("x", "a"));
+    const std::uint64_t before = store.hash();
+    store = Store::restore(store.snapshot()).value();
+    for (std::uint32_t i = 0; i < 1'000; ++i) {
+        EXPECT_EQ(apply(some_client(i), late, Request::append("x", "a")).index, i + 1);
+        EXPECT_EQ(apply(some_client(i), 9, Request::remove("x")).taken, Store::Taken::outdated);
+    }
+    EXPECT_EQ(store.hash(), before);
 }
 
 TEST(Sessions, ExpireAtTheSameIndexAfterASnapshot) {

@@ -21,6 +21,7 @@ Setup Generator::setup() {
     if (maybe()) s.learners = static_cast<std::uint32_t>(below(10));
     if (maybe()) s.spares = static_cast<std::uint32_t>(below(10));
     if (maybe()) s.clients = static_cast<std::uint32_t>(between(1, max_clients));
+    s.transactions = maybe();
     if (maybe()) s.attempt = duration() + microseconds(1);
     if (maybe()) s.timeout = duration() + microseconds(1);
     if (maybe()) s.limit = duration() + microseconds(1);

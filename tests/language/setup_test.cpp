@@ -21,6 +21,7 @@ TEST(Setup, DefaultsAreThoseOfTheReference) {
     EXPECT_EQ(defaults, scenarios::Setup{});
     const scenarios::Setup written = setup_of(
         "nodes 5\nlearners 0\nspares 0\nclients 1\nclient attempt 300ms timeout 5s\nlimit 600s\n"
+        "client transactions off\n"
         "seed 1\nraft election 150ms..300ms heartbeat 50ms pre-vote on check-quorum on reads "
         "index\n"
         "raft snapshot-every 1000 keep 100 chunk 64KiB batch 64 inflight 256 drift-bound 1%\n"
