@@ -99,6 +99,7 @@ class ColumnReader {
     void reject() { is_good_ = false; }
 
     std::size_t size() const { return bytes_.size(); }
+    bool is_good() const { return is_good_; }
     // Returns whether everything was read, nothing past the end, and no value was rejected.
     bool is_used_up() const { return is_good_ && at_ == bytes_.size(); }
 

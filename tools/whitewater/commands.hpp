@@ -18,7 +18,10 @@ int list_command(const Words& words);
 int format_command(const Words& words);
 int check_command(const Words& words);
 int trace_command(const Words& words);
+int trace_merge_command(const Words& words);
 int diff_command(const Words& words);
 int view_command(const Words& words);
+// Replaces this program by whitewater-server. The first word is the name of the command.
+int server_command(const Words& words);
 
 }  // namespace whitewater::tools

@@ -26,7 +26,7 @@ enum class WithoutReader : std::uint8_t {
 struct Subcommand {
     std::string_view name;
     std::string_view purpose;
-    int (*run)(const Words&);
+    int (*run)(const Words&);  // null: whitewater-server has it
     WithoutReader without_reader = WithoutReader::ends;
 };
 
@@ -51,6 +51,12 @@ constexpr std::array subcommands = {
                WithoutReader::goes_on},
     Subcommand{"list", "list the scenarios that are installed with Whitewater", list_command},
     Subcommand{"format", "print scenario files in canonical form", format_command},
+    Subcommand{"cluster", "start, stop, kill, or partition real servers on this machine", nullptr},
+    Subcommand{"serve", "run one real server, which speaks etcd's API", nullptr},
+    Subcommand{"put", "write a key of a real cluster", nullptr},
+    Subcommand{"get", "read keys of a real cluster", nullptr},
+    Subcommand{"delete", "delete keys of a real cluster", nullptr},
+    Subcommand{"bench", "measure the throughput and latency of a real cluster", nullptr},
 };
 
 std::string usage() {
@@ -92,6 +98,7 @@ int dispatch(const Words& words) {
     }
     for (const Subcommand& command : subcommands) {
         if (command.name != first) continue;
+        if (command.run == nullptr) return server_command(words);
         if (command.without_reader == WithoutReader::goes_on) std::signal(SIGPIPE, SIG_IGN);
         return command.run(Words(words.begin() + 1, words.end()));
     }

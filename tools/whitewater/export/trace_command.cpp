@@ -188,6 +188,8 @@ int write_one(const TraceCommandOptions& options) {
 }  // namespace
 
 int trace_command(const Words& words) {
+    if (!words.empty() && words.front() == "merge")
+        return trace_merge_command({words.begin() + 1, words.end()});
     Parsed parsed;
     const Help help{
         "usage: whitewater trace TRACE --to FORMAT [-o FILE] [OPTION]...",
@@ -198,7 +200,8 @@ int trace_command(const Words& words) {
         "  perfetto  Chrome's trace events, for ui.perfetto.dev (default: every event)\n"
         "  history   what the clients saw, for 'whitewater check' and other checkers\n"
         "  mermaid   a sequence diagram, for a README or an issue\n"
-        "tools/whitewater/FORMS.md describes these formats.\n"};
+        "tools/whitewater/FORMS.md describes these formats.\n"
+        "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
