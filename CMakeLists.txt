@@ -111,6 +111,7 @@ target_compile_definitions(whitewater_testing PRIVATE WHITEWATER_VERSION="${PROJ
 
 add_subdirectory(scenarios/bugs/weave)
 add_subdirectory(tools)
+add_subdirectory(tools/server)
 add_subdirectory(tools/install)
 
 if(WHITEWATER_BENCHMARKS)

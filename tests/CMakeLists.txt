@@ -99,6 +99,17 @@ target_compile_definitions(tools_tests PRIVATE
   HOSTILE_ADAPTER="$<TARGET_FILE:hostile_adapter>")
 add_dependencies(tools_tests hostile_adapter)
 
+# The real server: its parts, then real processes with the clients of etcd.
+if(TARGET whitewater-server)
+  whitewater_test(server LINKS whitewater::server)
+  target_sources(server_tests PRIVATE sim/world_harness.cpp)
+  foreach(part commands durability hostile tls beside_etcd)
+    add_test(NAME cluster/${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/${part}.py)
+    set_tests_properties(cluster/${part} PROPERTIES LABELS server TIMEOUT 300 SKIP_RETURN_CODE 77
+      RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=$<TARGET_FILE:whitewater>)
+  endforeach()
+endif()
+
 # The other Rafts in tools/guests. These tests are skipped without the packages that
 # `tools/setup --guests` installs.
 foreach(guest smallest libraft etcd python)

@@ -2,12 +2,18 @@
 # number of inputs. In all other presets, its test replays the corpus.
 option(WHITEWATER_FUZZ "Link the fuzz targets with libFuzzer (clang++ only)" OFF)
 
-add_custom_target(fuzz_targets)  # builds all of them
+# Each builds a group of them, which is also the label of their tests. The server takes long to
+# compile with sanitizers, so CI only replays the corpora of its group.
+add_custom_target(fuzz_targets)
+add_custom_target(server_fuzz_targets)
 
 # Adds the program fuzz_NAME or replay_NAME and its test. With libFuzzer, the test tries RUNS
 # inputs, which should take a few seconds.
 function(whitewater_fuzz name)
-  cmake_parse_arguments(ARG "" "RUNS" "SOURCES;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "RUNS;GROUP" "SOURCES;LINKS" ${ARGN})
+  if(NOT ARG_GROUP)
+    set(ARG_GROUP fuzz)
+  endif()
   set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   if(WHITEWATER_FUZZ)
     set(program fuzz_${name})
@@ -24,7 +30,7 @@ function(whitewater_fuzz name)
       list(APPEND search -dict=${CMAKE_CURRENT_SOURCE_DIR}/${name}.dict)
     endif()
     add_test(NAME fuzz/${name} COMMAND ${program} ${search})
-    add_dependencies(fuzz_targets ${program})
+    add_dependencies(${ARG_GROUP}_targets ${program})
   else()
     set(program replay_${name})
     add_executable(${program} ${ARG_SOURCES} replay.cpp)
@@ -32,7 +38,7 @@ function(whitewater_fuzz name)
     add_test(NAME fuzz/${name} COMMAND ${program} ${corpus})
   endif()
   target_link_libraries(${program} PRIVATE ${ARG_LINKS} whitewater::warnings)
-  set_tests_properties(fuzz/${name} PROPERTIES LABELS fuzz TIMEOUT 300)
+  set_tests_properties(fuzz/${name} PROPERTIES LABELS ${ARG_GROUP} TIMEOUT 300)
 endfunction()
 
 whitewater_fuzz(parser RUNS 5000 SOURCES parser.cpp LINKS planted_bugs whitewater::scenarios)
@@ -46,6 +52,15 @@ whitewater_fuzz(history RUNS 10000
   SOURCES history.cpp ${CMAKE_SOURCE_DIR}/tests/linearizability/random_history.cpp
   LINKS whitewater::linearizability whitewater::tools)
 whitewater_fuzz(server_logs RUNS 5000 SOURCES server_logs.cpp LINKS whitewater::tools)
+
+whitewater_fuzz(journal RUNS 2000 SOURCES journal.cpp LINKS whitewater::tools)
+
+if(TARGET whitewater::server)
+  foreach(name grpc etcd_request peer config)
+    whitewater_fuzz(${name} RUNS 10000 GROUP server_fuzz
+      SOURCES ${name}.cpp LINKS whitewater::server)
+  endforeach()
+endif()
 
 # Rewrites the corpora. tests/fuzz/README.md says when that is necessary.
 add_executable(make_corpus EXCLUDE_FROM_ALL make_corpus.cpp storage_harness.cpp)

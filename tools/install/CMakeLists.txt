@@ -46,7 +46,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios/library/ DESTINATION share/whi
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/guests DESTINATION share/whitewater
   PATTERN __pycache__ EXCLUDE)
 foreach(folder scenarios scenarios/testing tools/whitewater tools/whitewater/server_logs
-    tools/whitewater/explore kv/linearizability/readers)
+    tools/whitewater/explore tools/server kv/linearizability/readers)
   install(FILES ${PROJECT_SOURCE_DIR}/${folder}/README.md
     DESTINATION share/whitewater/docs/${folder})
 endforeach()

@@ -1,0 +1,48 @@
+# The real server, and the commands that talk to it. They are built only if their libraries are
+# there: `tools/setup --server` installs them.
+find_package(OpenSSL 3 QUIET)
+find_package(Protobuf QUIET)
+find_package(Threads QUIET)
+find_library(NGHTTP2 nghttp2)
+find_library(YAML_CPP yaml-cpp)
+if(NOT (OpenSSL_FOUND AND Protobuf_FOUND AND Protobuf_PROTOC_EXECUTABLE AND NGHTTP2 AND YAML_CPP))
+  message(STATUS "Leaving out whitewater-server, because some of its libraries are missing")
+  return()
+endif()
+
+# A server spends its time in the kernel. More optimization would only slow down the build.
+set(CMAKE_INTERPROCEDURAL_OPTIMIZATION OFF)
+string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
+add_link_options($<$<CXX_COMPILER_ID:GNU>:-fno-lto>)
+
+set(generated ${PROJECT_BINARY_DIR}/generated)
+set(api ${generated}/tools/server/etcd/api.pb)
+file(MAKE_DIRECTORY ${generated})
+add_custom_command(OUTPUT ${api}.cc ${api}.h DEPENDS etcd/api.proto
+  COMMAND protobuf::protoc --proto_path=${PROJECT_SOURCE_DIR} --cpp_out=${generated}
+    ${CMAKE_CURRENT_SOURCE_DIR}/etcd/api.proto)
+add_library(whitewater_etcd_api STATIC ${api}.cc)
+target_include_directories(whitewater_etcd_api SYSTEM PUBLIC ${generated})
+target_link_libraries(whitewater_etcd_api PUBLIC protobuf::libprotobuf-lite)
+
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+list(FILTER sources EXCLUDE REGEX "/commands/[a-z_]+\\.cpp$")
+add_library(whitewater_server STATIC ${sources})
+add_library(whitewater::server ALIAS whitewater_server)
+target_link_libraries(whitewater_server
+  PUBLIC whitewater::tools whitewater_etcd_api
+  PRIVATE whitewater::warnings OpenSSL::SSL Threads::Threads ${NGHTTP2} ${YAML_CPP})
+
+# It doesn't link `planted_bugs`, so it gets the clean Raft and the clean store.
+file(GLOB sources CONFIGURE_DEPENDS commands/*.cpp)
+add_executable(whitewater-server ${sources})
+target_link_libraries(whitewater-server PRIVATE whitewater::server whitewater::warnings)
+set_target_properties(whitewater-server PROPERTIES
+  RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)
+install(TARGETS whitewater-server DESTINATION bin OPTIONAL)
+
+if(WHITEWATER_PRECOMPILED_HEADERS)
+  set(common <algorithm> <filesystem> <functional> <list> <map> <memory> <variant> <fmt/format.h>)
+  target_precompile_headers(whitewater_server PRIVATE ${common})
+  target_precompile_headers(whitewater-server PRIVATE ${common} <boost/program_options.hpp>)
+endif()

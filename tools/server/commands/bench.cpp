@@ -1,0 +1,146 @@
+// whitewater bench: measures a real cluster, ours or etcd's.
+#include <unistd.h>
+
+#include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/verdict.hpp"
+#include "tools/server/commands/load.hpp"
+#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/run/outputs.hpp"
+
+namespace whitewater::server {
+
+using tools::about;
+using tools::report_errors;
+using tools::text_of;
+
+namespace {
+
+constexpr std::array<std::pair<std::string_view, Ratio>, 4> percentiles{
+    {{"p50", {500'000}}, {"p90", {900'000}}, {"p99", {990'000}}, {"p99.9", {999'000}}}};
+
+std::string in_ms(Duration duration) {
+    return fmt::format("{:.2f}", static_cast<double>(duration.us) / 1e3);
+}
+
+std::uint64_t per_second(std::uint64_t count, Duration duration) {
+    return count * 1'000'000 / static_cast<std::uint64_t>(std::max<std::int64_t>(duration.us, 1));
+}
+
+std::uint64_t errors_in(const LoadResult& result) {
+    std::uint64_t count = 0;
+    for (const auto& error : result.errors) count += error.second;
+    return count;
+}
+
+// Each row has the latencies up to twice the limit of the row before.
+std::string bars_of(const Histogram& latencies) {
+    std::string text;
+    std::uint64_t below = 0;
+    for (Duration limit = microseconds(16); below < latencies.count(); limit = limit * 2) {
+        const std::uint64_t count = latencies.count_below(limit) - below;
+        below += count;
+        if (below == 0) continue;
+        const std::string bar((count * 50 + latencies.count() - 1) / latencies.count(), '#');
+        text += fmt::format("  < {:>8} ms {:>9}{}\n", in_ms(limit), count,
+                            bar.empty() ? "" : "  " + bar);
+    }
+    return text;
+}
+
+void print_text(const LoadResult& result) {
+    const Histogram& latencies = result.latencies;
+    std::string text = bars_of(latencies);
+    for (const auto& [message, count] : result.errors)
+        text += fmt::format("{} times: {}\n", count, printable(message));
+    if (latencies.count() > 0) {
+        text += "latency in ms:";
+        for (const auto& [name, share] : percentiles)
+            text += fmt::format(" {} {},", name, in_ms(latencies.percentile(share)));
+        text += fmt::format(" max {}\n", in_ms(latencies.max()));
+    }
+    tools::print_lines(
+        text + fmt::format("{} requests per second: {} succeeded and {} failed in {:.1f}s\n",
+                           per_second(latencies.count(), result.lasted), latencies.count(),
+                           errors_in(result), static_cast<double>(result.lasted.us) / 1e6));
+}
+
+void print_json(const LoadResult& result) {
+    const Histogram& latencies = result.latencies;
+    std::string text = fmt::format(R"({{"per_second":{},"succeeded":{},"failed":{},"lasted_us":{})",
+                                   per_second(latencies.count(), result.lasted), latencies.count(),
+                                   errors_in(result), result.lasted.us);
+    for (const auto& [name, share] : percentiles)
+        text += fmt::format(R"(,"{}_us":{})", name, latencies.percentile(share).us);
+    tools::print_json_lines(text + fmt::format(",\"max_us\":{}}}\n", latencies.max().us));
+}
+
+Result<LoadSettings> settings_of(const Parsed& parsed) {
+    auto targets = targets_of(parsed);
+    if (!targets) return targets.errors();
+    std::vector<Diagnostic> errors;
+    if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
+    if (parsed.options.count("history") != 0)
+        for (Diagnostic& error :
+             tools::output_errors({}, {{"--history", text_of(parsed, "history")}}))
+            errors.push_back(std::move(error));
+    const auto reads = scenarios::read_ratio(text_of(parsed, "reads"));
+    if (reads.value < Ratio{}) errors.push_back(about("--reads", "expected 0% to 100%"));
+    const auto size = scenarios::read_size(text_of(parsed, "value-size"));
+    if (!size.value) errors.push_back(about("--value-size", size.problem));
+    const bool has_connections = parsed.options.count("connections") != 0;
+    LoadSettings settings{
+        .targets = targets.value(),
+        .clients = count_within(parsed, "clients", {1, 100'000}, errors),
+        .connections = has_connections ? count_within(parsed, "connections", {1, 10'000}, errors)
+                                       : targets.value().size(),
+        .lasting = duration_of(parsed, "for", errors),
+        .reads = reads.value.value_or(Ratio{}),
+        .keys = count_within(parsed, "keys", {1, 1'000'000'000}, errors),
+        .value_size = size.value.value_or(0)};
+    if (!errors.empty()) return errors;
+    return settings;
+}
+
+}  // namespace
+
+int bench_command(const Words& words) {
+    boost::program_options::options_description options("options");
+    auto add = options.add_options();
+    add("for", value("TIME", "10s"), "send requests for this long");
+    add("clients", value("N", "64"), "keep N requests open at all times");
+    add("connections", value("N"), "share N connections (default: one for each server)");
+    add("reads", value("P", "0%"), "make this share of the requests linearizable reads");
+    add("keys", value("N", "1000"), "choose among N keys");
+    add("value-size", value("SIZE", "256B"), "write values of this size");
+    add("history", value("FILE"), "write all requests and answers, for 'whitewater check'");
+    add("json", "print the figures as one line of JSON");
+    add_target_options(options);
+    const tools::Help help{
+        "usage: whitewater bench [OPTION]...",
+        "Measures the throughput and the latency of a real cluster, ours or etcd's. Each client "
+        "sends its next request when the last one has ended. The keys begin with bench/, and stay. "
+        "Exits with 4 if no request succeeds.\n",
+        false};
+    Parsed parsed;
+    if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
+    Result<LoadSettings> settings = settings_of(parsed);
+    if (!settings) return report_errors(settings.errors());
+
+    std::string history;
+    const std::string history_file = text_of(parsed, "history");
+    if (!history_file.empty()) settings.value().record = [&](std::string_view l) { history += l; };
+    if (isatty(STDERR_FILENO) != 0)
+        settings.value().progress = [](Duration so_far, std::uint64_t answers) {
+            tools::print_err_bytes(fmt::format("\033[K{}s: {} requests per second\r",
+                                               so_far.us / 1'000'000, per_second(answers, so_far)));
+        };
+    const LoadResult result = run_load(settings.value());
+    if (settings.value().progress) tools::print_err_bytes("\033[K");
+    if (!history_file.empty()) tools::write_file(history_file, history);
+    (parsed.options.count("json") != 0 ? print_json : print_text)(result);
+    if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);
+    return result.latencies.count() > 0 ? 0 : exit_unavailable;
+}
+
+}  // namespace whitewater::server

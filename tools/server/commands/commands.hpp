@@ -1,0 +1,42 @@
+// The commands of whitewater-server, and the options that they share.
+#pragma once
+
+#include "tools/server/config.hpp"
+#include "tools/server/grpc/channel.hpp"
+#include "tools/whitewater/options.hpp"
+
+namespace whitewater::server {
+
+using tools::Parsed;
+using tools::Words;
+
+// Each takes the words after its name, and returns an exit code.
+int serve_command(const Words& words);
+int cluster_command(const Words& words);
+int key_put_command(const Words& words);
+int key_get_command(const Words& words);
+int key_delete_command(const Words& words);
+int bench_command(const Words& words);
+
+// The exit codes beside 0 and 2. They resemble the verdicts with the same numbers.
+inline constexpr int exit_not_found = 1;
+inline constexpr int exit_unavailable = 4;  // nothing was changed
+inline constexpr int exit_unknown = 8;      // the request may have taken effect
+
+inline constexpr std::string_view usual_folder = "whitewater-cluster";
+
+// Returns a value for an option. `usual` is its default, unless it is empty.
+boost::program_options::typed_value<std::string>* value(const char* name,
+                                                        std::string_view usual = "");
+// These two add an error if the option's value is not a positive duration, or not in the range.
+Duration duration_of(const Parsed& parsed, const char* option, std::vector<Diagnostic>& errors);
+std::uint64_t count_within(const Parsed& parsed, const char* option, Range<std::uint64_t> range,
+                           std::vector<Diagnostic>& errors);
+// Reads the servers of a cluster, as in "2" or "n2".
+Result<NodeSet> servers_named(const Words& words, const Config& config);
+
+// Adds the options that say where a cluster is, and reads them.
+void add_target_options(boost::program_options::options_description& options);
+Result<std::vector<Connection::Target>> targets_of(const Parsed& parsed);
+
+}  // namespace whitewater::server

@@ -1,0 +1,190 @@
+// Starts, finds, asks, and signals the servers of a local cluster.
+#include "tools/server/commands/local_cluster.hpp"
+
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <fstream>
+#include <iterator>
+#include <nlohmann/json.hpp>
+
+#include "tools/server/disk/data_directory.hpp"
+#include "tools/server/etcd/api.pb.h"
+#include "tools/server/etcd/methods.hpp"
+#include "tools/whitewater/files.hpp"
+
+namespace whitewater::server {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// The state of a process follows its name, which is in parentheses.
+bool is_paused(pid_t process) {
+    std::string line;
+    std::getline(std::ifstream(fmt::format("/proc/{}/stat", process)), line);
+    return line.find(") T ") != std::string::npos;
+}
+
+void fill(LocalCluster::State& state, const Status& status, const std::string& bytes) {
+    etcd::StatusResponse response;
+    state.has_answered = status.code == Code::ok && response.ParseFromString(bytes);
+    state.leader = node(static_cast<std::uint32_t>(response.leader()));
+    state.term = response.raft_term();
+    state.applied = response.raft_applied_index();
+    state.revision = response.header().revision();
+    state.problem = response.errors().empty() ? status.message : response.errors(0);
+}
+
+}  // namespace
+
+bool await(Duration limit, const std::function<bool()>& condition) {
+    for (const LocalTime end = steady_now() + limit; !condition(); usleep(20'000))
+        if (steady_now() > end) return false;
+    return true;
+}
+
+std::optional<pid_t> LocalCluster::process_of(NodeId server) const {
+    return DataDirectory::owner(config_[server].data);
+}
+
+fs::path LocalCluster::log_of(NodeId server) const {
+    return folder_ / (name_of(server) + ".log");
+}
+
+NodeSet LocalCluster::running() const {
+    NodeSet servers;
+    for (const NodeId server : config_.members())
+        if (process_of(server)) servers.insert(server);
+    return servers;
+}
+
+LocalCluster::States LocalCluster::states() const {
+    const std::optional<TlsFiles>& files = config_.client_tls;
+    const Result<Tls> tls = files ? load_tls(as_client(*files), TlsRole::client) : Tls();
+    EventLoop loop;
+    std::list<Channel> channels;
+    States states;
+    std::size_t answers = 0;
+    for (const NodeId server : config_.members()) {
+        State& state = states[server];
+        state.process = process_of(server);
+        state.is_paused = state.process && is_paused(*state.process);
+        if (!tls) state.problem = tls.errors().front().message;
+        if (!state.process || state.is_paused || !tls) continue;
+        channels
+            .emplace_back(loop, Connection::Target{config_[server].client, tls.value(), seconds(2)})
+            .call({std::string(status_path)}, [&](const Status& status, const std::string& bytes) {
+                fill(state, status, bytes);
+                if (++answers == channels.size()) loop.stop();
+            });
+    }
+    if (!channels.empty()) loop.run();
+    return states;
+}
+
+NodeId LocalCluster::leader_in(const States& states) {
+    NodeId leader;
+    for (const auto& [server, state] : states)
+        if (state.leader == server && (leader == nobody || state.term > states.at(leader).term))
+            leader = server;
+    return leader;
+}
+
+// The server gets a session of its own, so that it outlives the terminal.
+pid_t LocalCluster::spawn(NodeId server) const {
+    Words words{fs::read_symlink("/proc/self/exe"),
+                "serve",
+                "--config",
+                fs::absolute(folder_ / "cluster.yaml"),
+                "--node",
+                std::to_string(server.value),
+                "--partition-file",
+                fs::absolute(folder_ / "partition")};
+    std::vector<char*> arguments;
+    for (std::string& word : words) arguments.push_back(word.data());
+    arguments.push_back(nullptr);
+    const Descriptor log(log_of(server), O_WRONLY | O_CREAT | O_APPEND);
+    posix_spawn_file_actions_t files;
+    posix_spawn_file_actions_init(&files);
+    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    posix_spawn_file_actions_adddup2(&files, log.number(), STDOUT_FILENO);
+    posix_spawn_file_actions_adddup2(&files, log.number(), STDERR_FILENO);
+    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+    posix_spawnattr_t attributes;
+    posix_spawnattr_init(&attributes);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+    pid_t process = 0;
+    const int error =
+        posix_spawn(&process, arguments.front(), &files, &attributes, arguments.data(), environ);
+    posix_spawnattr_destroy(&attributes);
+    posix_spawn_file_actions_destroy(&files);
+    if (error != 0)
+        throw std::system_error(error, std::generic_category(), "cannot start a server");
+    return process;
+}
+
+Diagnostic LocalCluster::failure_of(NodeId server) const {
+    std::ifstream log(log_of(server));
+    std::string last;
+    for (std::string line; std::getline(log, line);) last = line;
+    const nlohmann::json event = nlohmann::json::parse(last, nullptr, false);
+    return tools::about(
+        name_of(server),
+        fmt::format("{} (see {})", event.is_object() ? event.value("reason", last) : last,
+                    log_of(server).string()));
+}
+
+// A server that has lost its data ends only when another one has greeted it. So this waits a little
+// longer than until the first answer.
+std::vector<Diagnostic> LocalCluster::start(NodeSet servers) const {
+    std::map<NodeId, pid_t> children;
+    for (const NodeId server : servers) children[server] = spawn(server);
+    NodeSet failed;
+    NodeSet silent;
+    const auto is_settled = [&] {
+        const States now = states();
+        silent = {};
+        for (const auto& [server, child] : children) {
+            if (waitpid(child, nullptr, WNOHANG) != 0) failed.insert(server);
+            if (!now.at(server).has_answered) silent.insert(server);
+        }
+        return (silent - failed).is_empty();
+    };
+    await(seconds(30), is_settled);
+    usleep(150'000);
+    is_settled();
+    std::vector<Diagnostic> errors;
+    for (const NodeId server : failed) errors.push_back(failure_of(server));
+    for (const NodeId server : silent - failed)
+        errors.push_back(tools::about(name_of(server), "it runs, but " + states()[server].problem));
+    return errors;
+}
+
+void LocalCluster::signal(NodeSet servers, int number) const {
+    for (const NodeId server : servers)
+        if (const std::optional<pid_t> process = process_of(server); process > 0)
+            kill(*process, number);
+}
+
+bool LocalCluster::await_end(NodeSet servers, Duration limit) const {
+    return await(limit, [&] { return (running() & servers).is_empty(); });
+}
+
+NodeSet LocalCluster::partition() const {
+    std::ifstream text(folder_ / "partition");
+    const Result<NodeSet> side =
+        servers_named({std::istream_iterator<std::string>(text), {}}, config_);
+    return side ? side.value() : NodeSet();
+}
+
+bool LocalCluster::set_partition(NodeSet side) const {
+    if (!tools::write_file(folder_ / "partition", side.is_empty() ? "" : names_of(side) + "\n"))
+        return false;
+    signal(running(), SIGUSR1);
+    return true;
+}
+
+}  // namespace whitewater::server

@@ -1,0 +1,122 @@
+// Reads the options that several commands have.
+#include <sstream>
+
+#include "scenarios/language/quantity.hpp"
+#include "tools/server/commands/commands.hpp"
+#include "tools/whitewater/files.hpp"
+
+namespace whitewater::server {
+
+namespace po = boost::program_options;
+using tools::about;
+using tools::text_of;
+
+namespace {
+
+struct Endpoints {
+    std::vector<Address> addresses;
+    std::optional<TlsFiles> tls;
+};
+
+Result<Endpoints> endpoints_in(const std::string& list) {
+    Endpoints endpoints;
+    std::istringstream words(list + ",");
+    for (std::string word; std::getline(words, word, ',');) {
+        if (word.starts_with("https://")) endpoints.tls.emplace();
+        const bool is_url = word.starts_with("http://") || word.starts_with("https://");
+        const auto address = parse_address(is_url ? word.substr(word.find("//") + 2) : word);
+        if (!address)
+            return about("--endpoints",
+                         fmt::format("expected a host and a port, such as 127.0.0.1:2379, but "
+                                     "found '{}'",
+                                     word));
+        endpoints.addresses.push_back(*address);
+    }
+    return endpoints;
+}
+
+Result<Endpoints> endpoints_of(const Parsed& parsed) {
+    if (parsed.options.count("endpoints") != 0) return endpoints_in(text_of(parsed, "endpoints"));
+    const std::string file = text_of(parsed, "config");
+    if (parsed.options["config"].defaulted() && !std::filesystem::exists(file))
+        return endpoints_in("127.0.0.1:2379");
+    const Result<Config> config = load_config(file);
+    if (!config) return config.errors();
+    Endpoints endpoints{{}, config.value().client_tls};
+    for (const ServerConfig& each : config.value().servers)
+        endpoints.addresses.push_back(each.client);
+    if (endpoints.tls) endpoints.tls = as_client(*endpoints.tls);
+    return endpoints;
+}
+
+}  // namespace
+
+po::typed_value<std::string>* value(const char* name, std::string_view usual) {
+    po::typed_value<std::string>* const result = po::value<std::string>()->value_name(name);
+    return usual.empty() ? result : result->default_value(std::string(usual));
+}
+
+Duration duration_of(const Parsed& parsed, const char* option, std::vector<Diagnostic>& errors) {
+    const auto duration = scenarios::read_duration(text_of(parsed, option));
+    if (duration.value >= milliseconds(1)) return *duration.value;
+    errors.push_back(about(fmt::format("--{}", option),
+                           duration.value ? "expected at least 1ms" : duration.problem));
+    return {};
+}
+
+std::uint64_t count_within(const Parsed& parsed, const char* option, Range<std::uint64_t> range,
+                           std::vector<Diagnostic>& errors) {
+    const std::uint64_t count = tools::count_of(parsed, option, errors).value_or(range.min);
+    if (count < range.min || count > range.max)
+        errors.push_back(about(fmt::format("--{}", option),
+                               fmt::format("expected {} to {}", range.min, range.max)));
+    return count;
+}
+
+Result<NodeSet> servers_named(const Words& words, const Config& config) {
+    NodeSet servers;
+    for (const std::string& word : words) {
+        const auto number = scenarios::read_count(word.substr(word.starts_with('n') ? 1 : 0)).value;
+        if (number < 1U || number > config.servers.size())
+            return about(word,
+                         fmt::format("there is no such server; they are numbered from 1 to {}",
+                                     config.servers.size()));
+        servers.insert(node(static_cast<std::uint32_t>(*number)));
+    }
+    return servers;
+}
+
+void add_target_options(po::options_description& options) {
+    po::options_description where("the cluster");
+    auto add = where.add_options();
+    add("config", value("FILE", fmt::format("{}/cluster.yaml", usual_folder)),
+        "use the servers of this file; if the default is missing, 127.0.0.1:2379");
+    add("endpoints", value("A,B,..."), "use these addresses instead; they may be those of etcd");
+    add("timeout", value("TIME", "5s"), "give up a request after this time");
+    add("cacert", value("FILE"), "use TLS, and trust this authority");
+    add("cert", value("FILE"), "show this certificate to the servers");
+    add("key", value("FILE"), "use this key for it");
+    options.add(where);
+}
+
+Result<std::vector<Connection::Target>> targets_of(const Parsed& parsed) {
+    std::vector<Diagnostic> errors;
+    const Duration timeout = duration_of(parsed, "timeout", errors);
+    if (!errors.empty()) return errors;
+    const Result<Endpoints> endpoints = endpoints_of(parsed);
+    if (!endpoints) return endpoints.errors();
+    const TlsFiles given{text_of(parsed, "cert"), text_of(parsed, "key"),
+                         text_of(parsed, "cacert")};
+    if (given.certificate.empty() != given.key.empty())
+        return about("--cert", "a certificate and its --key belong together");
+    const bool is_given = !given.authority.empty() || !given.certificate.empty();
+    const std::optional<TlsFiles> files = is_given ? given : endpoints.value().tls;
+    const Result<Tls> tls = files ? load_tls(*files, TlsRole::client) : Tls();
+    if (!tls) return tls.errors();
+    std::vector<Connection::Target> targets;
+    for (const Address& address : endpoints.value().addresses)
+        targets.push_back({address, tls.value(), timeout});
+    return targets;
+}
+
+}  // namespace whitewater::server

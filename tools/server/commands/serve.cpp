@@ -1,0 +1,100 @@
+// whitewater serve: runs one server until a signal or an error ends it.
+#include <csignal>
+#include <fstream>
+#include <iterator>
+
+#include "scenarios/runner/verdict.hpp"
+#include "tools/server/commands/commands.hpp"
+#include "tools/server/report/log.hpp"
+#include "tools/server/server.hpp"
+#include "tools/whitewater/files.hpp"
+
+namespace whitewater::server {
+
+using tools::about;
+using tools::report_errors;
+using tools::text_of;
+
+namespace {
+
+Result<Server::Certificates> certificates_of(const Config& config) {
+    const auto load = [](const std::optional<TlsFiles>& files, TlsRole role) {
+        return files ? load_tls(*files, role) : Tls();
+    };
+    const std::array loaded{load(config.client_tls, TlsRole::server),
+                            load(config.peer_tls, TlsRole::server),
+                            load(config.peer_tls, TlsRole::client)};
+    for (const Result<Tls>& each : loaded)
+        if (!each) return each.errors();
+    return Server::Certificates{loaded[0].value(), loaded[1].value(), loaded[2].value()};
+}
+
+void apply_partition(const std::string& file, const Config& config, Server& server) {
+    std::ifstream text(file);
+    const Result<NodeSet> side =
+        servers_named({std::istream_iterator<std::string>(text), {}}, config);
+    if (side) return server.partition(side.value());
+    log(Level::warning, "ignored a malformed partition", {{"file", file}});
+}
+
+int run(const Config& config, NodeId self, const Server::Certificates& certificates,
+        const std::string& partition_file) {
+    const auto fail = [](const std::exception& failure, int code) {
+        log(Level::error, "cannot run", {{"reason", failure.what()}});
+        return code;
+    };
+    EventLoop loop;
+    std::optional<Server> server;
+    loop.on_signal(SIGTERM, [&] { server->shut_down(); });
+    loop.on_signal(SIGINT, [&] { server->shut_down(); });
+    loop.on_signal(SIGUSR1, [&] { apply_partition(partition_file, config, *server); });
+    try {
+        server.emplace(loop, config, self, certificates);
+        apply_partition(partition_file, config, *server);
+        loop.run();
+    } catch (const Refusal& refusal) {
+        return fail(refusal, exit_code(scenarios::Verdict::usage));
+    } catch (const std::system_error& error) {
+        return fail(error, exit_unavailable);
+    } catch (const std::exception& bug) {
+        return fail(bug, exit_code(scenarios::Verdict::internal_error));
+    }
+    log(Level::info, "stopped");
+    return 0;
+}
+
+}  // namespace
+
+int serve_command(const Words& words) {
+    boost::program_options::options_description options("options");
+    auto add = options.add_options();
+    add("config", value("FILE", "cluster.yaml"), "read the cluster's settings from this file");
+    add("node", value("N"), "run this one of its servers");
+    add("partition-file", value("FILE"),
+        "for tests: cut the servers that this file names off from the others; read it again after "
+        "each SIGUSR1");
+    const tools::Help help{
+        "usage: whitewater serve [--config FILE] --node N",
+        "Runs one server of a real cluster, and logs to standard error. After SIGTERM or Ctrl-C, "
+        "it "
+        "hands over if it leads, and finishes its requests. tools/server/README.md describes the "
+        "settings.\nExit codes: 0 stopped, 2 wrong settings or damaged data, 4 a port or the disk "
+        "can't be used.\n",
+        false};
+    Parsed parsed;
+    if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
+    if (!parsed.files.empty())
+        return report_errors({about(parsed.files.front(), "to name a file, write --config FILE")});
+    const Result<Config> config = load_config(text_of(parsed, "config"));
+    if (!config) return report_errors(config.errors());
+    if (parsed.options.count("node") == 0)
+        return report_errors({about("--node", "say which server to run, as in --node 1")});
+    const Result<NodeSet> self = servers_named({text_of(parsed, "node")}, config.value());
+    if (!self) return report_errors(self.errors());
+    const Result<Server::Certificates> certificates = certificates_of(config.value());
+    if (!certificates) return report_errors(certificates.errors());
+    return run(config.value(), self.value().lowest(), certificates.value(),
+               text_of(parsed, "partition-file"));
+}
+
+}  // namespace whitewater::server

@@ -1,0 +1,142 @@
+// How a server takes its folder, and the bytes of the manifest.
+#include "tools/server/disk/data_directory.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <random>
+
+#include "sim/base/hash.hpp"
+
+namespace whitewater::server {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::uint32_t magic = 0x314D5757U;  // "WWM1"
+
+// Syncs the parent of each new folder, or a power failure could remove it with all its files.
+const fs::path& created(const fs::path& path) {
+    if (fs::exists(path)) return path;
+    const fs::path parent = fs::absolute(path).parent_path();
+    const Descriptor above(created(parent), O_RDONLY | O_DIRECTORY);
+    fs::create_directory(path);
+    above.sync();
+    return path;
+}
+
+struct flock whole_file() {
+    struct flock lock {};
+    lock.l_type = F_WRLCK;
+    return lock;
+}
+
+Bytes encode(const Manifest& manifest) {
+    Bytes bytes;
+    Writer to(bytes);
+    to.u32(magic);
+    to.u64(manifest.cluster);
+    to.u32(manifest.server.value);
+    to.u64(manifest.identity);
+    to.u64(manifest.starts);
+    for (const std::uint64_t offset : manifest.discarded) to.u64(offset);
+    to.u32(static_cast<std::uint32_t>(manifest.peers.size()));
+    for (const auto& [peer, identity] : manifest.peers) {
+        to.u32(peer.value);
+        to.u64(identity);
+    }
+    to.u32(checksum(bytes));
+    return bytes;
+}
+
+// Encoding the result again verifies both the magic number and the checksum.
+std::optional<Manifest> decode(const Bytes& bytes) {
+    Reader from(bytes);
+    from.u32();
+    Manifest manifest{from.u64(), {from.u32()}, from.u64(), from.u64()};
+    for (std::uint64_t& offset : manifest.discarded) offset = from.u64();
+    for (std::uint32_t left = from.u32(); left > 0 && from.ok(); --left) {
+        const NodeId peer{from.u32()};
+        manifest.peers[peer] = from.u64();
+    }
+    if (encode(manifest) != bytes) return std::nullopt;
+    return manifest;
+}
+
+}  // namespace
+
+DataDirectory::DataDirectory(const fs::path& path, std::uint64_t cluster, NodeId server)
+    : folder_(created(path), O_RDONLY | O_DIRECTORY), lock_(path / "lock", O_RDWR | O_CREAT) {
+    struct flock lock = whole_file();
+    if (fcntl(lock_.number(), F_SETLK, &lock) != 0)
+        throw Refusal(fmt::format("another server, process {}, is using {}",
+                                  owner(path).value_or(0), path.string()));
+    Manifest manifest{cluster, server, random_number()};
+    if (fs::exists(path / "manifest"))
+        manifest = load();
+    else if (fs::exists(path / "synced"))  // Disk creates this file first
+        throw damage("the file 'manifest' is missing");
+    if (manifest.cluster != cluster)
+        throw Refusal(
+            fmt::format("{} belongs to a cluster with another name or another number of "
+                        "servers; use the old settings, or an empty folder",
+                        path.string()));
+    if (manifest.server != server)
+        throw Refusal(fmt::format("{} belongs to {}, not to {}", path.string(),
+                                  name_of(manifest.server), name_of(server)));
+    ++manifest.starts;
+    save(manifest);
+}
+
+std::optional<pid_t> DataDirectory::owner(const fs::path& path) {
+    if (!fs::exists(path / "lock")) return std::nullopt;
+    const Descriptor file(path / "lock", O_RDONLY);
+    struct flock lock = whole_file();
+    if (fcntl(file.number(), F_GETLK, &lock) != 0 || lock.l_type == F_UNLCK) return std::nullopt;
+    return lock.l_pid;
+}
+
+Manifest DataDirectory::load() const {
+    const Descriptor file(path() / "manifest", O_RDONLY);
+    Bytes bytes(std::min<std::uint64_t>(file.size(), 4'096));
+    file.read(0, bytes);
+    const std::optional<Manifest> manifest = decode(bytes);
+    if (!manifest) throw damage("the file 'manifest' has a wrong checksum");
+    return *manifest;
+}
+
+void DataDirectory::save(const Manifest& manifest) {
+    const Descriptor file(path() / "manifest.new", O_WRONLY | O_CREAT | O_TRUNC);
+    file.write(0, encode(manifest));
+    file.sync();
+    fs::rename(file.path(), path() / "manifest");
+    folder_.sync();
+    manifest_ = manifest;
+}
+
+bool DataDirectory::is_writable() const {
+    try {
+        const Descriptor probe(path() / "probe", O_WRONLY | O_CREAT);
+        fs::remove(probe.path());
+        probe.write(0, Bytes(1U << 20U, 1));
+        probe.sync();
+        return true;
+    } catch (const std::system_error&) {
+        return false;
+    }
+}
+
+Refusal DataDirectory::damage(std::string_view what) const {
+    return Refusal{fmt::format(
+        "the data in {} is damaged: {}. This server could break promises that it has made, so it "
+        "refuses to run. The cluster goes on without it as long as a majority runs",
+        path().string(), what)};
+}
+
+std::uint64_t random_number() {
+    std::random_device source;
+    return std::uniform_int_distribution<std::uint64_t>(1)(source);
+}
+
+}  // namespace whitewater::server

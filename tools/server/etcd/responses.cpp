@@ -1,0 +1,101 @@
+// Turns the answers of the store into etcd's responses.
+#include "sim/base/overloaded.hpp"
+#include "tools/server/etcd/api.pb.h"
+#include "tools/server/etcd/errors.hpp"
+#include "tools/server/etcd/translation.hpp"
+
+namespace whitewater::server {
+
+namespace {
+
+void fill(etcd::KeyValue& message, const kv::Pair& pair) {
+    message.set_key(pair.key);
+    message.set_value(pair.value);
+    message.set_create_revision(pair.stamp.created);
+    message.set_mod_revision(pair.stamp.modified);
+    message.set_version(pair.stamp.version);
+}
+
+void fill(etcd::RangeResponse& response, const kv::Answer& answer) {
+    response.mutable_header()->set_revision(answer.revision);
+    for (const kv::Pair& pair : answer.pairs) fill(*response.add_kvs(), pair);
+    response.set_more(answer.has_more);
+    response.set_count(answer.count);
+}
+
+void fill(etcd::PutResponse& response, const kv::Answer& answer) {
+    response.mutable_header()->set_revision(answer.revision);
+    for (const kv::Pair& pair : answer.pairs) fill(*response.mutable_prev_kv(), pair);
+}
+
+void fill(etcd::DeleteRangeResponse& response, const kv::Answer& answer) {
+    response.mutable_header()->set_revision(answer.revision);
+    for (const kv::Pair& pair : answer.pairs) fill(*response.add_prev_kvs(), pair);
+    response.set_deleted(answer.count);
+}
+
+void fill(etcd::TxnResponse& response, const kv::Transaction& transaction,
+          const kv::Answer& answer) {
+    response.mutable_header();  // in etcd, that of a nested transaction is empty
+    response.set_succeeded(answer.succeeded);
+    const auto& actions = answer.succeeded ? transaction.on_success : transaction.on_failure;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        etcd::ResponseOp& op = *response.add_responses();
+        const kv::Answer& part = answer.parts.at(i);
+        std::visit(Overloaded{[&](const kv::Read&) { fill(*op.mutable_range(), part); },
+                              [&](const kv::Put&) { fill(*op.mutable_put(), part); },
+                              [&](const kv::Delete&) { fill(*op.mutable_delete_range(), part); },
+                              [&](const kv::Transaction& t) { fill(*op.mutable_txn(), t, part); }},
+                   actions[i].what);
+    }
+}
+
+template <class Response, class... Parts>
+std::string encoded(const Responder& responder, const kv::Answer& answer, const Parts&... parts) {
+    Response response;
+    fill(response, parts..., answer);
+    response.mutable_header()->set_revision(answer.revision);
+    response.mutable_header()->set_cluster_id(responder.cluster);
+    response.mutable_header()->set_member_id(responder.member);
+    response.mutable_header()->set_raft_term(responder.term);
+    return response.SerializeAsString();
+}
+
+}  // namespace
+
+Status status_of(const kv::Answer& answer) {
+    switch (answer.failure) {
+        case kv::Failure::missing_key:
+            return errors::key_not_found;
+        case kv::Failure::past_revision:
+            return errors::compacted;
+        case kv::Failure::future_revision:
+            return errors::future_revision;
+        case kv::Failure::large_answer:
+            return errors::large_answer;
+        case kv::Failure::costly_conditions:
+            return errors::costly;
+        case kv::Failure::lost_answer:
+            return errors::lost_answer;
+        case kv::Failure::none:
+            break;
+    }
+    return {};
+}
+
+std::string encode_response(KvMethod method, const kv::Transaction& transaction,
+                            const kv::Answer& answer, const Responder& responder) {
+    switch (method) {
+        case KvMethod::range:
+            return encoded<etcd::RangeResponse>(responder, answer.parts.at(0));
+        case KvMethod::put:
+            return encoded<etcd::PutResponse>(responder, answer.parts.at(0));
+        case KvMethod::delete_range:
+            return encoded<etcd::DeleteRangeResponse>(responder, answer.parts.at(0));
+        case KvMethod::txn:
+            break;
+    }
+    return encoded<etcd::TxnResponse>(responder, answer, transaction);
+}
+
+}  // namespace whitewater::server

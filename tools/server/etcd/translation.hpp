@@ -1,0 +1,35 @@
+// Translates etcd's requests into the store's transactions, and their answers back.
+#pragma once
+
+#include <variant>
+
+#include "kv/transactions/transaction.hpp"
+#include "tools/server/etcd/methods.hpp"
+#include "tools/server/grpc/call.hpp"
+
+namespace whitewater::server {
+
+struct KvRequest {
+    kv::Transaction transaction;
+    bool may_be_stale = false;  // it has only "serializable" reads, which any server may answer
+    bool adds_data = false;     // it has a put
+};
+
+// Returns the error with which etcd refuses the request, if it does. Accepts any bytes.
+std::variant<KvRequest, Status> decode_request(KvMethod method, std::string_view bytes);
+
+// The parts of a response's header that don't come from the store.
+struct Responder {
+    std::uint64_t cluster = 0;
+    std::uint64_t member = 0;
+    std::uint64_t term = 0;
+};
+
+// Returns the error of an answer that has failed, and ok for any other.
+Status status_of(const kv::Answer& answer);
+// REQUIRES: `answer` is that of `transaction`, which decode_request() made for `method`, and it has
+// not failed.
+std::string encode_response(KvMethod method, const kv::Transaction& transaction,
+                            const kv::Answer& answer, const Responder& responder);
+
+}  // namespace whitewater::server

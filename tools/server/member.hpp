@@ -1,0 +1,69 @@
+// Runs kv::Replica, the same one as in the simulator, on a real machine.
+#pragma once
+
+#include "kv/replica.hpp"
+#include "kv/server_view.hpp"
+#include "kv/trace_emitter.hpp"
+#include "tools/server/config.hpp"
+#include "tools/server/machine/real_machine.hpp"
+#include "tools/server/report/metrics.hpp"
+#include "tools/server/snapshot_schedule.hpp"
+
+namespace whitewater::server {
+
+// If the disk fails or is full, the replica halts. It starts again once the disk takes writes.
+class Member final : private kv::ReplicaListener {
+  public:
+    // The event loop calls this soon after the replica has learned of another leader.
+    using LeaderChanged = std::function<void(NodeId leader)>;
+
+    Member(const Host& host, const Config& config, DataDirectory& directory, LeaderChanged changed);
+
+    // Throws Refusal if the data is damaged, and std::system_error if it can't be read.
+    void start();
+    void deliver(const Envelope& envelope, ByteView bytes) { machine_.deliver(envelope, bytes); }
+    // Asks the replica to let the most advanced one of these servers lead (§3.10). Returns false if
+    // it doesn't lead, or if there is none.
+    bool hand_over(NodeSet candidates);
+
+    NodeId id() const { return machine_.id(); }
+    const kv::ServerState& state() const { return view_; }
+    // Returns null while the replica is halted.
+    const kv::Store* store() const { return view_.is_up ? &replica_->store() : nullptr; }
+    const std::string& halt_reason() const { return halt_reason_; }
+    void report(Metrics& metrics) const;
+
+  private:
+    void halted(const std::string& why);
+    void try_to_restart();
+    void compact();
+
+    void on_observation(const raft::Observation& said) override;
+    void on_sent(const raft::SentMessage&, sim::Seq) override {}
+    void on_proposed(NodeId node, raft::EntryId entry, const kv::Command& command) override;
+    void on_applied(NodeId, raft::EntryId, const kv::Command& command, kv::Store::Taken) override;
+    void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
+    void on_election_due(NodeId node, LocalTime due) override;
+    void on_snapshot(std::uint64_t size) override;
+    void on_stopped(NodeId) override { view_.went_down(); }
+
+    const Host& host_;
+    const Config& config_;
+    DataDirectory& directory_;
+    LeaderChanged leader_changed_;
+    kv::TraceEmitter emitter_;
+    kv::ServerView view_;
+    LocalTime election_due_;
+    std::map<NodeId, raft::Index> matches_;  // of the followers, while it leads
+    std::uint64_t snapshots_ = 0;
+    std::uint64_t leaders_ = 0;
+    std::string halt_reason_;
+    Timer restart_;
+    SnapshotSchedule schedule_;
+    std::optional<LocalTime> snapshot_due_;
+    Timer compact_;
+    kv::Replica* replica_ = nullptr;
+    RealMachine machine_;  // last, because its replica reports to the members above
+};
+
+}  // namespace whitewater::server
