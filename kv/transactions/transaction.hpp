@@ -81,8 +81,8 @@ struct Transaction {
     static constexpr int max_depth = 32;  // of nested transactions, including the outermost
 
     std::vector<Comparison> conditions{};
-    std::vector<Action> on_success{};  // if all conditions hold
-    std::vector<Action> on_failure{};
+    std::vector<Action> on_success;  // if all conditions hold
+    std::vector<Action> on_failure;
     // Its conditions and reads may look at 64 MiB and twice the whole store. If this is true, they
     // may look at only 256 KiB, which takes no noticeable time. Only the outermost one counts.
     bool is_light = false;

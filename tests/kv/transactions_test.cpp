@@ -46,14 +46,14 @@ TEST(Transactions, ReadOnlyTheCurrentRevision) {
     EXPECT_EQ(run(keys, only(at(1))).failure, Failure::past_revision);
     EXPECT_EQ(run(keys, only(at(2))).failure, Failure::none);
     EXPECT_EQ(run(keys, only(at(3))).failure, Failure::future_revision);
-    EXPECT_EQ(run(keys, {{}, {{Put{"x", "2"}}, at(2)}}).failure, Failure::past_revision);
+    EXPECT_EQ(run(keys, {{}, {{Put{"x", "2"}}, at(2)}, {}}).failure, Failure::past_revision);
     EXPECT_EQ(keys.find("x")->value, "1");
 }
 
 TEST(Transactions, TakeEffectEvenIfTheirAnswerIsTooLarge) {
     Keyspace keys;
     keys.put("x", std::string(Answer::max_bytes / 8, 'x'));
-    Transaction transaction{{}, std::vector<Action>(8, {Read{{"x"}}})};
+    Transaction transaction{{}, std::vector<Action>(8, {Read{{"x"}}}), {}};
     transaction.on_success.push_back({Put{"y", "1"}});
     const Answer answer = run(keys, transaction);
     EXPECT_EQ(answer.failure, Failure::large_answer);
@@ -67,10 +67,10 @@ TEST(Transactions, LookAtOnlyAsMuchAsTheirBudgetAllows) {
     const KeyRange all{"0", "a"};
     const Action count{Read{.keys = all, .detail = Read::Detail::count}};
     const Comparison is_empty{all};
-    EXPECT_EQ(query({{is_empty}, {count}}, keys).parts.at(0).count, 10'000);
-    EXPECT_EQ(query({.on_success = {count}, .is_light = true}, keys).failure,
+    EXPECT_EQ(query({{is_empty}, {count}, {}}, keys).parts.at(0).count, 10'000);
+    EXPECT_EQ(query({.on_success = {count}, .on_failure = {}, .is_light = true}, keys).failure,
               Failure::large_answer);
-    EXPECT_EQ(query({{}, std::vector(100, count)}, keys).failure, Failure::large_answer);
+    EXPECT_EQ(query({{}, std::vector(100, count), {}}, keys).failure, Failure::large_answer);
     EXPECT_EQ(run(keys, {std::vector(100, is_empty), {}, {{Delete{all}}}}).failure,
               Failure::costly_conditions);
     EXPECT_EQ(keys.pairs().size(), 10'000U);
@@ -78,7 +78,7 @@ TEST(Transactions, LookAtOnlyAsMuchAsTheirBudgetAllows) {
 
 TEST(Transactions, LeaveNoLargeAnswerInTheirSession) {
     const std::string bytes =
-        encode(Transaction{{}, {{Put{"x", std::string(5'000, 'x')}}, {Read{{"x"}}}}});
+        encode(Transaction{{}, {{Put{"x", std::string(5'000, 'x')}}, {Read{{"x"}}}}, {}});
     const Command command{{1}, client(1), 1, 1, OperationKind::put, "", bytes, "", 0, true};
     Store store;
     const auto answer_at = [&](std::uint64_t index) {
@@ -109,10 +109,10 @@ TEST(Transactions, AreRequestsOnlyIfTheyConcernOneKey) {
     const std::vector<Comparison> is_one{{.keys = {"x"}, .text = "1"}};
     EXPECT_EQ(as_request(only({Read{{"x"}}})), Request::get("x"));
     EXPECT_EQ(as_request(only({Delete{{"x"}}})), Request::remove("x"));
-    EXPECT_EQ(as_request({is_one, {{Put{"x", "2"}}}}), Request::cas("x", "1", "2"));
+    EXPECT_EQ(as_request({is_one, {{Put{"x", "2"}}}, {}}), Request::cas("x", "1", "2"));
     EXPECT_FALSE(as_request(only({Read{{"x", "y"}}})));
     EXPECT_FALSE(as_request(only({Read{.keys = {"x"}, .detail = Read::Detail::keys}})));
-    EXPECT_FALSE(as_request({is_one, {{Put{"y", "2"}}}}));
+    EXPECT_FALSE(as_request({is_one, {{Put{"y", "2"}}}, {}}));
     EXPECT_FALSE(as_request({is_one, {{Put{"x", "2"}}}, {{Put{"x", "3"}}}}));
 }
 

@@ -75,6 +75,7 @@ std::string usage() {
 
 int unknown(const std::string& word) {
     std::vector<std::string_view> names;
+    names.reserve(subcommands.size());
     for (const Subcommand& command : subcommands) names.push_back(command.name);
     const std::string hint = scenarios::did_you_mean(word, names);
     print_err("whitewater: unknown command '{}'{}\n\n", word, hint);

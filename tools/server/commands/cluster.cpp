@@ -53,13 +53,12 @@ int start(const LocalCluster& cluster, NodeSet servers) {
     const std::vector<Diagnostic> errors = cluster.start(servers - cluster.running());
     if (!errors.empty()) {
         report_errors(errors);
-        if (!is_first || cluster.running().size() * 2 > cluster.config().servers.size())
-            return exit_unavailable;
+        if (!is_first || cluster.has_majority()) return exit_unavailable;
         cluster.signal(servers, SIGTERM);  // a minority is of no use
         cluster.await_end(servers, seconds(5));
         return exit_unavailable;
     }
-    const bool has_majority = cluster.running().size() * 2 > cluster.config().servers.size();
+    const bool has_majority = cluster.has_majority();
     await(has_majority ? cluster.config().election.max * 5 : Duration{},
           [&] { return LocalCluster::leader_in(cluster.states()) != nobody; });
     const int code = status(cluster, servers);

@@ -28,6 +28,7 @@ class LocalCluster {
 
     const Config& config() const { return config_; }
     NodeSet running() const;
+    bool has_majority() const { return running().size() * 2 > config_.members().size(); }
     // Asks all servers at the same time.
     States states() const;
     // Returns the server that leads the highest term; nobody if none does.
