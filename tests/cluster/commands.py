@@ -86,7 +86,7 @@ class Commands(ClusterTest):
         verdict = json.loads(self.run_tool("check", "cluster.trace", "--json"))
         self.assertGreater(verdict["operations"], 10)
         events = self.run_tool("trace", "cluster.trace", "--to", "jsonl")
-        for word in ('"kind":"crash"', '"text":"partition n', '"drop":"cut"'):
+        for word in ('"text":"crash n', '"text":"restart n', '"text":"partition n', '"drop":"cut"'):
             self.assertIn(word, events)
         self.run_tool("view", "cluster.trace")
         self.run_tool("trace", "merge", self.cluster / "n1", code=2)

@@ -41,13 +41,14 @@ class Written {
     sim::JournalWriter writer;
 };
 
-// Returns the events and the remarks of the trace, or the error.
+// Returns the events and the remarks of the trace, or the error. Leaves out the faults.
 std::string merged(const std::vector<JournalFile>& files) {
     const Result<MergedTrace> result = merge_journals(files, Time::never());
     if (!result) return result.errors().front().message;
     const sim::Trace& trace = result.value().trace;
     std::string text;
     for (const sim::Record& event : trace.records) {
+        if (event.kind == Kind::fault_on) continue;
         for (const sim::Schema::KindRow& row : trace.schema.kinds)
             if (row.kind == event.kind) text += name_of(event.node) + " " + row.name;
         const std::string_view words = trace.text_of(event.seq);

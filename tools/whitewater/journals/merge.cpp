@@ -133,7 +133,7 @@ class Merger {
         const sim::Seq added = translator_.add(server, event, source.events().text_of(own.seq));
         source.merged.push_back(added);
         add_facts(source, own.seq);
-        const bool may_still_arrive = own.time > until_ - seconds(1);
+        const bool may_still_arrive = own.time > until_ - milliseconds(50);
         if (own.kind == sim::Kind::send && !source.has_arrived[own.seq] && !may_still_arrive)
             translator_.lose(result_.trace.records[added - 1]);
     }
@@ -196,7 +196,7 @@ Result<MergedTrace> merge_journals(const std::vector<JournalFile>& files, Time u
     MergedTrace merged = Merger(files, until).merge();
     sim::Trace& trace = merged.trace;
     trace.version = WHITEWATER_VERSION;
-    trace.raft = "real servers";
+    trace.raft = "real servers";  // the replay page knows these words
     trace.scenario_file = "real cluster";
     trace.scenario = "# This run was recorded on real servers.\n\n" + files[0].journal.header.setup;
     trace.schema = kv::trace_schema();

@@ -120,15 +120,22 @@ sim::Seq JournalTranslator::add_result(sim::Record event, std::string_view text)
 sim::Seq JournalTranslator::add_partition(std::string_view text) {
     if (text == partition_) return 0;
     if (!partition_.empty())
-        timeline_.record({.kind = sim::Kind::fault_off, .a = partitions_}, partition_);
+        timeline_.record({.kind = sim::Kind::fault_off, .a = partition_ordinal_}, partition_);
     partition_ = text;
     if (text.empty()) return 0;
-    return timeline_.record({.kind = sim::Kind::fault_on, .a = ++partitions_}, text);
+    partition_ordinal_ = faults_ + 1;
+    return add_fault(text);
+}
+
+// The fault causes the events that follow.
+sim::Seq JournalTranslator::add_fault(std::string_view step) {
+    return timeline_.cause = timeline_.record({.kind = sim::Kind::fault_on, .a = ++faults_}, step);
 }
 
 // A server that starts reports only the fields that are not 0.
 sim::Seq JournalTranslator::add_boot(NodeId server) {
     up_.insert(server);
+    if (boots_[server] > 0) add_fault("restart " + name_of(server));
     const sim::Seq boot =
         timeline_.record({.kind = sim::Kind::boot, .node = server, .a = ++boots_[server]});
     for (const auto& field : fields_[server]) set(server, field.first, 0);
@@ -138,6 +145,7 @@ sim::Seq JournalTranslator::add_boot(NodeId server) {
 sim::Seq JournalTranslator::add_crash(NodeId server) {
     if (!up_.contains(server)) return 0;
     up_.erase(server);
+    add_fault("crash " + name_of(server));
     const auto style = static_cast<std::uint8_t>(CrashStyle::any);
     const sim::Seq crash =
         timeline_.record({.kind = sim::Kind::crash, .label = style, .node = server});

@@ -49,6 +49,7 @@ class JournalTranslator {
     sim::Seq add_call(NodeId server, sim::Record event, std::string_view text);
     sim::Seq add_result(sim::Record event, std::string_view text);
     sim::Seq add_partition(std::string_view text);
+    sim::Seq add_fault(std::string_view step);
     sim::Seq add_boot(NodeId server);
     sim::Seq add_crash(NodeId server);
 
@@ -63,7 +64,8 @@ class JournalTranslator {
     std::map<NodeId, std::uint64_t> boots_;
     NodeSet up_;
     std::string partition_;  // as a step; empty: there is none
-    std::uint64_t partitions_ = 0;
+    std::uint64_t partition_ordinal_ = 0;
+    std::uint64_t faults_ = 0;
 };
 
 }  // namespace whitewater::tools

@@ -32,6 +32,8 @@ export function matchLines(run: Run, report: Report, script: Script): Report {
 export async function whyDifferent(
   simulator: Simulates, { header }: Run['trace'], request: RunRequest
 ): Promise<string | undefined> {
+  if (header.raft === 'real servers')
+    return 'Real servers recorded this run, so it can’t be changed.';
   if (header.raft)
     return `This run used another Raft (${escapeUnsafe(header.raft)}), which this page can’t run.`;
   const { fingerprint, problems } = await simulator.run(request);
