@@ -29,6 +29,10 @@ std::uint64_t field_b(const Observation& said) {
     return is_of_write ? said.token.value : said.hash;
 }
 
+[[gnu::noinline]] std::string rare_text_of(const Observation& said) {
+    return describe(said.configuration);
+}
+
 }  // namespace
 
 // This is the most frequent event. Inlining lets the compiler skip its empty fields.
@@ -41,7 +45,7 @@ std::uint64_t field_b(const Observation& said) {
     event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
                                                              : said.detail;
     if (said.kind == ObservationKind::configured) [[unlikely]]
-        return timeline_.recorder.record(std::move(event), describe(said.configuration));
+        return timeline_.recorder.record(std::move(event), rare_text_of(said));
     return timeline_.recorder.record(std::move(event));
 }
 
