@@ -102,13 +102,13 @@ export const extensionBugTexts = {
     title: 'Lose the members in the second snapshot', consequence: 'wrong members',
     text: 'After a restart, removed servers count again.',
     chip: 'snapshots lose the members',
-    sources: 'RedisRaft (51c1b78)', time: 487_000,
+    sources: 'RedisRaft (51c1b78)', time: 486_000,
   },
   stale_effective_membership: {
     title: 'Keep the members of a replaced log', consequence: 'wrong members',
     text: 'That configuration was never committed, although its index is higher.',
     chip: 'snapshots leave old members',
-    sources: 'openraft (#1808)', time: 684_000,
+    sources: 'openraft (#1808)', time: 686_000,
   },
   lease_from_answer: {
     title: 'Count a lease from the answers', consequence: 'two leaders serve reads',
