@@ -30,7 +30,7 @@ std::string to_text(const SeedTally& tally) {
     if (tally.known > 0) text += fmt::format("; {} had known findings", tally.known);
     text += "\n";
     if (tally.with_void_checks > 0)
-        text += fmt::format("  void in {} of {} runs: {}, because no majority has intact disks\n",
+        text += fmt::format("  void in {} of {} runs: {}, because too many disks were lost\n",
                             tally.with_void_checks, tally.runs, scenarios::void_checks);
     if (tally.failures.size() != tally.failed)
         for (const FailureGroup& group : tally.failures)
