@@ -87,10 +87,12 @@ class Durability(ClusterTest):
             content[offset] ^= 1
             (data / name).write_bytes(content)
 
+        # Usually only the file `synced` reveals damage at the end of the log. After a late
+        # election, the file `meta` does, too, and the message has other words.
         for words, damage in (
                 ("in the file 'log' at byte 0", lambda: flip("log.000000", 20)),
-                ("'log' is intact only up to", lambda: flip("log.000000", -9)),
-                ("'log' is intact only up to", lambda: os.truncate(data / "log.000000", 10)),
+                ("the file 'log'", lambda: flip("log.000000", -9)),
+                ("the file 'log'", lambda: os.truncate(data / "log.000000", 10)),
                 ("'log'", (data / "log.000000").unlink),
                 ("'meta'", (data / "meta.000000").unlink),
                 ("'synced' is missing", (data / "synced").unlink),
