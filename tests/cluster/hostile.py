@@ -5,9 +5,10 @@ import random
 import socket
 import unittest
 
-from harness import ClusterTest, etcdrpc, eventually
+from harness import WHITEWATER, ClusterTest, etcdrpc, eventually
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0])
+SETTINGS_ACK = bytes([0, 0, 0, 4, 1, 0, 0, 0, 0])
 
 
 class Hostile(ClusterTest):
@@ -35,6 +36,20 @@ class Hostile(ClusterTest):
                 while connection.recv(1_000):
                     pass
         self.assertLess(self.metric(1, "client_connections"), 5)
+
+    def test_idle_clients_make_room_for_new_ones(self):
+        self.start()
+        self.run_tool("cluster", "stop")
+        self.execute(["prlimit", "--nofile=200", WHITEWATER, "cluster", "start"], 0, "")
+        idle = [self.connect(0) for _ in range(100)]
+        for connection in idle:
+            connection.sendall(PREFACE)
+            while not connection.recv(1_000).endswith(SETTINGS_ACK):
+                pass
+        self.run_tool("put", "--endpoints", self.endpoint(1), "a", "1")
+        while idle[0].recv(1_000):
+            pass
+        self.assertIn(self.metric(1, "client_connections"), (99, 100))
 
     def test_huge_values_and_a_full_store(self):
         self.start("max-store: 4MiB")
