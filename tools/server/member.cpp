@@ -86,6 +86,7 @@ void Member::on_observation(const raft::Observation& said) {
         emitter_.emit(said);
         emitter_.emit_change(id(), before, view_);
     }
+    if (said.kind == raft::ObservationKind::term_changed) matches_.clear();
     if (said.kind == raft::ObservationKind::match_advanced) matches_[said.peer] = said.entry.index;
     if (said.kind == raft::ObservationKind::snapshot_loaded && said.peer != nobody)
         log(Level::info, "received a snapshot", {{"index", said.entry.index.value}});

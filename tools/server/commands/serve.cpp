@@ -76,10 +76,9 @@ int serve_command(const Words& words) {
     const tools::Help help{
         "usage: whitewater serve [--config FILE] --node N",
         "Runs one server of a real cluster, and logs to standard error. After SIGTERM or Ctrl-C, "
-        "it "
-        "hands over if it leads, and finishes its requests. tools/server/README.md describes the "
-        "settings.\nExit codes: 0 stopped, 2 wrong settings or damaged data, 4 a port or the disk "
-        "can't be used.\n",
+        "it hands over if it leads, and finishes its requests. tools/server/README.md describes "
+        "the settings.\nExit codes: 0 stopped, 2 wrong settings or damaged data, 4 a port or the "
+        "disk can't be used.\n",
         false};
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
