@@ -13,7 +13,7 @@ add_library(whitewater::warnings ALIAS whitewater_warnings)
 if(PROJECT_IS_TOP_LEVEL)
   option(WHITEWATER_TESTS "Build the tests" ON)
   option(WHITEWATER_BENCHMARKS "Build the benchmarks" OFF)
-  option(WHITEWATER_PRECOMPILED_HEADERS "Compile common headers only once" OFF)
+  option(WHITEWATER_FROM_SCRATCH "Speed up the first build, at the cost of later ones" OFF)
   option(WHITEWATER_WARNINGS_AS_ERRORS "Treat compiler warnings as errors" ON)
   target_compile_options(whitewater_warnings INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wswitch-enum
@@ -52,28 +52,24 @@ function(whitewater_layer name)
   target_link_libraries(whitewater_${name}
     PUBLIC ${ARG_LINKS} PRIVATE $<BUILD_INTERFACE:whitewater::warnings>)
   set_target_properties(whitewater_${name} PROPERTIES EXPORT_NAME ${name})
-  whitewater_precompile(whitewater_${name})
+  whitewater_unite(whitewater_${name})
 endfunction()
 
-# Compiles the headers that most sources include only once. This speeds up a build from scratch, but
-# ccache can't help then, so only some presets turn it on.
-function(whitewater_precompile target)
-  if(NOT WHITEWATER_PRECOMPILED_HEADERS)
+# Compiles the sources of each folder as one, so that they share the work on headers and templates.
+# A build from scratch is much faster then, but one after a small change is slower, so only some
+# presets turn it on. Sources of one folder can't have private names in common.
+function(whitewater_unite target)
+  if(NOT WHITEWATER_FROM_SCRATCH)
     return()
-  elseif(target STREQUAL whitewater_base)
-    target_precompile_headers(whitewater_base PRIVATE
-      <algorithm> <functional> <map> <memory> <optional> <set> <string> <variant> <vector>
-      <fmt/format.h>)
-  elseif(target STREQUAL whitewater_language)  # its variants take two seconds in each source
-    target_precompile_headers(${target} PRIVATE scenarios/language/scenario.hpp)
-  elseif(target MATCHES "_(scenarios|shrink|swarm|budgets|testing)$")
-    target_precompile_headers(${target} REUSE_FROM whitewater_language)
-  elseif(target STREQUAL whitewater_tools)
-    target_precompile_headers(${target} PRIVATE
-      <boost/program_options.hpp> ${PROJECT_SOURCE_DIR}/scenarios/runner/run.hpp)
-  else()
-    target_precompile_headers(${target} REUSE_FROM whitewater_base)
   endif()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET folder FILENAME folder)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+  endforeach()
 endfunction()
 
 find_package(fmt REQUIRED)

@@ -15,7 +15,7 @@ target_link_libraries(test_support PRIVATE
   whitewater::base whitewater::warnings rapidcheck GTest::gtest)
 # Without optimization, the tests compile faster. The code that they test is still optimized.
 target_compile_options(test_support PRIVATE -O0)
-if(WHITEWATER_PRECOMPILED_HEADERS)
+if(WHITEWATER_FROM_SCRATCH)
   target_precompile_headers(test_support PRIVATE
     <algorithm> <map> <set> <string> <vector> <fmt/format.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
   # The same for tests of scenarios. A library needs a source, so it gets an empty one.
@@ -45,10 +45,10 @@ function(whitewater_test layer)
   target_compile_options(${layer}_tests PRIVATE -O0)
   target_link_libraries(${layer}_tests PRIVATE
     ${ARG_LINKS} test_support whitewater::warnings rapidcheck GTest::gtest GTest::gtest_main)
-  if(WHITEWATER_PRECOMPILED_HEADERS
+  if(WHITEWATER_FROM_SCRATCH
       AND ARG_LINKS MATCHES "::(language|scenarios|shrink|budgets|testing|tools)")
     target_precompile_headers(${layer}_tests REUSE_FROM scenario_headers)
-  elseif(WHITEWATER_PRECOMPILED_HEADERS)
+  elseif(WHITEWATER_FROM_SCRATCH)
     target_precompile_headers(${layer}_tests REUSE_FROM test_support)
   endif()
   gtest_discover_tests(${layer}_tests PROPERTIES LABELS ${layer} DISCOVERY_TIMEOUT 60)

@@ -2,9 +2,6 @@
 find_package(Boost REQUIRED COMPONENTS program_options)
 file(GLOB sources CONFIGURE_DEPENDS whitewater/*.cpp whitewater/*/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|huge_pages)\\.cpp$")
-if(WHITEWATER_FUZZ)  # its programs only read files, and sanitizers make the rest slow to compile
-  list(FILTER sources EXCLUDE REGEX "/whitewater/(run|explore|failure|shrink|workers|guest)/")
-endif()
 # The page that replays a run, and the simulator in it. tools/replay/build.mjs and tools/live/build
 # made them. They are checked in, so this build needs neither npm nor emscripten.
 function(embed file function)
@@ -25,15 +22,15 @@ target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT
 set_source_files_properties(whitewater/library.cpp PROPERTIES COMPILE_DEFINITIONS
   WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
 target_link_libraries(whitewater_tools
-  PUBLIC whitewater::scenarios whitewater::trace Boost::program_options
+  PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
+    whitewater::trace Boost::program_options
   PRIVATE whitewater::warnings)
-if(WHITEWATER_FUZZ)
-  target_compile_options(whitewater_tools PRIVATE -O0)
-else()
-  target_link_libraries(whitewater_tools
-    PUBLIC whitewater::shrink whitewater::swarm whitewater::budgets)
+if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than the fuzz tests
+  foreach(layer tools shrink swarm budgets)
+    target_compile_options(whitewater_${layer} PRIVATE -O0)
+  endforeach()
 endif()
-whitewater_precompile(whitewater_tools)
+whitewater_unite(whitewater_tools)
 # whitewater/workers/failed_assertion.cpp replaces this function of the C library, also for shared
 # objects that are loaded later.
 target_link_options(whitewater_tools INTERFACE

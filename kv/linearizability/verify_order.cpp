@@ -93,7 +93,7 @@ std::vector<std::uint32_t> guess_indices(const History& history,
     return indices;
 }
 
-bool is_answered(const Operation& operation) {
+bool has_answer(const Operation& operation) {
     const Outcome outcome = operation.response.outcome;
     return outcome != Outcome::unknown && outcome != Outcome::not_done;
 }
@@ -123,13 +123,13 @@ std::optional<OrderDefect> verify_order(const History& history,
         if (next.return_position < latest_called->call_position)
             return OrderDefect{at, fmt::format("{} had returned before {} was called",
                                                describe(next), describe(*latest_called))};
-        answered += is_answered(next) ? 1 : 0;
+        answered += has_answer(next) ? 1 : 0;
         StoredValue& stored = store[next.key_number];
         if (!execute(stored, next)) return OrderDefect{at, wrong_answer(next, stored)};
     }
     if (answered == history.answered_count()) return std::nullopt;
     std::size_t missing = 0;
-    while (placed[missing] || !is_answered(operations[missing])) ++missing;
+    while (placed[missing] || !has_answer(operations[missing])) ++missing;
     return OrderDefect{order.size(), describe(operations[missing]) + " is missing"};
 }
 

@@ -10,8 +10,8 @@ namespace whitewater::raft::audit {
 
 namespace {
 
-constexpr auto meta = static_cast<std::size_t>(FileId::meta);
-constexpr auto log = static_cast<std::size_t>(FileId::log);
+constexpr auto meta_file = static_cast<std::size_t>(FileId::meta);
+constexpr auto log_file = static_cast<std::size_t>(FileId::log);
 
 // Returns nullopt if a server would refuse to start with these files.
 std::optional<Recovered> recovered_from(const SavedFiles& files) {
@@ -35,14 +35,14 @@ SavedFiles with(SavedFiles files, const FileWrite& write, ByteView bytes) {
 // A crash may leave anything in the sectors that were being written.
 void torn_vote(const Step& step, const SavedFiles& files, const FileWrite& write) {
     SavedFiles torn;
-    torn[meta] = files[meta];
+    torn[meta_file] = files[meta_file];
     apply(write, Bytes(write.bytes.end - write.bytes.begin, UINT8_MAX), torn);
     const auto version_in = [](ByteView file) {
         const auto result = MetaFile::read(file);
         const auto* contents = std::get_if<MetaFile::Contents>(&result);
         return contents == nullptr ? std::nullopt : std::optional(contents->version);
     };
-    Rule{step, "torn_vote"}.require(version_in(torn[meta]) == version_in(files[meta]),
+    Rule{step, "torn_vote"}.require(version_in(torn[meta_file]) == version_in(files[meta_file]),
                                     "began a write during which a crash loses its last vote");
 }
 
@@ -63,33 +63,34 @@ void torn_log(const Step& step, const SavedFiles& files, const Recovered& found)
 void cuts_torn_tail(const Step& step, SavedFiles& files) {
     cut_log(step.effects, files);
     const std::optional<Recovered> found = recovered_from(files);
-    Rule{step, "torn_log"}.require(is_state_of(step.raft, found) &&
-                                       found->log_end.offset == files.log_begin + files[log].size(),
-                                   "kept a torn write");
+    Rule{step, "torn_log"}.require(
+        is_state_of(step.raft, found) &&
+            found->log_end.offset == files.log_begin + files[log_file].size(),
+        "kept a torn write");
 }
 
 // Rot is aimed at the offsets that these two check. Without any, that fault would test nothing.
 void rot_in_meta(const Step& step, SavedFiles files) {
     const Rule rule{step, "rot"};
-    const auto copies = MetaFile::protected_offsets(files[meta]);
+    const auto copies = MetaFile::protected_offsets(files[meta_file]);
     rule.require(copies.size() == 2, "did not keep two copies of its vote");
-    files[meta].at(static_cast<std::size_t>(copies.back().max)) ^= 1U;
+    files[meta_file].at(static_cast<std::size_t>(copies.back().max)) ^= 1U;
     rule.require(is_state_of(step.raft, recovered_from(files)),
                  "would lose its vote with one rotten sector");
-    rule.require(MetaFile::protected_offsets(files[meta]).empty(),
+    rule.require(MetaFile::protected_offsets(files[meta_file]).empty(),
                  "would count a rotten sector as a copy of its vote");
 }
 
 void rot_in_log(const Step& step, const SavedFiles& files) {
     const Rule rule{step, "rot"};
-    auto ranges = LogFile::snapshot_offsets(files[log], files.log_begin);
+    auto ranges = LogFile::snapshot_offsets(files[log_file], files.log_begin);
     rule.require(files.log_begin == 0 || !ranges.empty(), "did not protect its snapshot from rot");
-    for (const auto& range : LogFile::protected_offsets(files[log], files.log_begin))
+    for (const auto& range : LogFile::protected_offsets(files[log_file], files.log_begin))
         ranges.push_back(range);
     rule.require(!ranges.empty(), "did not protect its log from rot");
     for (const auto& range : ranges) {
         SavedFiles rotten = files;
-        rotten[log].at(static_cast<std::size_t>(range.max - files.log_begin)) ^= 1U;
+        rotten[log_file].at(static_cast<std::size_t>(range.max - files.log_begin)) ^= 1U;
         rule.require(!recovered_from(rotten), "would start with a rotten log");
     }
 }
@@ -158,8 +159,8 @@ void Files::check(const Step& step) {
     const Rule rule{step, "recovery"};
     const std::optional<Recovered> found = recovered_from(files_);
     if (!found || !is_state_of(step.raft, found)) rule.fail("would restart with another state");
-    if (histories_[meta].was_synced) rot_in_meta(step, files_);
-    if (histories_[log].was_extended) rot_in_log(step, files_);
+    if (histories_[meta_file].was_synced) rot_in_meta(step, files_);
+    if (histories_[log_file].was_extended) rot_in_log(step, files_);
     lost_files(step);
     torn_log(step, files_, *found);
     forged_records(step, files_, *found);
@@ -167,10 +168,10 @@ void Files::check(const Step& step) {
 
 void Files::discard(const Step& step) {
     const std::uint64_t count = step.effects.log_begin - files_.log_begin;
-    Rule{step, "compaction"}.require(count > 0 && count < files_[log].size(),
+    Rule{step, "compaction"}.require(count > 0 && count < files_[log_file].size(),
                                      "discarded nothing or all of its log");
-    files_[log].erase(files_[log].begin(),
-                      files_[log].begin() + static_cast<std::ptrdiff_t>(count));
+    files_[log_file].erase(files_[log_file].begin(),
+                           files_[log_file].begin() + static_cast<std::ptrdiff_t>(count));
     files_.log_begin = step.effects.log_begin;
 }
 
@@ -192,15 +193,15 @@ void Files::write(const Step& step, const FileWrite& write) {
 // §3.8: a server that has lost durable state can't safely rejoin the cluster.
 void Files::lost_files(const Step& step) const {
     const Rule rule{step, "lost_files"};
-    for (const std::size_t file : {meta, log}) {
+    for (const std::size_t file : {meta_file, log_file}) {
         if (!histories_[file].is_vouched_for) continue;
         SavedFiles rest = files_;
         rest[file].clear();
         rule.require(!recovered_from(rest), "would start without one of its files");
     }
-    if (!histories_[meta].was_extended) return;
+    if (!histories_[meta_file].was_extended) return;
     SavedFiles garbled = files_;
-    std::fill(garbled[meta].begin(), garbled[meta].end(), UINT8_MAX);
+    std::fill(garbled[meta_file].begin(), garbled[meta_file].end(), UINT8_MAX);
     rule.require(!recovered_from(garbled), "would start without any copy of its vote");
 }
 

@@ -10,10 +10,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
-constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
+constexpr std::string_view name_letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
 
 bool is_letter(char c) {
-    return letters.find(c) != std::string_view::npos;
+    return name_letters.find(c) != std::string_view::npos;
 }
 
 std::string_view words_of(Meaning meaning) {

@@ -31,7 +31,7 @@ Victims parse_victims(Cursor& line, Words follow) {
     return count;
 }
 
-ChaosOnMachines parse_on_machines(Cursor& line, std::string_view statement) {
+ChaosOnMachines parse_chaos_on_machines(Cursor& line, std::string_view statement) {
     ChaosOnMachines chaos;
     const Words follow = words_after_machines(statement);
     const bool may_omit_victims = statement == "clock" || statement == "disk";
@@ -46,13 +46,13 @@ Range<std::uint32_t> parse_link_count(Cursor& line) {
     return count;
 }
 
-ChaosOnLinks parse_slow(Cursor& line) {
+ChaosOnLinks parse_chaos_slow(Cursor& line) {
     const auto links = parse_link_count(line);
     line.expect("by", "slow 1..3 links by 20ms..200ms");
     return {links, Slow{line.durations()}};
 }
 
-ChaosOnLinks parse_message_rule(Cursor& line, MessageRule::Effect effect) {
+ChaosOnLinks parse_chaos_message_rule(Cursor& line, MessageRule::Effect effect) {
     ChaosOnLinks chaos;
     MessageRule rule{effect};
     chaos.message_kind = line.word<MessageKind>();
@@ -66,7 +66,7 @@ ChaosOnLinks parse_message_rule(Cursor& line, MessageRule::Effect effect) {
     return chaos;
 }
 
-ChaosPartition parse_partition(Cursor& line) {
+ChaosPartition parse_chaos_partition(Cursor& line) {
     if (line.accept("any")) return {};
     const PartitionShape shape = line.accept("isolate")  ? PartitionShape::isolate
                                  : line.accept("bridge") ? PartitionShape::bridge
@@ -77,14 +77,14 @@ ChaosPartition parse_partition(Cursor& line) {
 ChaosAction parse_chaos_action(Cursor& line) {
     if (const auto effect = value_for<MessageRule::Effect>(line.peek().text)) {
         line.take();
-        return parse_message_rule(line, *effect);
+        return parse_chaos_message_rule(line, *effect);
     }
     for (const std::string_view statement : {"crash", "pause", "wipe", "clock", "disk"}) {
-        if (line.accept(statement)) return parse_on_machines(line, statement);
+        if (line.accept(statement)) return parse_chaos_on_machines(line, statement);
     }
-    if (line.accept("partition")) return parse_partition(line);
+    if (line.accept("partition")) return parse_chaos_partition(line);
     if (line.accept("cut")) return ChaosOnLinks{parse_link_count(line), Cut{}};
-    if (line.accept("slow")) return parse_slow(line);
+    if (line.accept("slow")) return parse_chaos_slow(line);
     if (line.accept("transfer")) {
         line.expect("leadership", "transfer leadership every 2s..5s");
         return ChaosRequest{ChaosRequest::Kind::transfer};

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::string_view magic = "\x89WWJ\r\n\x1A\x01";  // the last byte is the version
 // Times beyond this one, in the year 2255, are damage.
-constexpr std::uint64_t last_time = std::uint64_t{1} << 53;
+constexpr std::uint64_t end_of_time = std::uint64_t{1} << 53;
 
 // No tag is 0, because a power failure can leave zeros at the end of a file.
 enum class Tag : std::uint8_t { record = 1, fact, early_end };
@@ -40,7 +40,7 @@ bool read_record(ColumnReader& from, Trace& events) {
     for (auto* field : {&record.msg, &record.term, &record.op.value, &record.a, &record.b})
         *field = from.varint();
     const std::string_view text = read_text(from);
-    if (!from.is_good() || time >= last_time || distance == 0 || distance > record.seq)
+    if (!from.is_good() || time >= end_of_time || distance == 0 || distance > record.seq)
         return false;
     events.records.push_back(record);
     if (!text.empty()) events.add_text(record.seq, text);

@@ -32,17 +32,13 @@ add_library(whitewater::server ALIAS whitewater_server)
 target_link_libraries(whitewater_server
   PUBLIC whitewater::tools whitewater_etcd_api
   PRIVATE whitewater::warnings OpenSSL::SSL Threads::Threads ${NGHTTP2} ${YAML_CPP})
+whitewater_unite(whitewater_server)
 
 # It doesn't link `planted_bugs`, so it gets the clean Raft and the clean store.
 file(GLOB sources CONFIGURE_DEPENDS commands/*.cpp)
 add_executable(whitewater-server ${sources})
 target_link_libraries(whitewater-server PRIVATE whitewater::server whitewater::warnings)
+whitewater_unite(whitewater-server)
 set_target_properties(whitewater-server PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)
 install(TARGETS whitewater-server DESTINATION bin OPTIONAL)
-
-if(WHITEWATER_PRECOMPILED_HEADERS)
-  set(common <algorithm> <filesystem> <functional> <list> <map> <memory> <variant> <fmt/format.h>)
-  target_precompile_headers(whitewater_server PRIVATE ${common})
-  target_precompile_headers(whitewater-server PRIVATE ${common} <boost/program_options.hpp>)
-endif()

@@ -40,7 +40,7 @@ struct Part {
     std::vector<std::pair<Text, Text>> found;  // get: keys and values
 };
 
-struct Request {
+struct EtcdRequest {
     enum class Outcome : std::uint8_t { known, unknown };
 
     Outcome outcome = Outcome::known;
@@ -74,7 +74,7 @@ class EtcdReport {
 
     // Adds the operations of all requests, once all keys and revisions are known.
     Problem add_operations() {
-        for (const Request& request : requests_) {
+        for (const EtcdRequest& request : requests_) {
             std::uint32_t count = 0;  // of its operations so far
             const auto add = [&](Text f, Text key, const Datum& argument, const Datum& result) {
                 return add_operation(request, count++, {f, key, argument, result});
@@ -103,7 +103,7 @@ class EtcdReport {
             ended.kind != Datum::Kind::integer)
             return builder_.wrong(object,
                                   "an operation needs ClientId, Input, Call, Output, and Return");
-        Request request;
+        EtcdRequest request;
         request.process = *process;
         request.called = called.integer;
         request.ended = ended.integer;
@@ -111,7 +111,7 @@ class EtcdReport {
         request.line = object.line;
         const bool failed =
             !at(output, "Error").text.empty() || at(output, "Persisted").integer != 0;
-        request.outcome = failed ? Request::Outcome::unknown : Request::Outcome::known;
+        request.outcome = failed ? EtcdRequest::Outcome::unknown : EtcdRequest::Outcome::known;
         if (!at(output, "ClientError").text.empty()) return std::nullopt;  // it was rejected
         const Text type = at(input, "Type").text;
         if (type == "range") {
@@ -161,14 +161,14 @@ class EtcdReport {
     }
 
     // Only reads of the latest revision have to be linearizable.
-    void take_range(const Datum& asked, const Datum& answer, Request& request) {
+    void take_range(const Datum& asked, const Datum& answer, EtcdRequest& request) {
         const bool is_latest = at(asked, "Revision").integer == 0;
-        if (is_latest && request.outcome == Request::Outcome::known)
+        if (is_latest && request.outcome == EtcdRequest::Outcome::known)
             request.parts.push_back(range(asked, answer));
     }
 
-    Problem take_txn(const Datum& txn, const Datum& output, Request& request) {
-        const bool is_known = request.outcome == Request::Outcome::known;
+    Problem take_txn(const Datum& txn, const Datum& output, EtcdRequest& request) {
+        const bool is_known = request.outcome == EtcdRequest::Outcome::known;
         const Datum& answer = at(output, "Txn");
         if (is_known && answer.kind != Datum::Kind::map)
             return builder_.wrong(txn, "the answer to this txn is missing");
@@ -190,9 +190,9 @@ class EtcdReport {
     }
 
     void take_part(const Datum& asked, const Datum& result, std::int64_t revision,
-                   Request& request) {
+                   EtcdRequest& request) {
         const Text type = at(asked, "Type").text;
-        const bool is_known = request.outcome == Request::Outcome::known;
+        const bool is_known = request.outcome == EtcdRequest::Outcome::known;
         if (type == "range-operation") {
             if (is_known) request.parts.push_back(range(at(asked, "Range"), result));
             return;
@@ -220,7 +220,7 @@ class EtcdReport {
     }
 
     // Returns the value that the key must have held for the request to succeed, if that is known.
-    std::optional<OptionalText> expected(const Request& request, Text key) const {
+    std::optional<OptionalText> expected(const EtcdRequest& request, Text key) const {
         for (const auto& [of_key, revision] : request.conditions) {
             if (of_key != key) continue;
             if (revision == 0) return OptionalText();
@@ -231,7 +231,7 @@ class EtcdReport {
     }
 
     template <class Add>
-    Problem add_parts(const Request& request, Add add) {
+    Problem add_parts(const EtcdRequest& request, Add add) {
         for (const Part& part : request.parts) {
             Problem problem;
             if (part.kind == Part::Kind::get) {
@@ -274,7 +274,7 @@ class EtcdReport {
         return std::nullopt;
     }
 
-    Problem add_operation(const Request& request, std::uint32_t number, const Single& single) {
+    Problem add_operation(const EtcdRequest& request, std::uint32_t number, const Single& single) {
         LoggedEvent event;
         event.id =
             store_.keep(number == 0 ? fmt::format("{}:{}", request.file, request.line)
@@ -290,7 +290,7 @@ class EtcdReport {
         event.line = request.line;
         if (Problem problem = builder_.add(event)) return problem;
         const bool is_known =
-            request.outcome == Request::Outcome::known && request.revoked_lease == 0;
+            request.outcome == EtcdRequest::Outcome::known && request.revoked_lease == 0;
         event.type = is_known ? LoggedEvent::Type::ok : LoggedEvent::Type::info;
         event.value = single.result;
         event.time = request.ended;
@@ -300,7 +300,7 @@ class EtcdReport {
     LogBuilder& builder_;
     DataStore& store_;
     Text file_;  // that is being read
-    std::vector<Request> requests_;
+    std::vector<EtcdRequest> requests_;
     std::set<Text> keys_;
     std::map<std::pair<Text, std::int64_t>, Text> written_;  // by key and revision
     std::map<std::int64_t, std::set<Text>> leased_;          // by lease: keys that were put with it

@@ -14,4 +14,9 @@ add_custom_command(OUTPUT ${woven} DEPENDS weave ${bugs} ${sources}
   COMMAND weave ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR} ${bugs})
 add_library(planted_bugs OBJECT ${woven})
 target_link_libraries(planted_bugs PUBLIC whitewater::kv whitewater::bugs)
-whitewater_precompile(planted_bugs)
+whitewater_unite(planted_bugs)
+
+# The linker can replace only whole object files. tools/mutants/run replaces any source of the core.
+file(GLOB core ${PROJECT_SOURCE_DIR}/raft/*.cpp ${PROJECT_SOURCE_DIR}/raft/storage/*.cpp)
+set_source_files_properties(${sources} ${core} ${PROJECT_SOURCE_DIR}/scenarios/bugs/none.cpp
+  DIRECTORY ${PROJECT_SOURCE_DIR} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -172,7 +172,7 @@ std::optional<Diagnostic> contradiction(const Parsed& parsed, const Config& conf
                  "stop', or choose another --dir");
 }
 
-const tools::Help help{
+const tools::Help cluster_help{
     "usage: whitewater cluster ACTION [SERVER]... [OPTION]...",
     "Controls a cluster of real servers on this machine. SERVER is a number or 'leader'.\n"
     "  start      start all servers, or these; the first time, create the cluster\n"
@@ -195,7 +195,7 @@ int cluster_command(const Words& words) {
     add("port", value("P", "2379"), "let its servers take clients on the ports P, P+10, ...");
     add("trace", "let them write journals for 'whitewater trace merge'");
     Parsed parsed;
-    if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
+    if (const auto code = tools::parse_words(words, options, cluster_help, parsed)) return *code;
     const std::string name = parsed.files.empty() ? "" : parsed.files.front();
     const auto* const action = std::find_if(actions.begin(), actions.end(),
                                             [&name](const Action& a) { return a.name == name; });

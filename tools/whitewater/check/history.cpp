@@ -19,7 +19,6 @@
 
 namespace whitewater::tools {
 
-using linearizability::Judgement;
 using linearizability::Log;
 using scenarios::Verdict;
 
@@ -27,13 +26,13 @@ namespace {
 
 constexpr std::size_t columns = 78;  // of a text that is indented by 2
 
-Verdict verdict_of(Judgement judgement) {
+Verdict verdict_of(linearizability::Judgement judgement) {
     switch (judgement) {
-        case Judgement::ok:
+        case linearizability::Judgement::ok:
             return Verdict::passed;
-        case Judgement::not_linearizable:
+        case linearizability::Judgement::not_linearizable:
             return Verdict::not_linearizable;
-        case Judgement::undecided:
+        case linearizability::Judgement::undecided:
             break;
     }
     return Verdict::undecided;
@@ -49,14 +48,14 @@ void print_text(const Log& log, const LogVerdict& verdict) {
     const std::string what = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     switch (verdict.judgement) {
-        case Judgement::ok:
+        case linearizability::Judgement::ok:
             print_out("linearizable      {}  ({})\n", what, verdict.path);
             return;
-        case Judgement::undecided:
+        case linearizability::Judgement::undecided:
             print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
                       verdict.steps, verdict.advice);
             return;
-        case Judgement::not_linearizable:
+        case linearizability::Judgement::not_linearizable:
             break;
     }
     print_out("NOT LINEARIZABLE  {}  ({})\n", what, verdict.path);
@@ -86,7 +85,7 @@ void print_json(const Log& log, const LogVerdict& verdict) {
     line["path"] = verdict.path;
     line["steps"] = verdict.steps;
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
-    if (verdict.judgement == Judgement::not_linearizable) {
+    if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         line["sentence"] = verdict.timeline.sentence;
         line["core_is_minimal"] = verdict.is_core_minimal;
         line["failed_cas_given"] = verdict.failed_cas;
@@ -113,7 +112,7 @@ void print_json(const Log& log, const LogVerdict& verdict) {
 // an earlier check.
 void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
     namespace fs = std::filesystem;
-    if (verdict.judgement == Judgement::ok) {
+    if (verdict.judgement == linearizability::Judgement::ok) {
         write_file(file, ids_of(log, verdict.order));
         return;
     }

@@ -41,9 +41,9 @@ std::string hint_at_start(const Log& log, StoreModel model, const Operation& cul
     if (!shows_value(culprit)) return {};
     const Value shown = value_shown(culprit);
     const History history = store_history(log, model, shown).value();
-    const Verdict verdict = until(
+    const linearizability::Verdict verdict = until(
         deadline.explanation(), [&](const SearchBudget& search) { return judge(history, search); });
-    if (verdict.judgement != Judgement::ok) return {};
+    if (verdict.judgement != linearizability::Judgement::ok) return {};
     const bool is_nil = shown == "nil" || shown == "null" || (shown && shown->empty());
     const std::string value = !shown ? "nil" : is_nil ? '"' + *shown + '"' : *shown;
     return hint_at(value, fmt::format("every key held {}", describe(shown)));

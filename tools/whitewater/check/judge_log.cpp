@@ -60,7 +60,7 @@ Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOpti
     const Deadline deadline(options.budget);
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
-    const Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
+    const linearizability::Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
         return check(history.value(), search);
     });
     LogVerdict verdict;
@@ -157,7 +157,7 @@ Result<LogVerdict> judge_log(const Log& log, const std::string& model,
         Timeline& timeline = verdict.value().timeline;
         timeline.title = log.file;
         if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
-        if (verdict.value().judgement == Judgement::undecided)
+        if (verdict.value().judgement == linearizability::Judgement::undecided)
             timeline.sentence = "undecided within the budget";
         return verdict;
     }

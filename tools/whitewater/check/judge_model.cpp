@@ -89,7 +89,8 @@ std::string hint_at_start(const std::vector<ModelOperation<Model>>& operations,
         SearchBudget search{.steps = 1'000'000};
         search.should_stop = [&] { return Clock::now() > deadline.explanation(); };
         const auto state = Model::initial(start);
-        if (!state || check_model<Model>(operations, search, *state).judgement != Judgement::ok)
+        if (!state || check_model<Model>(operations, search, *state).judgement !=
+                          linearizability::Judgement::ok)
             continue;
         const std::string value = to_text(start);
         return hint_at(value, std::is_same_v<Model, Mutex>

@@ -17,7 +17,6 @@ namespace whitewater::tools {
 
 using sim::Record;
 using sim::Trace;
-using Kind = Difference::Kind;
 
 namespace {
 
@@ -99,19 +98,19 @@ class ComparisonFormatter {
     }
 
     std::string what_differs(const Difference& difference) const {
-        if (is_end_of_message(difference) && difference.kind == Kind::changed)
+        if (is_end_of_message(difference) && difference.kind == Difference::Kind::changed)
             return "the same message ended differently";
-        if (is_end_of_message(difference) && difference.kind == Kind::moved)
+        if (is_end_of_message(difference) && difference.kind == Difference::Kind::moved)
             return "the same message arrived at a different time";
         switch (difference.kind) {
-            case Kind::moved:
+            case Difference::Kind::moved:
                 return "the same event at a different time or with a different cause";
-            case Kind::changed:
+            case Difference::Kind::changed:
                 if (kind_of(difference) == "invoke") return changed_request(difference);
                 return "the same event with different details";
-            case Kind::only_a:
+            case Difference::Kind::only_a:
                 return "an event that is only in A";
-            case Kind::only_b:
+            case Difference::Kind::only_b:
                 break;
         }
         return "an event that is only in B";
@@ -183,7 +182,7 @@ class ComparisonFormatter {
 
     // Leaves out minor events and those that only happened at a different time.
     bool is_notable(const Difference& difference) const {
-        if (difference.kind == Kind::moved) return false;
+        if (difference.kind == Difference::Kind::moved) return false;
         const Record& record =
             difference.a != 0 ? a_.records[difference.a - 1] : b_.records[difference.b - 1];
         return (difference.a != 0 ? formatter_a_ : formatter_b_).is_notable(record);

@@ -13,10 +13,10 @@ namespace whitewater::tools {
 namespace {
 
 // The functions of an adapter don't know what they belong to, so there can be only one.
-std::optional<Program> program;
+std::optional<Program> running;
 
 void write_entry(const ww_entry& entry) {
-    FrameWriter& out = program->out();
+    FrameWriter& out = running->out();
     out.number(entry.term);
     out.number(entry.kind);
     out.number(entry.tag);
@@ -24,32 +24,32 @@ void write_entry(const ww_entry& entry) {
 }
 
 void write_members(const ww_member* members, std::uint32_t count) {
-    program->out().number(count);
+    running->out().number(count);
     for (std::uint32_t i = 0; i < count; ++i) {
-        program->out().number(members[i].id);
-        program->out().number(members[i].voter);
+        running->out().number(members[i].id);
+        running->out().number(members[i].voter);
     }
 }
 
 // The bytes stay valid until the next call.
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
-    program->ensure_started();
-    program->out().begin('I');
+    running->ensure_started();
+    running->out().begin('I');
     write_members(members, count);
-    FrameReader frame = program->ask('I');
+    FrameReader frame = running->ask('I');
     const ww_entry entry = read_entry(frame);
-    program->expect_end(frame);
+    running->expect_end(frame);
     return entry;
 }
 
 void* start(ww_harness* harness, const ww_start* from) {
     static std::uint64_t servers = 0;
-    program->ensure_started();
+    running->ensure_started();
     auto server = std::make_unique<PipeServer>();
     server->number = ++servers;
     server->harness = harness;
     server->initial_members = from->member_count;
-    FrameWriter& out = program->out();
+    FrameWriter& out = running->out();
     out.begin('B');
     out.number(server->number);
     out.number(from->id);
@@ -75,13 +75,13 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->lease_reads);
     out.number(from->drift_bound_ppm);
     out.end();
-    execute_answer(*program, *server);
+    execute_answer(*running, *server);
     return server.release();
 }
 
 void step(void* to, const ww_event* event) {
     auto& server = *static_cast<PipeServer*>(to);
-    FrameWriter& out = program->out();
+    FrameWriter& out = running->out();
     out.begin('E');
     out.number(server.number);
     out.number(event->kind);
@@ -97,7 +97,7 @@ void step(void* to, const ww_event* event) {
         out.bytes(event->data.data, event->data.size);
     }
     out.end();
-    execute_answer(*program, server);
+    execute_answer(*running, server);
 }
 
 void status(void* of, ww_status* out) {
@@ -115,28 +115,28 @@ void status(void* of, ww_status* out) {
 // There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
-    program->out().begin('C');
-    program->out().number(server->number);
-    program->out().end();
+    running->out().begin('C');
+    running->out().number(server->number);
+    running->out().end();
 }
 
 }  // namespace
 
 Result<const ww_raft*> open_pipe(const std::string& command) {
     static ww_raft raft;
-    program.emplace(command);
+    running.emplace(command);
     try {
-        program->ensure_started();
+        running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {
         return Diagnostic{{"--raft-command", 0, 0, 1}, failure.sentence, ""};
     }
-    program->stop();
-    raft = program->described();
+    running->stop();
+    raft = running->described();
     raft.start = start;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
-    if (program->has_first_entry()) raft.bootstrap_entry = first_entry;
+    if (running->has_first_entry()) raft.bootstrap_entry = first_entry;
     return static_cast<const ww_raft*>(&raft);
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 using Hash = std::optional<std::uint64_t>;
 
-bool differ(const Hash& a, const Hash& b) {
+bool hashes_differ(const Hash& a, const Hash& b) {
     return a && b && *a != *b;
 }
 
@@ -36,8 +36,8 @@ void Agreement::add_entry(const ServerEvent& event, Term parent) {
     if (is_new) return;
     KnownEntry& known = found->second;
     if (known.event->server != event.server) verdict_.count(Check::log_matching);
-    const bool has_other_data = differ(known.data, event.data);
-    if (has_other_data || tools::differ(known.parent, parent))
+    const bool has_other_data = hashes_differ(known.data, event.data);
+    if (has_other_data || differ(known.parent, parent))
         verdict_.add(Check::log_matching,
                      fmt::format("{} and {} both have {}, but with different {}. Logs that share "
                                  "an entry must be identical up to it.",
@@ -55,7 +55,7 @@ void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
     if (is_new) return;
     CommittedEntry& known = found->second;
     state_machine_safety(known, reported);
-    if (tools::differ(known.entry.term, entry.term)) return;
+    if (differ(known.entry.term, entry.term)) return;
     known.by = std::min(known.by, reported.by);
     if (known.entry.term == Term{}) known.entry.term = entry.term;
     if (!known.data) known.data = reported.data;
@@ -67,15 +67,15 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
     if (known.event->server != entry.event->server) verdict_.count(Check::state_machine_safety);
     const std::string first = verdict_.name(*known.event);
     const std::string second = verdict_.name(*entry.event);
-    if (tools::differ(known.entry.term, entry.entry.term)) {
+    if (differ(known.entry.term, entry.entry.term)) {
         verdict_.add(Check::state_machine_safety,
                      fmt::format("{} committed {}, but {} committed {}.", first, text(known.entry),
                                  second, text(entry.entry)));
-    } else if (differ(known.data, entry.data)) {
+    } else if (hashes_differ(known.data, entry.data)) {
         verdict_.add(Check::state_machine_safety,
                      fmt::format("{} and {} applied different data at index {}.", first, second,
                                  entry.entry.index.value));
-    } else if (differ(known.state, entry.state)) {
+    } else if (hashes_differ(known.state, entry.state)) {
         verdict_.add(Check::state_machine_safety,
                      fmt::format("{} and {} had different states after applying index {}.", first,
                                  second, entry.entry.index.value));

@@ -23,7 +23,7 @@ using scenarios::Verdict;
 namespace {
 
 // The number of seeds that are tried at a time.
-constexpr std::uint64_t batch = 64;
+constexpr std::uint64_t seeds_at_once = 64;
 
 // A trace holds its scenario and its seed.
 Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
@@ -113,8 +113,8 @@ std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptio
 std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Executor& executor) {
     std::optional<Scenario> found;
     std::optional<RunResult> last;
-    for (std::uint64_t first = file.seeds.first; !found; first += batch) {
-        const std::uint64_t count = std::min(file.seeds.last - first, batch - 1) + 1;
+    for (std::uint64_t first = file.seeds.first; !found; first += seeds_at_once) {
+        const std::uint64_t count = std::min(file.seeds.last - first, seeds_at_once - 1) + 1;
         std::vector<Scenario> runs(count, file.scenario);
         for (std::uint64_t i = 0; i < count; ++i) runs[i].setup.seed = first + i;
         std::size_t i = 0;
@@ -124,7 +124,7 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
             ++i;
             return !found;
         });
-        if (file.seeds.last - first < batch || executor.is_interrupted()) break;
+        if (file.seeds.last - first < seeds_at_once || executor.is_interrupted()) break;
     }
     if (found || executor.is_interrupted()) return found;
     const std::string& name = file.scenario.source.file;
