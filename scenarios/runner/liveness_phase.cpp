@@ -39,6 +39,23 @@ NodeSet needed_servers(const kv::Cluster& cluster) {
     return needed;
 }
 
+// Returns the servers that the leader sends heartbeats to, and itself. nullopt: they are unknown.
+std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
+    const std::optional<NodeId> leader = cluster.leader(cluster.servers());
+    if (!leader || applies_changes_late(cluster)) return std::nullopt;
+    return cluster.membership().used_by(*leader).members() | NodeSet::of(*leader);
+}
+
+// Without PreVote, a voter with an old configuration raises its term, and some candidates don't
+// hear of it. They get its vote only if they time out twice before it does, which is rare.
+std::int64_t patience(const Setup& setup, const kv::Cluster& cluster) {
+    if (setup.raft.pre_vote) return 1;
+    const NodeSet voters = cluster.configuration().voters();
+    for (const NodeId id : voters)
+        if (cluster.membership().used_by(id).voters() != voters) return 5;
+    return 1;
+}
+
 }  // namespace
 
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
@@ -48,7 +65,7 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
       has_pre_vote_(setup.raft.pre_vote),
       began_(cluster.world().now()),
       deadline_(cluster.world().delays_end() +
-                time_to_recover(setup) *
+                time_to_recover(setup) * patience(setup, cluster) *
                     static_cast<std::int64_t>(1 + administrator.open_requests())),
       chunk_(setup.raft.chunk),
       time_per_chunk_(time_per_chunk(setup)) {
@@ -87,14 +104,23 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
 }
 
 // §4.2.3. Without PreVote, they can raise the term whenever there is no leader, and so prevent one.
+// They can also depose each leader before it has committed their removal.
 void LivenessPhase::stop_removed_servers() {
     if (has_pre_vote_) return;
-    for (const NodeId id :
-         cluster_.servers() - needed_servers(cluster_) - administrator_.newcomers()) {
+    const NodeSet needed = needed_servers(cluster_);
+    const std::optional<NodeSet> led = servers_of_the_leader(cluster_);
+    const NodeSet wanted = led.value_or(NodeSet{}) | administrator_.newcomers();
+    for (const NodeId id : cluster_.servers() - wanted) {
         if (cluster_.view(id).role != raft::Role::candidate) continue;
+        const NodeSet rest = cluster_.up() - NodeSet::of(id);
+        if (needed.contains(id) && !(led && cluster_.membership().is_met_by(rest))) continue;
         required_.erase(id);
+        stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
     }
+    const NodeSet returning = (stopped_ & wanted) - cluster_.up();
+    if (!returning.is_empty()) cluster_.world().inject(sim::OnMachines{returning, Restart{}});
+    stopped_ = stopped_ - wanted;
 }
 
 void LivenessPhase::start_writes(std::uint64_t seed) {

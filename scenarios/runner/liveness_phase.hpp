@@ -24,7 +24,8 @@ class LivenessPhase {
     LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
                   std::uint64_t seed);
 
-    // Shuts down removed servers if they could disrupt the cluster. Call it after each event.
+    // Shuts down removed servers if they could disrupt the cluster, and restarts those that are
+    // wanted again. Call it after each event.
     void stop_removed_servers();
     // Returns true once the cluster has recovered.
     bool is_over() const;
@@ -48,6 +49,7 @@ class LivenessPhase {
     std::uint64_t chunk_;
     Duration time_per_chunk_;
     NodeSet required_;  // the servers that must be up at the end
+    NodeSet stopped_;   // by stop_removed_servers()
     std::uint32_t open_writes_ = 0;
 };
 

@@ -106,6 +106,29 @@ TEST(CorrectRaft, IsNotBlamedForWhatTheRunnerDoes) {
     }
 }
 
+// n1 doesn't learn that it is removed before n3 has a snapshot, and that takes seconds.
+TEST(WithoutPreVote, AServerIsStoppedBeforeItsRemovalIsCommitted) {
+    const RunResult result = play(
+        "nodes 3\nraft pre-vote off check-quorum off keep 0 chunk 1B\nnetwork latency 20ms\n"
+        "elect n1\ncrash n3\nc1 put x 1 -> ok\nwait 200ms\nsnapshot n1 n2\n"
+        "remove n1\nwait 200ms\ncrash n1\nrestart n3\nelect n2\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_LE(result.figures.elections, 3U);
+}
+
+// n3 needs the vote of n2, which raises its term and tells only n1.
+TEST(WithoutPreVote, AVoterWithAnOldConfigurationOnlyDelaysTheRecovery) {
+    RunOptions options;
+    for (options.seed = 1; options.seed <= 50; ++options.seed) {
+        const RunResult result = play(
+            "nodes 2\nspares 1\nraft pre-vote off election 150ms..180ms\nelect n1\n"
+            "add n3 as learner\nawait converged within 2s\nwait 1s\nisolate n2\npromote n3\n"
+            "await members = n1 n2 n3 within 2s\nwipe n1\n",
+            options);
+        EXPECT_EQ(result.verdict, Verdict::passed) << options.seed << complaint(result);
+    }
+}
+
 TEST(Leases, LastLongerIfTheirClockSlowsDownAfterTheLastRenewal) {
     const RunResult result = play(
         "nodes 3\nclients 2\nraft reads lease drift-bound 0%\nawait converged within 5s\n"
