@@ -9,6 +9,7 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions.hpp"
 #include "scenarios/runner/selection.hpp"
+#include "scenarios/runner/void_checks.hpp"
 #include "scenarios/runner/what_it_saw.hpp"
 #include "sim/choose_nodes.hpp"
 
@@ -153,6 +154,11 @@ void LivenessPhase::write(std::uint32_t ordinal, Key key, std::uint64_t attempt)
 bool LivenessPhase::is_over() const {
     return open_writes_ == 0 && administrator_.open_requests() == 0 && cluster_.is_converged() &&
            (required_ - cluster_.up()).is_empty();
+}
+
+bool LivenessPhase::is_excused() const {
+    return cluster_.leader_count() == 0 && (required_ - cluster_.up()).is_empty() &&
+           !void_reason(cluster_).empty();
 }
 
 Finding LivenessPhase::failure() const {

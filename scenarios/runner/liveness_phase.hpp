@@ -31,6 +31,8 @@ class LivenessPhase {
     bool is_over() const;
     // The phase has failed if it is not over by this time.
     Time deadline() const;
+    // Returns true if no Raft is sure to elect a leader now; see void_checks.hpp.
+    bool is_excused() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().

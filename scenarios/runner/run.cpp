@@ -61,7 +61,7 @@ class Run {
     void run_to_the_end() {
         run_steps();
         const bool is_intact = result_.findings.empty() && !cluster_.first_property() &&
-                               !has_failed() && void_reason(cluster_).empty();
+                               !has_failed() && has_intact_majority(cluster_);
         if (is_intact && scenario_.setup.liveness != LivenessScope::off) check_liveness();
     }
 
@@ -106,8 +106,10 @@ class Run {
         });
         while (!has_failed() && !phase->is_over()) {
             if (is_finished()) return;
-            if (cluster_.world().now() >= phase->deadline())
-                return result_.findings.push_back(phase->failure());
+            if (cluster_.world().now() >= phase->deadline()) {
+                if (!phase->is_excused()) result_.findings.push_back(phase->failure());
+                return;
+            }
             advance(phase->deadline());
             if (!has_failed()) phase->stop_removed_servers();
         }

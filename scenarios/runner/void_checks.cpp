@@ -12,6 +12,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
+NodeSet intact_despite(const sim::LostDisks& lost) {
+    return NodeSet::first(max_nodes) - lost.all();
+}
+
 // Returns the servers that are no voters, as far as they and the committed configuration know.
 NodeSet unaware_of_a_promotion(const kv::Membership& members) {
     NodeSet unaware;
@@ -24,7 +28,7 @@ NodeSet unaware_of_a_promotion(const kv::Membership& members) {
 // each candidate that counts it as a voter. So a majority that needs it may never elect anybody.
 std::string reason_for(const sim::LostDisks& lost, const kv::Membership& members) {
     if (lost.all().is_empty()) return {};
-    const NodeSet intact = NodeSet::first(max_nodes) - lost.all();
+    const NodeSet intact = intact_despite(lost);
     if (members.is_met_by(intact - unaware_of_a_promotion(members))) return {};
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
@@ -35,6 +39,10 @@ std::string reason_for(const sim::LostDisks& lost, const kv::Membership& members
 }
 
 }  // namespace
+
+bool has_intact_majority(const kv::Cluster& cluster) {
+    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
+}
 
 std::string void_reason(const kv::Cluster& cluster) {
     return reason_for(cluster.world().lost_disks(), cluster.membership());

@@ -13,6 +13,9 @@ namespace whitewater::scenarios {
 // writes. All other properties still hold, because no server starts with a lost disk.
 inline constexpr const char* void_checks = "durability and recovery";
 
+// Returns true if a liveness phase makes sense. Its checks can still turn out to be void.
+bool has_intact_majority(const kv::Cluster& cluster);
+
 // Return why these checks are void, or "" if they aren't. A run and its trace give the same text.
 std::string void_reason(const kv::Cluster& cluster);
 std::string void_reason(const sim::Trace& trace);

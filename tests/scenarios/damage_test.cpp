@@ -129,6 +129,24 @@ TEST(LostDisks, MakeChecksVoidIfTheRestNeedALearnerThatMissedItsPromotion) {
     EXPECT_TRUE(play(steps + "crash n2\n").figures.recovery.has_value());
 }
 
+// The message that takes the promotion from n4 is still on its way when the steps end.
+TEST(LostDisks, MakeChecksVoidIfALearnerForgetsItsPromotionInTheLivenessPhase) {
+    const RunResult result = play(
+        "nodes 3\nlearners 1\nelect n3\nawait converged within 2s\nisolate n3 from n1 n2\n"
+        "promote n4 for 10ms\nwait 20ms\nisolate n3\n"
+        "drop append_entries from n2 to n1 just in case\nelect n2\nwipe n2\n");
+    EXPECT_EQ(complaint(result), "");
+    EXPECT_NE(result.void_reason, "");
+}
+
+TEST(LostDisks, LeaveChecksInForceIfAPromotionCanBeCompleted) {
+    const RunResult result =
+        play("nodes 3\nlearners 1\nelect n1\n" + two_writes + "wipe n3\npromote n4\n");
+    EXPECT_EQ(complaint(result), "");
+    EXPECT_EQ(result.void_reason, "");
+    EXPECT_TRUE(result.figures.recovery.has_value());
+}
+
 TEST(LostDisks, AreAMinorityUnderChaosAndNeverInTheCore) {
     for (std::uint32_t nodes = 1; nodes <= 7; ++nodes) {
         const TracedRun run(
