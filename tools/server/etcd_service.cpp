@@ -67,15 +67,18 @@ void EtcdService::serve(KvMethod method, const Call& call, const Respond& respon
         std::make_shared<Request>(Request{method, std::move(asked.transaction), respond,
                                           steady_now() + timeout, timeout == call.timeout});
     const kv::Store* const store = member_.store();
-    request->transaction.is_light =
-        store != nullptr && kv::changed_by(request->transaction).empty();
-    if (!asked.may_be_stale || store == nullptr) return forward(request);
-    conclude(request, query(request->transaction, store->keys()), {});
+    const kv::Keyspace* const keys = store == nullptr ? nullptr : &store->keys();
+    const bool writes = !kv::changed_by(request->transaction).empty();
+    request->transaction.is_light = !writes;
+    if (writes && looks_at_much(request->transaction, keys)) return forward_in_turn(request);
+    if (!asked.may_be_stale || keys == nullptr) return forward(request);
+    conclude(request, query(request->transaction, *keys), {});
 }
 
-void EtcdService::forward(const Shared& request) {
-    const auto done = [this, request](const kv::OperationResult& result) {
+void EtcdService::forward(const Shared& request, const EventLoop::Handler& ended) {
+    const auto done = [this, request, ended](const kv::OperationResult& result) {
         using enum kv::OperationResult::Ending;
+        ended();
         if (result.ending != answered)
             return request->give_up(result.ending == refused ? errors::no_leader
                                                              : errors::timed_out);
@@ -87,12 +90,22 @@ void EtcdService::forward(const Shared& request) {
     gateway_.submit(request->transaction, request->deadline - steady_now(), done);
 }
 
-// If a read turns out not to be light, this server repeats it once it has applied `index`.
+void EtcdService::forward_in_turn(const Shared& request) {
+    heavy_.add([this, request](const EventLoop::Handler& ended) {
+        if (steady_now() < request->deadline) return forward(request, ended);
+        request->give_up(errors::too_many_requests);
+        ended();
+    });
+}
+
+// If a read turns out not to be light, this server repeats it once it has applied `index`. A server
+// that has halted has no store, so it asks the leader again.
 void EtcdService::conclude(const Shared& request, const kv::Answer& answer, raft::Index index) {
     const bool is_heavy = answer.failure == kv::Failure::large_answer ||
                           answer.failure == kv::Failure::costly_conditions;
     if (!is_heavy || !request->transaction.is_light) return respond(*request, answer);
     request->transaction.is_light = false;
+    if (member_.store() == nullptr) return forward_in_turn(request);
     local_reads_.add({index, request->deadline, [this, request](const kv::Keyspace* keys) {
                           if (keys == nullptr) return request->give_up(errors::timed_out);
                           respond(*request, query(request->transaction, *keys));

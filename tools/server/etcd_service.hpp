@@ -3,6 +3,7 @@
 
 #include "tools/server/etcd/translation.hpp"
 #include "tools/server/gateway.hpp"
+#include "tools/server/heavy_requests.hpp"
 #include "tools/server/local_reads.hpp"
 
 namespace whitewater::server {
@@ -11,12 +12,16 @@ class EtcdService {
   public:
     // All four must outlive the service.
     EtcdService(EventLoop& loop, const Config& config, const Member& member, Gateway& gateway)
-        : config_(config), member_(member), gateway_(gateway), local_reads_(loop, member) {}
+        : config_(config),
+          member_(member),
+          gateway_(gateway),
+          local_reads_(loop, member),
+          heavy_(loop) {}
 
     void serve(const Call& call, const Respond& respond);
     // From now on, refuses new requests for keys.
     void close() { is_closed_ = true; }
-    std::size_t open() const { return gateway_.open() + local_reads_.open(); }
+    std::size_t open() const { return gateway_.open() + local_reads_.open() + heavy_.waiting(); }
     void report(Metrics& metrics) const;
 
   private:
@@ -25,7 +30,9 @@ class EtcdService {
 
     void serve(KvMethod method, const Call& call, const Respond& respond);
     Status admit(const KvRequest& request, const Call& call) const;
-    void forward(const Shared& request);
+    void forward(
+        const Shared& request, const EventLoop::Handler& ended = [] {});
+    void forward_in_turn(const Shared& request);
     void conclude(const Shared& request, const kv::Answer& answer, raft::Index index);
     void respond(const Request& request, const kv::Answer& answer) const;
     std::string status() const;
@@ -36,6 +43,7 @@ class EtcdService {
     const Member& member_;
     Gateway& gateway_;
     LocalReads local_reads_;
+    HeavyRequests heavy_;
     bool is_closed_ = false;
     std::map<std::pair<KvMethod, Code>, std::uint64_t> requests_;
     Histogram read_times_;
