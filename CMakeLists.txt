@@ -57,7 +57,8 @@ endfunction()
 
 # Compiles the sources of each folder as one, so that they share the work on headers and templates.
 # A build from scratch is much faster then, but one after a small change is slower, so only some
-# presets turn it on. Sources of one folder can't have private names in common.
+# presets turn it on. A source then sees the private names and the headers of the others in its
+# folder. So choose private names that nothing else there has, or a call may find another overload.
 function(whitewater_unite target)
   if(NOT WHITEWATER_FROM_SCRATCH)
     return()

@@ -8,6 +8,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/output/print.hpp"
 #include "tools/whitewater/server_logs/judge.hpp"
+#include "tools/whitewater/show/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -28,10 +29,6 @@ std::vector<const raft::Violation*> ranked(const raft::Findings& findings) {
     for (const raft::Violation& each : findings.all())
         if (&each != all.front()) all.push_back(&each);
     return all;
-}
-
-std::string counted(std::size_t count, const char* noun) {
-    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 // Lists the checks that better logs would allow, and counts the others.

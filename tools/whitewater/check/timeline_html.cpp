@@ -47,7 +47,7 @@ rect { fill: var(--bar); } .core rect { fill: var(--core); } .culprit rect { fil
 .open rect { stroke: var(--ink); stroke-dasharray: 2 3; fill-opacity: 0.5; }
 )";
 
-std::string escaped(std::string_view text) {
+std::string as_html(std::string_view text) {
     std::string safe;
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
@@ -111,7 +111,7 @@ class Chart {
         for (std::size_t i = 0; i < marks; ++i) drawing += drawn(marks_[i]);
         for (const auto& [name, row] : names_)
             drawing += fmt::format("<text x=\"6\" y=\"{}\">{}</text>\n", y_of(row) + 14,
-                                   escaped(utf8_prefix(name, longest_label)));
+                                   as_html(utf8_prefix(name, longest_label)));
         for (std::size_t i = 0; i < bars_.size(); ++i)
             if (bars_[i].part == Bar::Part::bystander) drawing += drawn(i);
         for (std::size_t i = 0; i < bars_.size(); ++i)
@@ -180,15 +180,15 @@ class Chart {
             "<g class=\"{}{}\"{}><title>{} {}</title><rect x=\"{}\" y=\"{}\" width=\"{}\""
             " height=\"20\" rx=\"3\"/></g>\n",
             classes[static_cast<std::size_t>(bar.part)], bar.to == never_returned ? " open" : "",
-            is_goal ? " id=\"culprit\"" : "", escaped(bar.lane),
-            escaped(utf8_prefix(bar.label, longest_label)), x, y_of(row_of_[i]),
+            is_goal ? " id=\"culprit\"" : "", as_html(bar.lane),
+            as_html(utf8_prefix(bar.label, longest_label)), x, y_of(row_of_[i]),
             std::max<std::size_t>(end_of(bar) - x, narrow / 2));
     }
 
     std::string label(std::size_t i) const {
         const Bar& bar = bars_[i];
         return fmt::format("<text x=\"{}\" y=\"{}\">{}</text>\n", end_of(bar) + 6,
-                           y_of(row_of_[i]) + 14, escaped(utf8_prefix(bar.label, longest_label)));
+                           y_of(row_of_[i]) + 14, as_html(utf8_prefix(bar.label, longest_label)));
     }
 
     std::string drawn(const Mark& mark) const {
@@ -199,7 +199,7 @@ class Chart {
         return fmt::format(
             "<line class=\"mark\" x1=\"{0}\" x2=\"{0}\" y1=\"0\" y2=\"{1}\"/>"
             "<text x=\"{2}\" y=\"14\">{3}</text>\n",
-            x, height(), x + 3, escaped(utf8_prefix(mark.label, longest_label)));
+            x, height(), x + 3, as_html(utf8_prefix(mark.label, longest_label)));
     }
 
     const std::vector<Bar> bars_;  // by call
@@ -219,7 +219,7 @@ std::string to_html(const Timeline& timeline) {
         "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
         "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
         "<p class=\"sentence\">{2}</p>\n",
-        escaped(utf8_prefix(timeline.title, longest_title)), style, escaped(timeline.sentence));
+        as_html(utf8_prefix(timeline.title, longest_title)), style, as_html(timeline.sentence));
     static const std::vector<Mark> no_marks;
     const std::vector<Bar> all = bars_near_violation(timeline);
     std::vector<Bar> core = all;
