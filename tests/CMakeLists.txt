@@ -29,9 +29,10 @@ if(WHITEWATER_FROM_SCRATCH)
 endif()
 
 # Adds the program LAYER_tests and labels its tests LAYER. It contains every source in FOLDER (by
-# default, the one named LAYER) and below, except those in the folders WITHOUT.
+# default, the one named LAYER) and below, except those in the folders WITHOUT. SEPARATELY: its
+# sources have private names in common, so they can't be compiled as one.
 function(whitewater_test layer)
-  cmake_parse_arguments(ARG "" "FOLDER" "WITHOUT;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "SEPARATELY" "FOLDER" "WITHOUT;LINKS" ${ARGN})
   if(NOT ARG_FOLDER)
     set(ARG_FOLDER ${layer})
   endif()
@@ -50,6 +51,12 @@ function(whitewater_test layer)
     target_precompile_headers(${layer}_tests REUSE_FROM scenario_headers)
   elseif(WHITEWATER_FROM_SCRATCH)
     target_precompile_headers(${layer}_tests REUSE_FROM test_support)
+  endif()
+  if(WHITEWATER_FROM_SCRATCH AND NOT ARG_SEPARATELY)
+    whitewater_unite(${layer}_tests)
+    # A local name may be that of another source's constant.
+    set_target_properties(${layer}_tests PROPERTIES
+      UNITY_BUILD_CODE_BEFORE_INCLUDE "#pragma GCC diagnostic ignored \"-Wshadow\"")
   endif()
   gtest_discover_tests(${layer}_tests PROPERTIES LABELS ${layer} DISCOVERY_TIMEOUT 60)
 endfunction()
@@ -74,15 +81,15 @@ set_tests_properties(Tree.EquivalentMutantsExist PROPERTIES LABELS source)
 
 whitewater_test(source LINKS whitewater::base)
 whitewater_test(base LINKS whitewater::base)
-whitewater_test(sim WITHOUT sim/trace LINKS whitewater::sim whitewater::trace)
-whitewater_test(trace FOLDER sim/trace LINKS whitewater::trace)
+whitewater_test(sim SEPARATELY WITHOUT sim/trace LINKS whitewater::sim whitewater::trace)
+whitewater_test(trace SEPARATELY FOLDER sim/trace LINKS whitewater::trace)
 whitewater_test(raft LINKS whitewater::raft)
-whitewater_test(bugs LINKS planted_bugs)
+whitewater_test(bugs SEPARATELY LINKS planted_bugs)
 target_sources(bugs_tests PRIVATE
   raft/raft_harness.cpp raft/text.cpp raft/safety/random_schedule.cpp)
 add_test(NAME bugs/weave COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bugs/check_weave $<TARGET_FILE:weave>)
 set_tests_properties(bugs/weave PROPERTIES LABELS bugs)
-whitewater_test(linearizability LINKS whitewater::linearizability)
+whitewater_test(linearizability SEPARATELY LINKS whitewater::linearizability)
 whitewater_test(kv LINKS planted_bugs whitewater::kv whitewater::trace)
 whitewater_test(language LINKS whitewater::language)
 whitewater_test(scenarios LINKS planted_bugs whitewater::scenarios)

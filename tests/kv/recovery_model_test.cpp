@@ -203,7 +203,7 @@ struct EndSync : ServerCommand {
     void show(std::ostream& os) const override { os << "sync " << which << " ends"; }
 };
 
-struct Crash : ServerCommand {
+struct CrashServer : ServerCommand {
     CrashStyle style = *rc::gen::element(CrashStyle::losing, CrashStyle::keeping,
                                          CrashStyle::prefix, CrashStyle::any, CrashStyle::tearing);
     void apply(Progress& model) const override { model.writes = 0; }
@@ -219,7 +219,7 @@ RC_GTEST_PROP(RecoveryModel, AServerRecoversEverythingDurableAfterAnyCrash, ()) 
     StoredServer server(*rc::gen::arbitrary<std::uint64_t>());
     rc::state::check(Progress{}, server,
                      rc::state::gen::execOneOfWithArgs<Stand, Vote, Append, Append, Append, EndSync,
-                                                       EndSync, EndSync, Crash>());
+                                                       EndSync, EndSync, CrashServer>());
 }
 
 }  // namespace

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -20,11 +18,6 @@ namespace whitewater::scenarios {
 namespace {
 
 const std::filesystem::path bugs = testing::project_file("scenarios/library/bugs");
-
-std::string read(const std::filesystem::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-}
 
 // A row of the table.
 struct Row {
@@ -59,7 +52,7 @@ Row row_of(std::string_view cell) {
 // Returns the rows of the table by check.
 std::map<std::string, Row> table() {
     std::map<std::string, Row> rows;
-    std::istringstream lines(read(bugs / "README.md"));
+    std::istringstream lines(testing::read_file(bugs / "README.md"));
     for (std::string line; std::getline(lines, line);) {
         if (!line.starts_with("| `")) continue;
         const std::size_t check_end = line.find('`', 3);
@@ -71,7 +64,7 @@ std::map<std::string, Row> table() {
 
 Scenario scenario_named(const std::string& mutation) {
     const std::filesystem::path file = bugs / (mutation + ".scenario");
-    const Result<Scenario> scenario = parse(read(file), file.filename().string());
+    const Result<Scenario> scenario = parse(testing::read_file(file), file.filename().string());
     EXPECT_TRUE(scenario.is_ok()) << file;
     return scenario.value();
 }

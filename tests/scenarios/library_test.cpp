@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <set>
 #include <sstream>
 
@@ -20,16 +18,11 @@ namespace {
 
 const std::filesystem::path source_dir = testing::project_file("");
 
-std::string read(const std::filesystem::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-}
-
 // Returns the code blocks in the language reference that are marked `fence`, with their line
 // numbers.
 std::vector<std::pair<int, std::string>> examples(const std::string& fence) {
     std::vector<std::pair<int, std::string>> blocks;
-    std::istringstream lines(read(source_dir / "scenarios/README.md"));
+    std::istringstream lines(testing::read_file(source_dir / "scenarios/README.md"));
     bool is_inside = false;
     int number = 0;
     for (std::string line; std::getline(lines, line);) {
@@ -83,7 +76,7 @@ TEST(Library, EveryFileKeepsItsMeaningWhenPrinted) {
          std::filesystem::recursive_directory_iterator(source_dir / "scenarios/library")) {
         if (entry.path().extension() != ".scenario") continue;
         ++files;
-        const Scenario scenario = scenario_of(read(entry.path()));
+        const Scenario scenario = scenario_of(testing::read_file(entry.path()));
         const Result<Scenario> again = parse(print(scenario), "printed");
         ASSERT_TRUE(again.is_ok()) << entry.path();
         EXPECT_EQ(again.value(), scenario) << entry.path();
@@ -98,7 +91,7 @@ TEST(Library, EveryMutationHasAScenarioWithItsName) {
          std::filesystem::directory_iterator(source_dir / "scenarios/library/bugs")) {
         if (entry.path().extension() != ".scenario") continue;
         const std::string name = entry.path().stem().string();
-        const Scenario scenario = scenario_of(read(entry.path()));
+        const Scenario scenario = scenario_of(testing::read_file(entry.path()));
         EXPECT_EQ(scenario.setup.mutation, name) << entry.path();
         EXPECT_TRUE(scenario.setup.must.has_value()) << entry.path();
         EXPECT_TRUE(missing_features(scenario).empty()) << entry.path();

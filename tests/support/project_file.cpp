@@ -13,10 +13,14 @@ std::string project_file(std::string_view path) {
     return std::string(WHITEWATER_SOURCE_DIR).append("/").append(path);
 }
 
-std::string read_project_file(std::string_view path) {
-    std::ifstream file(project_file(path), std::ios::binary);
+std::string read_file(const std::string& path) {
+    std::ifstream file(path, std::ios::binary);
     CHECK(file.good(), "cannot read {}", path);
     return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+}
+
+std::string read_project_file(std::string_view path) {
+    return read_file(project_file(path));
 }
 
 }  // namespace whitewater::testing

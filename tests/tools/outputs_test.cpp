@@ -4,19 +4,13 @@
 #include <filesystem>
 
 #include "sim/trace/binary.hpp"
+#include "tests/support/project_file.hpp"
 #include "tests/tools/support.hpp"
 
 namespace whitewater::tools {
 namespace {
 
 namespace fs = std::filesystem;
-
-std::string bytes_of(const std::string& name) {
-    std::ifstream file(name, std::ios::binary);
-    std::stringstream text;
-    text << file.rdbuf();
-    return text.str();
-}
 
 std::string trace_on_disk() {
     const std::string file = temporary_file("trace");
@@ -41,12 +35,12 @@ std::string link_to(const std::string& file, const std::string& ending) {
 // Expects the command to fail with this error and to leave the file unchanged.
 void expect_refused_unchanged(int (*command)(const Words&), const Words& words,
                               const std::string& file, const std::string& error) {
-    const std::string before = bytes_of(file);
+    const std::string before = testing::read_file(file);
     const CommandResult result = result_of(command, words);
     EXPECT_EQ(result.code, 2) << result.out;
     EXPECT_EQ(result.out, "");
     EXPECT_NE(result.err.find(error), std::string::npos) << result.err;
-    EXPECT_TRUE(bytes_of(file) == before) << error;
+    EXPECT_TRUE(testing::read_file(file) == before) << error;
 }
 
 TEST(Outputs, MustNotOverwriteInputs) {
@@ -86,7 +80,7 @@ TEST(Outputs, MustBeDifferentFiles) {
         result_of(run_command, {scenario, "--trace", "/dev/null", "--html", "/dev/null"});
     EXPECT_EQ(result.code, 0) << result.err;
     const std::string jsonl = temporary_file("trace.jsonl");
-    write_bytes(jsonl, as_bytes(bytes_of(trace_on_disk())));
+    write_bytes(jsonl, as_bytes(testing::read_file(trace_on_disk())));
     expect_refused_unchanged(view_command, {jsonl, temporary_file("trace")}, jsonl,
                              "is already the output of");
 }

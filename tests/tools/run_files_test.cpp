@@ -9,7 +9,7 @@ namespace whitewater::tools {
 namespace {
 
 // A scenario that fails with some seeds, because another node becomes leader.
-const char* const guess = R"(nodes      3
+const char* const wrong_guess = R"(nodes      3
 seed       1
 
 await      leader as first            within 2s
@@ -43,7 +43,7 @@ std::uint64_t number_after(const std::string& text, const std::string& words) {
 }
 
 TEST(RunFiles, ShowTheFirstFailureOfManySeeds) {
-    const std::string scenario = on_disk(guess);
+    const std::string scenario = on_disk(wrong_guess);
     std::uint64_t passes = 1;  // start with a seed that passes
     while (result_of(run_command, {scenario, "--seed", std::to_string(passes)}).code != 0) ++passes;
     const std::string range = std::to_string(passes) + ".." + std::to_string(passes + 30);
@@ -82,7 +82,7 @@ TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
 TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
     const std::string text = text_of_file("scenarios/library/bugs/no_dedup.scenario");
     const std::string mutant = on_disk(text.c_str(), "mutant.scenario");
-    const std::string scenario = on_disk(guess);
+    const std::string scenario = on_disk(wrong_guess);
     const std::string trace = temporary_file("trace");
     const CommandResult result =
         result_of(run_command, {mutant, scenario, scenario, "--seeds", "1..30", "--trace", trace});

@@ -41,8 +41,8 @@ class SecretiveRaft final : public raft::Consensus {
     raft::Server server_;
 };
 
-constexpr const char* scenario = "nodes 3\nawait leader within 2s\nc1 put x 1 -> ok\n";
-constexpr const char* line =
+constexpr const char* one_write = "nodes 3\nawait leader within 2s\nc1 put x 1 -> ok\n";
+constexpr const char* skipped_line =
     "  checked: 28 of 29; not checked: counts_votes_sent (counted votes are unknown)\n";
 
 struct SecretiveRun {
@@ -52,7 +52,7 @@ struct SecretiveRun {
         options.consensus = [](const raft::Settings& settings) {
             return std::make_unique<SecretiveRaft>(settings);
         };
-        result = scenarios::play(scenario, options);
+        result = scenarios::play(one_write, options);
     }
     sim::Trace trace;
     scenarios::RunResult result;
@@ -61,8 +61,8 @@ struct SecretiveRun {
 TEST(SkippedChecks, AreListedWithTheResultOfARun) {
     const SecretiveRun run;
     EXPECT_EQ(run.result.verdict, scenarios::Verdict::passed) << complaint(run.result);
-    EXPECT_NE(details(run.result).find(line), std::string::npos) << details(run.result);
-    const std::string json = to_json(scenarios::scenario_of(scenario), run.result, "1", nullptr);
+    EXPECT_NE(details(run.result).find(skipped_line), std::string::npos) << details(run.result);
+    const std::string json = to_json(scenarios::scenario_of(one_write), run.result, "1", nullptr);
     const auto skipped = nlohmann::json::parse(json)["not_checked"];
     ASSERT_EQ(skipped.size(), 1U);
     EXPECT_EQ(skipped[0]["check"], "counts_votes_sent");
@@ -70,7 +70,7 @@ TEST(SkippedChecks, AreListedWithTheResultOfARun) {
 }
 
 TEST(SkippedChecks, AreNotMentionedIfThereAreNone) {
-    const scenarios::RunResult result = scenarios::play(scenario);
+    const scenarios::RunResult result = scenarios::play(one_write);
     EXPECT_EQ(details(result).find("checked"), std::string::npos) << details(result);
 }
 
@@ -81,7 +81,7 @@ TEST(SkippedChecks, AreTheSameInTheTrace) {
     write_bytes(file, sim::to_binary(run.trace));
     const CommandResult text = result_of(check_command, {file});
     EXPECT_EQ(text.code, 0);
-    EXPECT_NE(text.out.find(line), std::string::npos) << text.out;
+    EXPECT_NE(text.out.find(skipped_line), std::string::npos) << text.out;
     const CommandResult json = result_of(check_command, {file, "--json"});
     EXPECT_EQ(nlohmann::json::parse(json.out)["not_checked"][0]["check"], "counts_votes_sent");
     const CommandResult shown = result_of(show_command, {file});

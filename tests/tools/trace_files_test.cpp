@@ -3,18 +3,12 @@
 
 #include "sim/trace/binary.hpp"
 #include "sim/trace/json.hpp"
+#include "tests/support/project_file.hpp"
 #include "tests/tools/support.hpp"
 #include "tests/tools/trace_builder.hpp"
 
 namespace whitewater::tools {
 namespace {
-
-std::string bytes_of(const std::string& name) {
-    std::ifstream file(name, std::ios::binary);
-    std::stringstream text;
-    text << file.rdbuf();
-    return text.str();
-}
 
 TEST(TraceCommand, ConvertsATraceToJsonLinesAndBack) {
     const Bytes binary = sim::to_binary(trace_of_run(lossy_run, 3));
@@ -24,8 +18,8 @@ TEST(TraceCommand, ConvertsATraceToJsonLinesAndBack) {
     write_bytes(first, binary);
     EXPECT_EQ(result_of(trace_command, {first, "--to", "jsonl", "-o", lines}).code, 0);
     EXPECT_EQ(result_of(trace_command, {lines, "--to", "binary", "-o", again}).code, 0);
-    EXPECT_EQ(bytes_of(again), as_text(binary));
-    EXPECT_EQ(result_of(trace_command, {again, "--to", "jsonl"}).out, bytes_of(lines));
+    EXPECT_EQ(testing::read_file(again), as_text(binary));
+    EXPECT_EQ(result_of(trace_command, {again, "--to", "jsonl"}).out, testing::read_file(lines));
 }
 
 TEST(TraceCommand, ReportsInvalidOptions) {
