@@ -75,12 +75,17 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
 }
 
 // Only these two tables grow with each entry. The margin is for a server that crashes before its
-// newest snapshots are durable.
+// newest snapshots are durable. A member that stays down must not keep the tables growing. If it
+// catches up through a log after all, later comparisons cover the gap, because each hash depends on
+// all earlier entries.
 void Checkers::forget_what_snapshots_cover() {
     constexpr std::uint64_t margin = 4'096;
-    Index covered = committed_.last().index;
+    constexpr std::uint64_t longest_lag = 16'384;
+    const Index committed = committed_.last().index;
+    Index covered = committed;
     for (const NodeId id : configurations_.back().configuration.members())
-        covered = std::min(covered, server(id).snapshot);
+        if (server(id).disk.last().value + longest_lag >= committed.value)
+            covered = std::min(covered, server(id).snapshot);
     if (covered.value <= margin) return;
     entries_.prune({covered.value - margin});
     states_.prune({covered.value - margin});
