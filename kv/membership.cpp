@@ -78,7 +78,9 @@ Configuration parse_configuration(std::string_view text) {
 }
 
 Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
-    const NodeId server = seq == 0 ? nobody : trace.records[seq - 1].node;
+    if (seq == 0) return first_configuration(trace);
+    const sim::Record& asked = trace.records[seq - 1];
+    const NodeId server = is(asked, TraceKind::result) ? asked.peer : asked.node;
     for (; seq > 0; --seq) {
         const sim::Record& event = trace.records[seq - 1];
         if (is_node(server) && event.node != server) continue;

@@ -42,8 +42,9 @@ class Membership {
 // The inverse of describe(). Throws CheckFailure if the text is no configuration.
 raft::Configuration parse_configuration(std::string_view text);
 
-// Returns the configuration that the server of an event used after it. If the event has no server,
-// returns the committed one. 0 stands for the beginning of the run.
+// Returns the configuration that the server of an event used after it. For a client's result, that
+// is the server that answered. If the event has no server, returns the committed one. 0 stands for
+// the beginning of the run.
 raft::Configuration configuration_at(const sim::Trace& trace, sim::Seq seq);
 
 }  // namespace whitewater::kv

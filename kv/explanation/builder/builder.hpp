@@ -67,6 +67,7 @@ class ExplanationBuilder {
     void add_election(sim::Seq election, Step::Importance importance);
     void add_miscounted_vote(const Miscount& miscount);
     sim::Seq elect_step_of(sim::Seq election) const;
+    void add_premature_change(sim::Seq election);
     void add_rival_election(sim::Seq election);
     void add_votes_in_term(NodeId voter, raft::Term term);
     void add_restarts(NodeId server, sim::Seq after, sim::Seq before);
@@ -112,6 +113,7 @@ class ExplanationBuilder {
 
     // fates.cpp: what became of operations
     void add_unknown_outcomes();
+    void add_expiry(const Call& call);
     void add_stranded_write(const FateClaim& fate);
     bool is_related(const Call& call) const;
     bool is_vacuous() const;

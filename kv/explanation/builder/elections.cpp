@@ -69,6 +69,23 @@ void ExplanationBuilder::add_rival_election(Seq election) {
     for (const NodeId voter : ballots.votes& before.votes) add_votes_in_term(voter, Term{term});
 }
 
+// The bug of 2015 (§4.1): a leader must commit an entry of its own term before it changes the
+// members. Adds the last earlier leader that didn't, because the new one may have a rival change.
+void ExplanationBuilder::add_premature_change(Seq election) {
+    std::vector<Claim> claims;
+    for (Seq seq = 1; seq < election; ++seq) {
+        if (!trace_.is(seq, TraceKind::configured)) continue;
+        const Record& change = trace_.event(seq);
+        const ServerView& view = trace_.server(change.node, seq);
+        const raft::EntryId committed{view.term_at(view.committed), view.committed};
+        const bool is_its_own = view.role == raft::Role::leader && view.term == Term{change.term};
+        if (is_its_own && committed.term != Term{} && committed.term < view.term)
+            claims = {event_claim(seq),
+                      NoCommitInTermClaim{seq, change.node, view.term, committed}};
+    }
+    if (!claims.empty()) steps_.add(Step::Importance::essential, std::move(claims));
+}
+
 // Adds each vote of the server in the term, what its disk held at that time, and restarts in
 // between.
 void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {

@@ -30,9 +30,23 @@ void ExplanationBuilder::add_unknown_outcomes() {
         const FateClaim fate = fate_of(call);
         if (call.result != 0) steps_.add(Step::Importance::detail, {event_claim(call.result)});
         steps_.add(Step::Importance::detail, {fate});
+        add_expiry(call);
         ++added;
         if (!failed && fate.fate != FateClaim::Fate::took_effect && fate.proposed != 0)
             add_stranded_write(fate);
+    }
+}
+
+// Adds the event with which a leader skipped the operation because its session had expired.
+void ExplanationBuilder::add_expiry(const Call& call) {
+    for (const Seq proposed : call.proposals) {
+        const Record& proposal = trace_.event(proposed);
+        const Seq skipped = trace_.next(proposal.node, proposed, [&](const Record& each) {
+            return trace_.is(each.seq, TraceKind::applied) &&
+                   entry_of(each) == entry_of(proposal) &&
+                   static_cast<Effect>(each.label) == Effect::expired;
+        });
+        if (skipped != 0) return steps_.add(Step::Importance::detail, {event_claim(skipped)});
     }
 }
 

@@ -192,6 +192,7 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
         add_election(found.event,
                      is_aside ? Step::Importance::context : Step::Importance::essential);
         add_rival_election(found.event);
+        add_premature_change(found.event);
     }
     // A candidate that sends its requests too early has just voted for itself. If a property was
     // violated later, its evidence says more.
