@@ -225,6 +225,19 @@ TEST(Show, ShowsWhyAMessageWasLost) {
     EXPECT_NE(down.find(" n3 is down (event 7)\n"), std::string::npos) << down;
 }
 
+TEST(Show, SaysWhyAnEntryWasSkipped) {
+    TraceBuilder run;
+    for (const kv::Effect effect : {kv::Effect::executed, kv::Effect::expired}) {
+        Record& applied = run.event(TraceKind::applied, node(1));
+        applied.label = static_cast<std::uint8_t>(effect);
+        applied.a = 7;
+        applied.term = 2;
+    }
+    const std::string text = show(run.trace(), ShowOptions{});
+    EXPECT_NE(text.find("n1 skips 7^2: its session has expired"), std::string::npos) << text;
+    EXPECT_EQ(text.find("applies"), std::string::npos) << text;
+}
+
 TEST(Show, WrapsLongLinesBelowTheDescription) {
     ShowOptions options;
     options.wrap = 60;

@@ -86,6 +86,13 @@ constexpr std::array phrases = {
     Phrase{"violation", Importance::milestone, "VIOLATION {text}"},
 };
 
+// Take the place of "apply" if the entry has no effect. Their `kind` is the word for the reason.
+constexpr std::array skips = {
+    Phrase{"duplicate", Importance::standard, "{node} skips {a}^{term} as a retry"},
+    Phrase{"outdated", Importance::standard, "{node} skips {a}^{term} as an old retry"},
+    Phrase{"expired", Importance::standard, "{node} skips {a}^{term}: its session has expired"},
+};
+
 // Formats small negative numbers with a sign, and hashes in hexadecimal.
 std::string number_text(std::uint64_t value) {
     std::string text;
@@ -127,8 +134,17 @@ EventFormatter::EventFormatter(const sim::Trace& trace)
     }
 }
 
-Importance EventFormatter::importance(const Record& record) const {
+const Phrase* EventFormatter::phrase_of(const Record& record) const {
     const Phrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
+    if (phrase == nullptr || phrase->kind != "apply") return phrase;
+    const std::string effect = value("label", record).text;
+    for (const Phrase& skip : skips)
+        if (skip.kind == effect) return &skip;
+    return phrase;
+}
+
+Importance EventFormatter::importance(const Record& record) const {
+    const Phrase* const phrase = phrase_of(record);
     return phrase == nullptr ? Importance::standard : phrase->importance;
 }
 
@@ -147,7 +163,7 @@ bool EventFormatter::is_notable(const Record& record) const {
 }
 
 std::string EventFormatter::describe(const Record& record) const {
-    const Phrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
+    const Phrase* const phrase = phrase_of(record);
     return phrase == nullptr ? by_schema(record) : expand(phrase->words, record).text;
 }
 

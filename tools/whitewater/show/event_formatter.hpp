@@ -63,6 +63,8 @@ class EventFormatter {
         std::string text;
         bool is_blank = false;
     };
+    // Returns null for an unknown kind.
+    const Phrase* phrase_of(const sim::Record& record) const;
     Value value(std::string_view placeholder, const sim::Record& record) const;
     enum class Naming : std::uint8_t { words_only, with_id };
     Value operation(const sim::Record& record, Naming naming) const;
