@@ -37,6 +37,7 @@ std::set<std::string> findings_with(const char* name, const std::string& setting
 TEST(WithoutAGuard, ItsScenarioFailsWithTheRightProperty) {
     const std::array<const char*, 3> cases[] = {
         {"membership/a_removed_server_does_not_disrupt", "raft pre-vote=off", "always"},
+        {"partition/pre_vote_rides_out_a_partial_partition", "raft pre-vote=off", "always"},
         {"clients/a_retry_is_applied_once", "mutation=no_dedup", "exactly_once"},
         {"clients/an_expired_session_executes_nothing", "mutation=expired_session_revived",
          "exactly_once"},
