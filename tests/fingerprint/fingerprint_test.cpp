@@ -7,7 +7,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -23,11 +22,6 @@ namespace {
 const std::filesystem::path source_dir = testing::project_file("");
 const std::filesystem::path golden_file = source_dir / "tests/golden.txt";
 constexpr std::uint64_t seeds[] = {1, 2, 77};
-
-std::string read(const std::filesystem::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-}
 
 // Returns the scenario files of the library, sorted by name.
 std::vector<std::filesystem::path> library() {
@@ -46,7 +40,7 @@ std::vector<std::string> fingerprints() {
     for (const std::filesystem::path& file : library()) {
         const std::string name =
             std::filesystem::relative(file, source_dir / "scenarios/library").generic_string();
-        const Result<Scenario> scenario = parse(read(file), name);
+        const Result<Scenario> scenario = parse(testing::read_file(file), name);
         EXPECT_TRUE(scenario.is_ok()) << name;
         if (!scenario || !missing_features(scenario.value()).empty()) continue;
         for (const std::uint64_t seed : seeds) {
@@ -68,7 +62,7 @@ TEST(Fingerprint, IsGoldenForEveryScenarioOfTheLibrary) {
         GTEST_SKIP() << "rewrote " << golden_file;
     }
     std::vector<std::string> golden;
-    std::istringstream lines(read(golden_file));
+    std::istringstream lines(testing::read_file(golden_file));
     for (std::string line; std::getline(lines, line);)
         if (!bugs::names().empty() || !line.starts_with("bug")) golden.push_back(line);
     EXPECT_EQ(found, golden) << "set WHITEWATER_REWRITE=1 if the behavior was meant to change";

@@ -5,8 +5,6 @@
 
 #include <fmt/format.h>
 
-#include <fstream>
-#include <iterator>
 #include <set>
 
 #include "kv/explanation/checker/claim_checker.hpp"
@@ -26,8 +24,7 @@ using sim::Trace;
 // Returns a trace of tests/replay/runs. The README there describes each of them.
 Trace recorded(const std::string& name) {
     const std::string file = testing::project_file(fmt::format("tests/replay/runs/{}.trace", name));
-    std::ifstream in(file, std::ios::binary);
-    const std::string text((std::istreambuf_iterator<char>(in)), {});
+    const std::string text = testing::read_file(file);
     const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
     Result<Trace> trace = sim::read_trace(ByteView(bytes, text.size()), file);
     EXPECT_TRUE(bool(trace)) << file;

@@ -5,9 +5,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
-#include <fstream>
 #include <set>
-#include <sstream>
 #include <string>
 
 #include "kv/trace_schema.hpp"
@@ -124,10 +122,7 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
 
 // The table has one row per kind, with the names of its three fields.
 TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
-    std::ifstream file(testing::project_file("sim/trace/README.md"));
-    std::stringstream text;
-    text << file.rdbuf();
-    const std::string document = text.str();
+    const std::string document = testing::read_project_file("sim/trace/README.md");
     const std::size_t begin = document.find("## The kinds");
     ASSERT_NE(begin, std::string::npos);
     const std::string section = document.substr(begin, document.find("\n## ", begin) - begin);

@@ -182,9 +182,9 @@ TEST(Library, IsInCanonicalForm) {
     const auto files = files_below(testing::project_file("scenarios/library"), ".scenario");
     EXPECT_FALSE(files.empty());
     for (const std::string& file : files) {
-        const auto result = parse(read_file(file), file);
+        const auto result = parse(testing::read_file(file), file);
         ASSERT_TRUE(result.is_ok()) << to_text(result.errors()[0]);
-        EXPECT_EQ(print(result.value()), read_file(file)) << file;
+        EXPECT_EQ(print(result.value()), testing::read_file(file)) << file;
     }
 }
 

@@ -5,8 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 
 namespace whitewater::scenarios {
 
@@ -34,11 +32,6 @@ std::vector<std::string> messages(std::string_view text) {
         lines.push_back(whole.substr(1, whole.find('\n') - 1));
     }
     return lines;
-}
-
-std::string read_file(const std::string& path) {
-    std::ifstream file(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
 }
 
 std::vector<std::string> files_below(const std::string& folder, std::string_view ending) {

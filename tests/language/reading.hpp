@@ -32,7 +32,6 @@ std::string complaints(std::string_view text, std::string_view file = "test.scen
 // Returns the first line of each error, without the file: "2:12: there is no n6: ...".
 std::vector<std::string> messages(std::string_view text);
 
-std::string read_file(const std::string& path);
 // Returns the files in `folder` and below whose names end in `ending`, sorted.
 std::vector<std::string> files_below(const std::string& folder, std::string_view ending);
 

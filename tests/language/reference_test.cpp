@@ -14,7 +14,8 @@ namespace whitewater::scenarios {
 namespace {
 
 const std::string& reference() {
-    static const std::string text = read_file(testing::project_file("scenarios/README.md"));
+    static const std::string text =
+        testing::read_file(testing::project_file("scenarios/README.md"));
     return text;
 }
 

@@ -2,8 +2,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
@@ -15,10 +13,7 @@ namespace {
 const std::string testdata = testing::project_file("tests/linearizability/testdata/");
 
 History read(const std::string& name) {
-    std::ifstream in(testdata + name);
-    std::ostringstream text;
-    text << in.rdbuf();
-    const Result<Log> log = read_log(text.str(), name);
+    const Result<Log> log = read_log(testing::read_file(testdata + name), name);
     EXPECT_TRUE(log) << to_text(log.errors().front());
     const auto model = suggested_store_model(log.value());
     EXPECT_TRUE(model);

@@ -2,8 +2,6 @@
 #include "tests/scenarios/explained_run.hpp"
 
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <set>
 
@@ -16,8 +14,7 @@ namespace whitewater::scenarios {
 namespace {
 
 Scenario read_from(const std::filesystem::path& file) {
-    std::ifstream in(file, std::ios::binary);
-    return scenario_of({std::istreambuf_iterator<char>(in), {}});
+    return scenario_of(testing::read_file(file));
 }
 
 Scenario scenario_with(const std::string& bug) {

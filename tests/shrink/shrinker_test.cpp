@@ -3,9 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <fstream>
-#include <iterator>
-
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/support/project_file.hpp"
@@ -27,8 +24,8 @@ RunResult run_alone(const Scenario& scenario) {
 
 // Returns the scenario of a planted bug with the first seed that shows it.
 Scenario failing(const std::string& bug) {
-    std::ifstream file(testing::project_file("scenarios/library/bugs/" + bug + ".scenario"));
-    Scenario scenario = scenario_in({std::istreambuf_iterator<char>(file), {}});
+    Scenario scenario =
+        scenario_in(testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario"));
     while (judge_must(scenario, run_alone(scenario)) != MustResult::expected) ++scenario.setup.seed;
     return scenario;
 }

@@ -3,11 +3,11 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 
 #include "scenarios/testing/googletest.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
 #include "sim/trace/file.hpp"
+#include "tests/support/project_file.hpp"
 
 namespace whitewater::testing {
 namespace {
@@ -27,12 +27,6 @@ const char* const forgetful =
 
 scenarios::Scenario scenario_of(const std::string& text) {
     return parts_of(text, __FILE__, __LINE__).front().scenario;
-}
-
-std::string read(const std::filesystem::path& file) {
-    std::ifstream in(file, std::ios::binary);
-    EXPECT_TRUE(in) << file;
-    return {std::istreambuf_iterator<char>(in), {}};
 }
 
 TEST(ScenarioParts, ShareTheSeeds) {
@@ -63,10 +57,10 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
     const std::string failure = first_failure(scenario_of(forgetful), 1, 100, "retries");
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
     EXPECT_NE(failure.find("safety: exactly_once: "), std::string::npos) << failure;
-    const std::string text = read(folder / "failure_of_retries.scenario");
+    const std::string text = testing::read_file(folder / "failure_of_retries.scenario");
     EXPECT_TRUE(failure.ends_with(text)) << failure;
     EXPECT_EQ(text.find("load"), std::string::npos) << "the load is not written out:\n" << text;
-    const std::string trace = read(folder / "failure_of_retries.trace");
+    const std::string trace = testing::read_file(folder / "failure_of_retries.trace");
     const Result<sim::Trace> recorded = sim::read_trace(as_bytes(trace), "the trace");
     ASSERT_TRUE(recorded);
     EXPECT_TRUE(recorded.value().verdict.starts_with("safety: exactly_once"));

@@ -23,7 +23,8 @@ constexpr const char* bad =
 // Writes the trace of a run in which half of the servers counted as a majority.
 std::string unsafe_trace() {
     const std::string file = temporary_file("trace");
-    const std::string scenario = text_of_file("scenarios/library/bugs/half_is_a_quorum.scenario");
+    const std::string scenario =
+        testing::read_project_file("scenarios/library/bugs/half_is_a_quorum.scenario");
     write_bytes(file, sim::to_binary(trace_of_run(scenario, 1)));
     EXPECT_EQ(result_of(check_command, {file}).code, 1);
     return file;
@@ -86,7 +87,8 @@ TEST(CheckCommand, TakesAnInitialValueOnlyForHistories) {
 
 // Moves the result of an operation to a server, so no client received what the explanation says.
 TEST(CheckCommand, ReportsThatAChangedTraceContradictsItself) {
-    const std::string scenario = text_of_file("tests/replay/scenarios/stale_read.scenario");
+    const std::string scenario =
+        testing::read_project_file("tests/replay/scenarios/stale_read.scenario");
     sim::Trace trace = trace_of_run(scenario, 1);
     const auto written =
         std::find_if(trace.records.begin(), trace.records.end(), [](const sim::Record& record) {

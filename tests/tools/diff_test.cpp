@@ -58,8 +58,8 @@ Trace exchanges(const std::vector<Exchange>& list) {
 
 TEST(Diff, FindsNoDifferenceBetweenARunAndItself) {
     for (const char* name : {"chaos/rough_weather", "bugs/read_local_leader"}) {
-        const Trace trace =
-            trace_of_run(text_of_file(fmt::format("scenarios/library/{}.scenario", name)), 2);
+        const Trace trace = trace_of_run(
+            testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name)), 2);
         const Comparison comparison = compare(trace, trace);
         EXPECT_EQ(comparison.same, trace.records.size());
         EXPECT_TRUE(comparison.differences.empty());
@@ -67,8 +67,8 @@ TEST(Diff, FindsNoDifferenceBetweenARunAndItself) {
 }
 
 TEST(Diff, GivesEveryEventOfARunItsOwnName) {
-    const Trace trace =
-        trace_of_run(text_of_file("scenarios/library/chaos/rough_weather.scenario"), 4);
+    const Trace trace = trace_of_run(
+        testing::read_project_file("scenarios/library/chaos/rough_weather.scenario"), 4);
     const EventNames names = event_names(trace);
     const std::set<std::uint64_t> all(names.names.begin(), names.names.end());
     EXPECT_EQ(all.size(), trace.records.size());
@@ -231,7 +231,8 @@ TEST(Diff, ComparesWordsRatherThanTheirNumbers) {
 }
 
 TEST(Diff, FindsTheFirstEffectOfAMutation) {
-    std::string text = text_of_file("scenarios/library/bugs/vote_before_persist.scenario");
+    std::string text =
+        testing::read_project_file("scenarios/library/bugs/vote_before_persist.scenario");
     const Trace broken = trace_of_run(text, 24);
     const std::size_t at = text.find("mutation");
     text.erase(at, text.find("\n", text.find("must", at)) + 1 - at);

@@ -59,8 +59,8 @@ TEST(HistoryOfATrace, GetsTheSameVerdictAsTheTrace) {
     for (const char* name :
          {"chaos/rough_weather", "bugs/read_local_leader", "bugs/readindex_before_own_term",
           "bugs/no_dedup", "clients/a_retry_is_applied_once"}) {
-        const Trace trace =
-            trace_of_run(text_of_file(fmt::format("scenarios/library/{}.scenario", name)), 2);
+        const Trace trace = trace_of_run(
+            testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name)), 2);
         expect_same_history(trace);
         const Judgement own = linearizability::check(kv::judge_offline(trace).history).judgement;
         EXPECT_EQ(judged(history_of(trace)), own) << name;

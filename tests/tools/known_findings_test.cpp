@@ -9,7 +9,7 @@ namespace {
 const char* const bug = "scenarios/library/bugs/half_is_a_quorum.scenario";
 
 scenarios::RunResult run_ignoring(const std::set<std::string>& known, sim::Trace& trace) {
-    const auto scenario = scenarios::parse(text_of_file(bug), bug);
+    const auto scenario = scenarios::parse(testing::read_project_file(bug), bug);
     scenarios::RunOptions options;
     options.known = known;
     options.trace = &trace;
@@ -46,11 +46,9 @@ TEST(Junit, ListsFailures) {
     const CommandResult result =
         result_of(run_command, {testing::project_file(bug), "--seed", "1", "--junit", file});
     EXPECT_EQ(result.code, 1);
-    std::ifstream xml(file);
-    std::stringstream text;
-    text << xml.rdbuf();
-    EXPECT_NE(text.str().find("tests=\"1\" failures=\"1\""), std::string::npos) << text.str();
-    EXPECT_NE(text.str().find("<failure type=\"safety\""), std::string::npos) << text.str();
+    const std::string text = testing::read_file(file);
+    EXPECT_NE(text.find("tests=\"1\" failures=\"1\""), std::string::npos) << text;
+    EXPECT_NE(text.find("<failure type=\"safety\""), std::string::npos) << text;
 }
 
 }  // namespace

@@ -114,7 +114,8 @@ std::size_t count_of(const Trace& trace, Kind kind) {
 }
 
 TEST(Perfetto, FollowsTheRulesOfTheFormat) {
-    std::string scenario = text_of_file("scenarios/library/chaos/rough_weather.scenario");
+    std::string scenario =
+        testing::read_project_file("scenarios/library/chaos/rough_weather.scenario");
     for (std::size_t at; (at = scenario.find("for 60s")) != std::string::npos;)
         scenario.replace(at, 7, "for 8s");
     const Trace trace = trace_of_run(scenario, 2);

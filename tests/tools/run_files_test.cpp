@@ -61,7 +61,8 @@ TEST(RunFiles, ShowTheFirstFailureOfManySeeds) {
 }
 
 TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
-    const std::string text = text_of_file("scenarios/library/bugs/fig8_commit_old_term.scenario");
+    const std::string text =
+        testing::read_project_file("scenarios/library/bugs/fig8_commit_old_term.scenario");
     const std::string scenario = on_disk(text.c_str());
     const std::string trace = temporary_file("trace");
     const std::string page = temporary_file("html");
@@ -80,7 +81,7 @@ TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
 }
 
 TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
-    const std::string text = text_of_file("scenarios/library/bugs/no_dedup.scenario");
+    const std::string text = testing::read_project_file("scenarios/library/bugs/no_dedup.scenario");
     const std::string mutant = on_disk(text.c_str(), "mutant.scenario");
     const std::string scenario = on_disk(wrong_guess);
     const std::string trace = temporary_file("trace");

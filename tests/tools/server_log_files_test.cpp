@@ -17,7 +17,7 @@ constexpr const char* wrong =
 
 // Returns the contents of the first block of README.md that starts with this line.
 std::string block_of_readme(const std::string& opening) {
-    const std::string text = text_of_file("tools/whitewater/server_logs/README.md");
+    const std::string text = testing::read_project_file("tools/whitewater/server_logs/README.md");
     const std::size_t start = text.find("\n```" + opening);
     EXPECT_NE(start, std::string::npos) << opening;
     const std::size_t first_line = text.find('\n', start + 1) + 1;

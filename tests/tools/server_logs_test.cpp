@@ -192,7 +192,8 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
 
 TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     const auto broken_by = [](const std::string& bug) {
-        return broken(logs_of_run(text_of_file("scenarios/library/bugs/" + bug + ".scenario"), 1));
+        return broken(logs_of_run(
+            testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario"), 1));
     };
     EXPECT_EQ(broken_by("follower_commit_lastindex"), "state_machine_safety keeps_committed ");
     EXPECT_EQ(broken_by("leader_grants_vote"), "vote_once_per_term ");

@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <sstream>
 #include <string>
 
 #include "sim/base/bytes.hpp"
@@ -23,15 +22,6 @@ inline sim::Trace trace_of_run(const std::string& scenario, std::uint64_t seed =
     options.trace = &trace;
     scenarios::play(scenario, options);
     return trace;
-}
-
-// Returns the text of a file of the project.
-inline std::string text_of_file(const std::string& name) {
-    std::ifstream file(testing::project_file(name), std::ios::binary);
-    EXPECT_TRUE(file) << name;
-    std::stringstream text;
-    text << file.rdbuf();
-    return text.str();
 }
 
 // Returns the name of a temporary file that no other test uses.

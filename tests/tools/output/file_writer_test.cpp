@@ -23,7 +23,7 @@ std::string new_text_of(const ReplacedFiles& files, const WritingCommand& one) {
     const CommandResult result = result_of(one.command, one.words);
     EXPECT_EQ(result.code, 0) << one.file << ": " << result.err;
     EXPECT_TRUE(files.leftovers(one).empty()) << one.file;
-    const std::string text = content_of(one.file);
+    const std::string text = testing::read_file(one.file);
     EXPECT_NE(text, one.old_text) << one.file;
     return text;
 }
@@ -36,7 +36,7 @@ TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
             files.prepare(one);
             const FailingCalls calls(n, [] { return true; });
             const CommandResult result = result_of(one.command, one.words);
-            const std::string text = content_of(one.file);
+            const std::string text = testing::read_file(one.file);
             if (calls.all_succeeded()) {
                 EXPECT_GT(n, 5) << one.file << " was not written with a FileWriter";
                 EXPECT_EQ(result.code, 0);
@@ -80,7 +80,7 @@ TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
             files.prepare(one);
             status_of(
                 one, n, [] { ::raise(SIGKILL); }, is_over);
-            const std::string text = content_of(one.file);
+            const std::string text = testing::read_file(one.file);
             EXPECT_TRUE(text == one.old_text || text == new_text) << one.file << ", call " << n;
         }
     }
@@ -110,12 +110,12 @@ TEST(FileWriter, KeepsPermissionsAndLinks) {
     fs::permissions(file, permissions);
     EXPECT_TRUE(write_file(link, "new"));
     EXPECT_TRUE(fs::is_symlink(link));
-    EXPECT_EQ(content_of(file), "new");
+    EXPECT_EQ(testing::read_file(file), "new");
     EXPECT_EQ(fs::status(file).permissions(), permissions);
     fs::remove(file);
     EXPECT_TRUE(write_file(link, "again"));  // the link leads nowhere
     EXPECT_TRUE(fs::is_symlink(link));
-    EXPECT_EQ(content_of(file), "again");
+    EXPECT_EQ(testing::read_file(file), "again");
 }
 
 TEST(FileWriter, WritesDirectlyToDevicesAndStandardOutput) {

@@ -56,11 +56,4 @@ std::vector<std::string> ReplacedFiles::leftovers(const WritingCommand& one) con
     return names;
 }
 
-std::string content_of(const std::string& file) {
-    std::ifstream stream(file, std::ios::binary);
-    std::stringstream text;
-    text << stream.rdbuf();
-    return text.str();
-}
-
 }  // namespace whitewater::tools

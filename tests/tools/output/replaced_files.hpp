@@ -35,7 +35,4 @@ class ReplacedFiles {
     std::vector<WritingCommand> commands_;
 };
 
-// Returns the content of any file.
-std::string content_of(const std::string& file);
-
 }  // namespace whitewater::tools
