@@ -114,11 +114,17 @@ void LivenessPhase::stop_removed_servers() {
     for (const NodeId id : cluster_.servers() - wanted) {
         if (cluster_.view(id).role != raft::Role::candidate) continue;
         const NodeSet rest = cluster_.up() - NodeSet::of(id);
-        if (needed.contains(id) && !(led && cluster_.membership().is_met_by(rest))) continue;
+        const bool is_dispensable = led && cluster_.membership().is_met_by(rest);
+        if (needed.contains(id) && !is_dispensable) continue;
         required_.erase(id);
         stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
     }
+    restart_stopped(wanted);
+}
+
+// A stopped server is wanted again if it is added, or if a new leader undoes its removal.
+void LivenessPhase::restart_stopped(NodeSet wanted) {
     const NodeSet returning = (stopped_ & wanted) - cluster_.up();
     if (!returning.is_empty()) cluster_.world().inject(sim::OnMachines{returning, Restart{}});
     stopped_ = stopped_ - wanted;

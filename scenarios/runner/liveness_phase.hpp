@@ -40,6 +40,7 @@ class LivenessPhase {
 
   private:
     void prepare(const Setup& setup, std::uint64_t seed);
+    void restart_stopped(NodeSet wanted);
     void start_writes(std::uint64_t seed);
     void write(std::uint32_t ordinal, Key key, std::uint64_t attempt);
 
