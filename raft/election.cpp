@@ -136,7 +136,7 @@ bool Raft::ignores(NodeId candidate, const RequestVote& m) const {
     if (m.is_transfer) return false;
     if (settings_.reads == ReadMode::lease && now_ - lease_granted_ < settings_.election_min)
         return true;
-    return m.term > hard_state_.term && hears_current_leader(candidate, m.kind);
+    return m.term > hard_state_.term && hears_current_leader(candidate, m);
 }
 
 // §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of
@@ -144,9 +144,11 @@ bool Raft::ignores(NodeId candidate, const RequestVote& m) const {
 // pre-votes (§9.6).
 //
 // Without CheckQuorum, only pre-votes are ignored. A leader that lost its majority then never steps
-// down by itself, so votes must be able to replace it.
-bool Raft::hears_current_leader(NodeId candidate, VoteKind kind) const {
-    if (kind == VoteKind::vote && settings_.check_quorum == Switch::off) return false;
+// down by itself, so votes must be able to replace it. So must a candidate whose log proves that a
+// later leader existed: the old one may have removed it, and so never hears of its term.
+bool Raft::hears_current_leader(NodeId candidate, const RequestVote& m) const {
+    const bool may_replace = m.kind == VoteKind::vote || m.last.term > hard_state_.term;
+    if (may_replace && settings_.check_quorum == Switch::off) return false;
     if (std::holds_alternative<Leader>(role_)) return true;
     const auto* following = std::get_if<Follower>(&role_);
     if (following == nullptr || following->leader == nobody) return false;

@@ -71,7 +71,7 @@ void Elections::check(const Step& step) {
     if (step.has_heard_leader() || step.round_of_follower()) heard_[step.from.value] = step.uptime;
 }
 
-// §4.2.3. Without CheckQuorum, this holds only for pre-votes.
+// §4.2.3. Without CheckQuorum, this holds only for pre-votes without an entry of a later leader.
 bool Elections::must_ignore(const Step& step, const RequestVote& request) const {
     if (request.is_transfer) return false;
     const bool may_be_leased = step.uptime - heard_any_leader_ < step.settings.election_min;
@@ -80,8 +80,9 @@ bool Elections::must_ignore(const Step& step, const RequestVote& request) const 
     const bool has_leader =
         step.before.leads() || (leader != nobody && leader != step.from &&
                                 step.uptime - heard_[leader.value] < step.settings.election_min);
-    return has_leader && request.term > step.before.term &&
-           (request.kind == VoteKind::pre_vote || step.settings.check_quorum == Switch::on);
+    if (!has_leader || request.term <= step.before.term) return false;
+    if (step.settings.check_quorum == Switch::on) return true;
+    return request.kind == VoteKind::pre_vote && request.last.term <= step.before.term;
 }
 
 // §6.2.
