@@ -14,8 +14,7 @@ namespace whitewater::scenarios {
 namespace {
 
 const std::string& reference() {
-    static const std::string text =
-        testing::read_file(testing::project_file("scenarios/README.md"));
+    static const std::string text = testing::read_project_file("scenarios/README.md");
     return text;
 }
 
