@@ -3,30 +3,24 @@
 #include <gtest/gtest.h>
 
 #include "kv/offline.hpp"
-#include "scenarios/runner/overrides.hpp"
 #include "scenarios/runner/void_checks.hpp"
 #include "tests/scenarios/play.hpp"
-#include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
 namespace {
 
-std::string in_library(const char* name) {
-    return testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name));
-}
-
-sim::Trace trace_of(const std::string& text) {
+sim::Trace passing_trace_of(const Scenario& scenario, std::uint64_t seed = 1) {
     sim::Trace trace;
     RunOptions options;
+    options.seed = seed;
     options.trace = &trace;
-    EXPECT_EQ(play(text, options).verdict, Verdict::passed);
+    EXPECT_EQ(run(scenario, options).verdict, Verdict::passed);
     return trace;
 }
 
 // Returns the names of all findings in a few seeds.
 std::set<std::string> findings_with(const char* name, const std::string& setting) {
-    Scenario scenario = parse(in_library(name), name).value();
-    EXPECT_TRUE(override_setup(scenario, {setting}).empty());
+    const Scenario scenario = in_library(name, {setting});
     std::set<std::string> names;
     RunOptions options;
     for (options.seed = 1; options.seed <= 10; ++options.seed)
@@ -74,15 +68,15 @@ TEST(Requests, ThatChangeNothingMakeTheRunVacuous) {
 }
 
 TEST(Requests, AreCompletedInTheirOrderAfterTheLastStep) {
-    const sim::Trace trace =
-        trace_of("nodes 3\nspares 1\ncrash n4\nadd n4\nremove n1\nadd n1 as learner\n");
+    const sim::Trace trace = passing_trace_of(
+        scenario_of("nodes 3\nspares 1\ncrash n4\nadd n4\nremove n1\nadd n1 as learner\n"));
     EXPECT_EQ(describe(kv::configuration_at(trace, trace.records.size())), "n2 n3 n4, learners n1");
 }
 
 TEST(Membership, GetsTheSameVerdictFromTheTrace) {
     for (const char* name :
          {"chaos/everything_changes", "membership/a_wiped_server_returns_as_a_new_one"}) {
-        const sim::Trace trace = trace_of(in_library(name));
+        const sim::Trace trace = passing_trace_of(in_library(name));
         EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << name;
         EXPECT_EQ(void_reason(trace), "") << name;
     }

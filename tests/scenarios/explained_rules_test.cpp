@@ -1,11 +1,8 @@
 // Explanations name the rule of Raft that mattered: those for members, and that for sessions.
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/runner/overrides.hpp"
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
-#include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
 namespace {
@@ -14,15 +11,7 @@ using ::testing::IsNotSubstring;
 using ::testing::IsSubstring;
 
 std::string explanation_of(const char* name, const std::vector<std::string>& settings = {}) {
-    Scenario scenario =
-        scenario_of(testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name)));
-    EXPECT_TRUE(override_setup(scenario, settings).empty());
-    ExplainedRun made;
-    RunOptions options;
-    options.seed = 1;
-    options.trace = &made.trace;
-    run(scenario, options);
-    explain(made);
+    const ExplainedRun made = explained(in_library(name, settings), 1);
     EXPECT_EQ(made.explanation.refuted, std::vector<std::string>{});
     return made.text();
 }

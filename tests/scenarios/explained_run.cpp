@@ -13,12 +13,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-Scenario read_from(const std::filesystem::path& file) {
-    return scenario_of(testing::read_file(file));
-}
-
 Scenario scenario_with(const std::string& bug) {
-    return read_from(testing::project_file("scenarios/library/bugs/") + bug + ".scenario");
+    return in_library("bugs/" + bug);
 }
 
 ExplainedRun first_shown(const std::string& bug) {
@@ -35,22 +31,25 @@ ExplainedRun first_shown(const std::string& bug) {
 
 }  // namespace
 
-void explain(ExplainedRun& run) {
-    const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
-    const linearizability::Verdict verdict = linearizability::check(offline.history);
-    const kv::DetectedViolations detected{offline.findings, verdict};
-    kv::TraceIndex index(run.trace);
-    run.steps = kv::ExplanationBuilder(index, detected).build();
-    run.explanation = kv::checked(run.steps, run.trace);
-}
-
-ExplainedRun explained(const std::string& bug, std::uint64_t seed) {
-    ExplainedRun made{bug, {}, {}, {}};
+ExplainedRun explained(const Scenario& scenario, std::uint64_t seed) {
+    ExplainedRun made;
     RunOptions options;
     options.seed = seed;
     options.trace = &made.trace;
-    run(scenario_with(bug), options);
-    explain(made);
+    run(scenario, options);
+
+    const kv::OfflineJudgement offline = kv::judge_offline(made.trace);
+    const linearizability::Verdict verdict = linearizability::check(offline.history);
+    const kv::DetectedViolations detected{offline.findings, verdict};
+    kv::TraceIndex index(made.trace);
+    made.steps = kv::ExplanationBuilder(index, detected).build();
+    made.explanation = kv::checked(made.steps, made.trace);
+    return made;
+}
+
+ExplainedRun explained(const std::string& bug, std::uint64_t seed) {
+    ExplainedRun made = explained(scenario_with(bug), seed);
+    made.name = bug;
     return made;
 }
 

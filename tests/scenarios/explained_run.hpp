@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
+#include "scenarios/runner/run.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {
@@ -27,8 +28,8 @@ struct ExplainedRun {
     }
 };
 
-// Explains `run.trace`.
-void explain(ExplainedRun& run);
+// Runs a scenario with this seed.
+ExplainedRun explained(const Scenario& scenario, std::uint64_t seed);
 
 // Runs the scenario of a planted bug with this seed.
 ExplainedRun explained(const std::string& bug, std::uint64_t seed);

@@ -312,12 +312,7 @@ TEST(ExplanationsOfFailures, SayThatTheLoadWasScheduledToRunLongerThanTheWait) {
         "nodes 3\nclients 2\nload c1 c2 put 50% get 50% on 2 keys every 5ms..25ms for 6s\n"
         "await leader within 2s\ncrash n1\nwait 300ms\nrestart n1\n"
         "await load done within 4s\n");
-    ExplainedRun made{"load", {}, {}, {}};
-    RunOptions options;
-    options.seed = 1;
-    options.trace = &made.trace;
-    run(scenario, options);
-    explain(made);
+    const ExplainedRun made = explained(scenario, 1);
     ASSERT_EQ(made.explanation.sentences.size(), 1U) << made.text();
     EXPECT_TRUE(made.explanation.refuted.empty());
     expect_in(made.text(), "The load was scheduled to run until 6.000s");

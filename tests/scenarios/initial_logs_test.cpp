@@ -6,7 +6,6 @@
 
 #include "kv/offline.hpp"
 #include "tests/scenarios/play.hpp"
-#include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
 namespace {
@@ -42,8 +41,7 @@ TEST(InitialLogs, AreDurable) {
 constexpr std::string_view figure_8 = "an_old_entry_on_a_majority_is_not_committed";
 
 TEST(InitialLogs, LetTheCheckersFindABug) {
-    Scenario scenario = scenario_of(testing::read_project_file(
-        fmt::format("scenarios/library/replication/{}.scenario", figure_8)));
+    Scenario scenario = in_library(fmt::format("replication/{}", figure_8));
     scenario.setup.mutation = "fig8_commit_old_term";
     const RunResult result = run(scenario, {});
     EXPECT_EQ(result.verdict, Verdict::safety);
