@@ -111,6 +111,24 @@ TEST(WithoutPreVote, AServerIsStoppedBeforeItsRemovalIsCommitted) {
     EXPECT_LE(result.figures.elections, 3U);
 }
 
+// Only n1 and n2 know of the removal. Messages are so slow that n2 often wins an election, which
+// stops n1, and is then deposed by a server that still counts n1 as a voter.
+TEST(WithoutPreVote, AStoppedServerIsRestartedIfItsRemovalIsUndone) {
+    const Scenario scenario = scenario_of(
+        "nodes 5\nraft pre-vote off check-quorum off\nnetwork latency 1ms..200ms\n"
+        "elect n1\nawait converged within 600s\npartition n1 n2 | n3 n4 n5\n"
+        "remove n1\nwait 50ms\ncrash n1\n");
+    int runs_with_a_return = 0;
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        int boots = 0;
+        for (const sim::Record& record : passing_trace_of(scenario, seed).records)
+            if (record.kind == sim::Kind::boot && record.node == node(1)) ++boots;
+        // The first two are at the start of the run and at the start of the liveness phase.
+        if (boots > 2) ++runs_with_a_return;
+    }
+    EXPECT_GT(runs_with_a_return, 0);
+}
+
 // n3 needs the vote of n2, which raises its term and tells only n1.
 TEST(WithoutPreVote, AVoterWithAnOldConfigurationOnlyDelaysTheRecovery) {
     RunOptions options;
