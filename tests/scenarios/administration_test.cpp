@@ -10,12 +10,9 @@ namespace whitewater::scenarios {
 namespace {
 
 sim::Trace passing_trace_of(const Scenario& scenario, std::uint64_t seed = 1) {
-    sim::Trace trace;
-    RunOptions options;
-    options.seed = seed;
-    options.trace = &trace;
-    EXPECT_EQ(run(scenario, options).verdict, Verdict::passed);
-    return trace;
+    TracedRun run(scenario, seed);
+    EXPECT_EQ(run.result.verdict, Verdict::passed);
+    return std::move(run.trace);
 }
 
 // Returns the names of all findings in a few seeds.

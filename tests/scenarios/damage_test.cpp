@@ -1,13 +1,13 @@
 // Whole runs with failing disks, lost disks, and damaged messages.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 
 #include "kv/offline.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/runner/void_checks.hpp"
+#include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
 
@@ -15,33 +15,6 @@ namespace whitewater::scenarios {
 namespace {
 
 const std::string two_writes = "c1 put x 1 -> ok\nwait 100ms\nc1 put x 2 -> ok\nwait 100ms\n";
-
-struct TracedRun {
-    explicit TracedRun(const std::string& text, std::uint64_t seed = 1)
-        : scenario(scenario_of(text)) {
-        RunOptions options;
-        options.seed = seed;
-        options.trace = &trace;
-        options.watch = [this](const kv::Cluster& cluster) {
-            lost = cluster.world().lost_disks().all();
-        };
-        result = run(scenario, options);
-    }
-
-    template <class Kind, class Label>
-    std::ptrdiff_t count(Kind kind, Label label) const {
-        return std::count_if(trace.records.begin(), trace.records.end(),
-                             [&](const sim::Record& event) {
-                                 return event.kind == static_cast<sim::Kind>(kind) &&
-                                        event.label == static_cast<std::uint8_t>(label);
-                             });
-    }
-
-    Scenario scenario;
-    sim::Trace trace;
-    NodeSet lost;
-    RunResult result;
-};
 
 TEST(DamagedMessages, ReachOurRaftWhichIgnoresEachOne) {
     const TracedRun run(
@@ -149,17 +122,23 @@ TEST(LostDisks, LeaveChecksInForceIfAPromotionCanBeCompleted) {
 
 TEST(LostDisks, AreAMinorityUnderChaosAndNeverInTheCore) {
     for (std::uint32_t nodes = 1; nodes <= 7; ++nodes) {
-        const TracedRun run(
-            fmt::format("nodes {}\nliveness core\n{}chaos for 2s\n"
-                        "  wipe 1..2 nodes every 100ms..300ms just in case\n"
-                        "  disk 1..7 nodes rots log every 100ms..300ms just in case\n"
-                        "  crash all every 500ms for 10ms\n",
-                        nodes, two_writes),
-            nodes);
-        EXPECT_EQ(complaint(run.result), "") << nodes;
-        EXPECT_EQ(run.lost.size(), (nodes - 1) / 2);
-        EXPECT_TRUE(run.result.figures.recovery.has_value()) << nodes;
-        EXPECT_TRUE(kv::judge_offline(run.trace).findings.is_empty()) << nodes;
+        sim::Trace trace;
+        NodeSet lost;
+        RunOptions options;
+        options.seed = nodes;
+        options.trace = &trace;
+        options.watch = [&](const kv::Cluster& run) { lost = run.world().lost_disks().all(); };
+        const RunResult result =
+            play(fmt::format("nodes {}\nliveness core\n{}chaos for 2s\n"
+                             "  wipe 1..2 nodes every 100ms..300ms just in case\n"
+                             "  disk 1..7 nodes rots log every 100ms..300ms just in case\n"
+                             "  crash all every 500ms for 10ms\n",
+                             nodes, two_writes),
+                 options);
+        EXPECT_EQ(complaint(result), "") << nodes;
+        EXPECT_EQ(lost.size(), (nodes - 1) / 2);
+        EXPECT_TRUE(result.figures.recovery.has_value()) << nodes;
+        EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << nodes;
     }
 }
 
@@ -177,13 +156,7 @@ TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
 
 TEST(LostEntries, AreExplainedByTheFaultOfTheDisk) {
     for (const char* bug : {"failed_sync_ignored", "rotten_log_truncated"}) {
-        const TracedRun run(testing::read_project_file(
-            fmt::format("scenarios/library/bug_demos/{}.scenario", bug)));
-        const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
-        const linearizability::Verdict history = linearizability::check(offline.history);
-        const kv::Explanation explanation = kv::explain(run.trace, {offline.findings, history});
-        std::string text;
-        for (const kv::Sentence& sentence : explanation.sentences) text += sentence.text;
+        const std::string text = explained(in_library(std::string("bug_demos/") + bug), 1).text();
         EXPECT_NE(text.find("A fault began: disk n"), std::string::npos) << text;
     }
 }

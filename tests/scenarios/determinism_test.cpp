@@ -66,10 +66,7 @@ TEST(Determinism, ADifferenceIsReportedWithItsFirstEvent) {
 }
 
 TEST(Determinism, TracesWithDifferentEventsOrLengthsDiffer) {
-    sim::Trace trace;
-    RunOptions options;
-    options.trace = &trace;
-    run(scenario_of("nodes 3\nawait leader within 2s\n"), options);
+    const sim::Trace trace = TracedRun("nodes 3\nawait leader within 2s\n").trace;
     EXPECT_EQ(first_difference(trace, trace), std::nullopt);
     sim::Trace shorter = trace;
     shorter.records.pop_back();

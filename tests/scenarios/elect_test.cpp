@@ -81,14 +81,10 @@ TEST(Elect, ElectsOneNodeAfterAnotherWhileClientsWrite) {
 }
 
 TEST(Elect, KeepsOtherFaultsAndEndsItsOwn) {
-    RunOptions options;
-    sim::Trace trace;
-    options.trace = &trace;
-    const RunResult result = play(
+    const auto [scenario, trace, result] = TracedRun(
         "nodes 5\nclients 0\nawait converged within 5s\nisolate n5\nlet next = follower of leader "
         "except n5\n"
-        "elect next\nalways n5 is follower for 1ms\nalways n5 is candidate for 1ms\n",
-        options);
+        "elect next\nalways n5 is follower for 1ms\nalways n5 is candidate for 1ms\n");
     // The last condition fails, so the run ends with the faults that the steps have left.
     ASSERT_EQ(result.verdict, Verdict::expectation) << complaint(result);
     std::vector<std::string> active;
@@ -149,10 +145,8 @@ TEST(Elect, NeedsOneNode) {
 }
 
 TEST(Elect, IsTheCauseOfItsFaults) {
-    RunOptions options;
-    sim::Trace trace;
-    options.trace = &trace;
-    play("nodes 3\nawait converged within 5s\nelect follower\n", options);
+    const sim::Trace trace =
+        TracedRun("nodes 3\nawait converged within 5s\nelect follower\n").trace;
     std::size_t faults = 0;
     for (const sim::Record& record : trace.records) {
         if (record.kind != sim::Kind::fault_on) continue;

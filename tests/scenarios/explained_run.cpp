@@ -33,10 +33,7 @@ ExplainedRun first_shown(const std::string& bug) {
 
 ExplainedRun explained(const Scenario& scenario, std::uint64_t seed) {
     ExplainedRun made;
-    RunOptions options;
-    options.seed = seed;
-    options.trace = &made.trace;
-    run(scenario, options);
+    made.trace = TracedRun(scenario, seed).trace;
 
     const kv::OfflineJudgement offline = kv::judge_offline(made.trace);
     const linearizability::Verdict verdict = linearizability::check(offline.history);

@@ -51,12 +51,8 @@ TEST(InitialLogs, LetTheCheckersFindABug) {
 
 // A trace has no other record of the first disks than what the servers read from them.
 TEST(InitialLogs, AreJudgedTheSameFromATrace) {
-    sim::Trace trace;
-    RunOptions options;
-    options.trace = &trace;
-    const RunResult result = play(
-        "nodes 3\nlog n1 terms 1 1 3\nlog n2 terms 1 2 2 2\nelect n1\nawait converged within 5s\n",
-        options);
+    const auto [scenario, trace, result] = TracedRun(
+        "nodes 3\nlog n1 terms 1 1 3\nlog n2 terms 1 2 2 2\nelect n1\nawait converged within 5s\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     EXPECT_TRUE(kv::judge_offline(trace).findings.all().empty());
 }

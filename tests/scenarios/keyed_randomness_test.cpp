@@ -95,15 +95,6 @@ Scenario random_scenario() {
     return scenario_of(text);
 }
 
-sim::Trace trace_of(const Scenario& scenario, std::uint64_t seed) {
-    sim::Trace trace;
-    RunOptions options;
-    options.seed = seed;
-    options.trace = &trace;
-    run(scenario, options);
-    return trace;
-}
-
 // Returns the index of the event for step `n`, counted from 0, or the number of events if it never
 // ran.
 std::size_t step_event(const sim::Trace& trace, std::size_t n) {
@@ -136,8 +127,8 @@ RC_GTEST_PROP(KeyedRandomness, RemovingAStepDoesNotChangeOtherRandomValues, ()) 
     without.steps.erase(without.steps.begin() + static_cast<std::ptrdiff_t>(removed));
     label(without);
 
-    const sim::Trace whole = trace_of(scenario, seed);
-    const sim::Trace less = trace_of(without, seed);
+    const sim::Trace whole = TracedRun(scenario, seed).trace;
+    const sim::Trace less = TracedRun(without, seed).trace;
 
     const std::size_t until = step_event(whole, removed);
     RC_ASSERT(until <= less.records.size());
@@ -189,8 +180,8 @@ TEST(KeyedRandomness, AnAddedStepChangesNothingBeforeItsTime) {
     const std::string after = "at 8s\nc3 put x 2\n";
     int differing = 0;
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-        const sim::Trace without = trace_of(scenario_of(before + after), seed);
-        const sim::Trace with = trace_of(scenario_of(before + added + after), seed);
+        const sim::Trace without = TracedRun(before + after, seed).trace;
+        const sim::Trace with = TracedRun(before + added + after, seed).trace;
         const std::vector<std::string> expected = story_until(Time{6'000'000}, without);
         const std::vector<std::string> actual = story_until(Time{6'000'000}, with);
         ASSERT_GT(expected.size(), 5'000U);
@@ -207,8 +198,8 @@ TEST(KeyedRandomness, AnExpectedOutcomeChangesNothing) {
     const std::string before = "nodes 5\nawait converged within 5s\nc1 put x 1";
     const std::string after = "\nat 2s\ncrash n1\nat 4s\n";
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-        const sim::Trace with = trace_of(scenario_of(before + " -> ok" + after), seed);
-        const sim::Trace without = trace_of(scenario_of(before + after), seed);
+        const sim::Trace with = TracedRun(before + " -> ok" + after, seed).trace;
+        const sim::Trace without = TracedRun(before + after, seed).trace;
         std::vector<std::string> story = story_until(Time{4'000'000}, with);
         for (std::string& event : story)
             if (event.ends_with(" -> ok")) event.erase(event.size() - 6);

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,32 @@ inline Scenario in_library(const std::string& name, const std::vector<std::strin
 inline RunResult play(const std::string& text, RunOptions options = {}) {
     return run(scenario_of(text), options);
 }
+
+// Runs a scenario and keeps its trace.
+struct TracedRun {
+    explicit TracedRun(const std::string& text, std::uint64_t seed = 1)
+        : TracedRun(scenario_of(text), seed) {}
+    explicit TracedRun(Scenario given, std::uint64_t seed = 1) : scenario(std::move(given)) {
+        RunOptions options;
+        options.seed = seed;
+        options.trace = &trace;
+        result = run(scenario, options);
+    }
+
+    // Returns the number of events with this kind and label.
+    template <class Kind, class Label>
+    std::ptrdiff_t count(Kind kind, Label label) const {
+        return std::count_if(trace.records.begin(), trace.records.end(),
+                             [&](const sim::Record& event) {
+                                 return event.kind == static_cast<sim::Kind>(kind) &&
+                                        event.label == static_cast<std::uint8_t>(label);
+                             });
+    }
+
+    Scenario scenario;
+    sim::Trace trace;
+    RunResult result;
+};
 
 // Returns the sentence of the first finding, or "" if there is none.
 inline std::string complaint(const RunResult& result) {

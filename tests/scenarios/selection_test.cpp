@@ -11,11 +11,7 @@ namespace {
 
 // Runs a scenario and returns the texts of the injected faults, in order.
 std::vector<std::string> faults_of(const std::string& text, std::uint64_t seed = 1) {
-    sim::Trace trace;
-    RunOptions options;
-    options.seed = seed;
-    options.trace = &trace;
-    const RunResult result = play(text, options);
+    const auto [scenario, trace, result] = TracedRun(text, seed);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     std::vector<std::string> faults;
     for (const sim::Trace::TextOf& words : trace.texts)

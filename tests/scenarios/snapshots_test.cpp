@@ -31,10 +31,8 @@ chaos for 5s
 )";
     for (const std::string bug :
          {"", "mutation session_not_in_snapshot\n", "mutation ack_snapshot_unpersisted\n"}) {
-        sim::Trace trace;
-        RunOptions options;
-        options.trace = &trace;
-        const std::string live = complaint(play(bug + text, options));
+        const auto [scenario, trace, result] = TracedRun(bug + text);
+        const std::string live = complaint(result);
         EXPECT_EQ(live.empty(), bug.empty()) << live;
         const kv::OfflineJudgement offline = kv::judge_offline(trace);
         const raft::Violation* found = offline.findings.verdict();

@@ -21,24 +21,14 @@ std::vector<std::pair<Time, std::string>> steps_of(const sim::Trace& trace) {
     return steps;
 }
 
-struct TimedSteps {
-    RunResult result;
-    sim::Trace trace;
-    std::vector<std::pair<Time, std::string>> steps;
+struct TimedSteps : TracedRun {
+    using TracedRun::TracedRun;
+    std::vector<std::pair<Time, std::string>> steps = steps_of(trace);
 };
 
-TimedSteps timed_steps_of(const std::string& text) {
-    TimedSteps run;
-    RunOptions options;
-    options.trace = &run.trace;
-    run.result = play(text, options);
-    run.steps = steps_of(run.trace);
-    return run;
-}
-
 TEST(StepRunner, WaitAndAtAreExact) {
-    const TimedSteps run =
-        timed_steps_of("nodes 3\nwait 200ms\nclock n1 +1ms\nat 2.5s\nclock n2 +1ms\nwait 250us\n");
+    const TimedSteps run(
+        "nodes 3\nwait 200ms\nclock n1 +1ms\nat 2.5s\nclock n2 +1ms\nwait 250us\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     ASSERT_EQ(run.steps.size(), 6U);  // including the liveness phase
     EXPECT_EQ(run.steps[1].first, Time{200'000});
@@ -47,7 +37,7 @@ TEST(StepRunner, WaitAndAtAreExact) {
 }
 
 TEST(StepRunner, StepsAtOneInstantRunBeforeTheNextEvent) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nawait leader as old within 2s\ncrash old\nwait 1ms\nrestart old\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     ASSERT_GE(run.steps.size(), 3U);
@@ -67,7 +57,7 @@ TEST(StepRunner, StepsAtOneInstantRunBeforeTheNextEvent) {
 }
 
 TEST(StepRunner, OnlyAnOperationWithAnArrowMakesTheNextStepWait) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nclients 2\nawait leader within 2s\nc1 put x 1\nc2 put y 1\nwait 1ms\n"
         "c1 put x 2 -> ok\nc2 get x -> 2\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
@@ -78,31 +68,31 @@ TEST(StepRunner, OnlyAnOperationWithAnArrowMakesTheNextStepWait) {
 }
 
 TEST(StepRunner, ABusyClientQueuesItsOperations) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nawait leader within 2s\nc1 put x 1\nc1 append x 2\nc1 append x 3\n"
         "c1 get x -> 123\n");
     EXPECT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
 }
 
 TEST(StepRunner, WaitsForTimedLoadsChaosAndOperationsAtTheEnd) {
-    const TimedSteps load = timed_steps_of(
+    const TimedSteps load(
         "nodes 3\nawait leader within 2s\nload c1 put 100% on 2 keys every 5ms..20ms for 3s\n");
     EXPECT_EQ(load.result.verdict, Verdict::passed) << complaint(load.result);
     EXPECT_GE(load.steps.back().first, load.steps[1].first + seconds(3));
 
-    const TimedSteps chaos = timed_steps_of(
+    const TimedSteps chaos(
         "nodes 3\nwait 1s\nchaos for 4s\n    clock drift 0%..1% every 100ms..200ms\n");
     EXPECT_EQ(chaos.result.verdict, Verdict::passed) << complaint(chaos.result);
     EXPECT_GE(chaos.steps.back().first, Time{5'000'000});
 
     // There is no leader, so the client gives up after five seconds.
-    const TimedSteps issued = timed_steps_of("nodes 3\ncrash n1 n2\nc1 put x 1 as it\nwait 1ms\n");
+    const TimedSteps issued("nodes 3\ncrash n1 n2\nc1 put x 1 as it\nwait 1ms\n");
     EXPECT_EQ(issued.result.verdict, Verdict::passed) << complaint(issued.result);
     EXPECT_GE(issued.steps.back().first, Time{5'000'000});
 }
 
 TEST(StepRunner, ALoadWithoutADurationEndsWithTheSteps) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nawait leader within 2s\nload c1 put 100% on 1 keys every 5ms..5ms\nwait 1s\n");
     EXPECT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     EXPECT_EQ(run.steps.back().first, run.steps[2].first + seconds(1));
@@ -125,7 +115,7 @@ TEST(StepRunner, ANeverWithoutADurationIsCheckedUntilTheStepsEnd) {
 }
 
 TEST(StepRunner, RepeatedStepsRunInEachRound) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nrepeat 2 times\n    wait 1s\n    repeat 2 times\n        clock n1 +1ms\n"
         "wait 1ms\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
@@ -160,7 +150,7 @@ TEST(StepRunner, ANameIsBoundAgainInEachRoundAndKeepsItsLastMeaning) {
 }
 
 TEST(StepRunner, EachRoundHasItsOwnRandomChoices) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 9\nrepeat 20 times\n    let victim = one of all\n    pause victim for 1ms\n"
         "    wait 2ms\n    pause one of all for 1ms\n    wait 2ms\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
@@ -225,7 +215,7 @@ TEST(StepRunner, MessagesAreCountedSinceTheGivenTime) {
 }
 
 TEST(StepRunner, ATimeCanHaveAName) {
-    const TimedSteps run = timed_steps_of(
+    const TimedSteps run(
         "nodes 3\nawait leader within 2s\nlet start = now\nwait 1ms\nat start + 500ms\n"
         "expect messages append_entries >= 10 since start\n"
         "expect messages append_entries <= 60 since start\n"
@@ -303,7 +293,7 @@ TEST(LivenessPhase, RestartsAllNodesByDefault) {
 }
 
 TEST(LivenessPhase, WithACoreLeavesTheOtherNodesDown) {
-    const TimedSteps run = timed_steps_of("nodes 5\nliveness core\nwait 1s\n");
+    const TimedSteps run("nodes 5\nliveness core\nwait 1s\n");
     EXPECT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     int crashes = 0;
     for (const sim::Record& record : run.trace.records)
@@ -316,7 +306,7 @@ TEST(LivenessPhase, IsLeftOutIfItIsOff) {
         "nodes 3\nliveness off\nawait leader within 2s\ncrash n1 n2\nc1 put x 1\n"
         "load c1 put 100% on 1 keys every 5ms for 9s just in case\n"
         "chaos for 9s\n    crash n3 every 5s for 1s\nat 3s\n";
-    const TimedSteps run = timed_steps_of(text);
+    const TimedSteps run(text);
     EXPECT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     EXPECT_EQ(run.result.figures.ended, Time{3'000'000});
     EXPECT_EQ(run.steps.back().second, "at 3.000s");

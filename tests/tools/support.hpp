@@ -15,12 +15,8 @@
 namespace whitewater::tools {
 
 inline sim::Trace trace_of_run(const std::string& scenario, std::uint64_t seed = 1) {
-    sim::Trace trace;
+    sim::Trace trace = scenarios::TracedRun(scenario, seed).trace;
     trace.version = WHITEWATER_VERSION;
-    scenarios::RunOptions options;
-    options.seed = seed;
-    options.trace = &trace;
-    scenarios::play(scenario, options);
     return trace;
 }
 
