@@ -2,7 +2,6 @@
 #include "tools/whitewater/workers/worker.hpp"
 
 #include <fcntl.h>
-#include <malloc.h>
 #include <stdio_ext.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -20,6 +19,7 @@
 #include <system_error>
 
 #include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/workers/keep_memory.hpp"
 
 namespace whitewater::tools {
 
@@ -40,12 +40,6 @@ void write_all(int to, ByteView bytes) {
         if (written <= 0) ::_exit(1);
         bytes = bytes.subspan(static_cast<std::size_t>(written));
     }
-}
-
-// Otherwise each run returns its memory to the kernel, and the next one waits for new pages.
-void keep_memory_between_runs() {
-    ::mallopt(M_TRIM_THRESHOLD, 32 << 20);
-    ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
 }
 
 // An exception must not unwind the copy of the main process's stack, which would kill other
