@@ -1,9 +1,10 @@
 // Counts how often each key was used, in bounded memory.
 #pragma once
 
+#include <array>
 #include <compare>
 #include <cstdint>
-#include <vector>
+#include <memory>
 
 namespace whitewater::sim {
 
@@ -18,15 +19,15 @@ namespace whitewater::sim {
 class RepeatCounter {
   public:
     struct Key {
-        std::uint64_t major = 0;
-        std::uint64_t minor = 0;
+        std::uint64_t major;
+        std::uint64_t minor;
         friend constexpr auto operator<=>(const Key&, const Key&) = default;
     };
 
     // Returns the number of earlier uses of `key`, or a larger unique number if it may be old.
     std::uint64_t count(const Key& key);
     // Does the same for keys that are rarely used twice. A missing key counts as new even if it is
-    // small.
+    // small. REQUIRES: count() is never called on the same counter.
     std::uint64_t count_unique(const Key& key);
 
   private:
@@ -35,15 +36,18 @@ class RepeatCounter {
 
     struct Slot {
         Key key;
-        std::uint64_t uses = 0;  // 0: the slot is empty
-        Key forgotten;           // the greatest key that this slot has dropped
+        std::uint64_t uses;
+        Key forgotten;  // the greatest key that this slot has dropped
     };
-    enum class Unknown : std::uint8_t { is_new, may_be_old };
-    std::uint64_t count(const Key& key, Unknown unknown);
+    struct Ring {
+        std::array<std::uint8_t, ring_size> tags{};  // of the slots' keys; 0: the slot is empty
+        std::array<Slot, ring_size> slots;           // an empty one is not initialized
+    };
+    Ring& ring();
+    std::uint64_t enter(const Key& key);
 
     std::uint64_t overflow_ = first_overflow;
-    std::vector<Slot>
-        ring_;  // allocated at the first use, because most links never carry most kinds
+    std::unique_ptr<Ring> ring_;  // allocated at the first use: most links never carry most kinds
 };
 
 }  // namespace whitewater::sim

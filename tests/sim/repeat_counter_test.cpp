@@ -78,6 +78,17 @@ TEST(RepeatCounter, TreatsMissingUniqueKeysAsNewEvenIfTheyAreSmall) {
     EXPECT_EQ(counter.count_unique({1, 1}), 1U);
 }
 
+TEST(RepeatCounter, TellsUniqueKeysApartThatShareASlot) {
+    RepeatCounter counter;
+    for (std::uint64_t major = 0; major < 300; ++major) {
+        for (const RepeatCounter::Key key :
+             {RepeatCounter::Key{major * 256, 1}, {1, major * 256}}) {
+            EXPECT_EQ(counter.count_unique(key), 0U) << major;
+            EXPECT_EQ(counter.count_unique(key), 1U) << major;
+        }
+    }
+}
+
 }  // namespace
 
 }  // namespace whitewater::sim
