@@ -84,7 +84,7 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
     NodeSet holders;
     for (NodeId voter : members.voters()) {
         const bool holds =
-            voter == s.self ? s.disk.holds(entry) : s.followers[voter.value].durable >= entry.index;
+            voter == s.self ? s.disk.holds(entry) : s.followers[voter].durable >= entry.index;
         if (holds) holders.insert(voter);
     }
     if (is_majority(holders, members)) return;

@@ -30,7 +30,7 @@ const ConfigurationEntry& Checkers::configuration_at(const TermRuns& log, Index 
 
 void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
-        s.followers[id.value].match = {};
+        s.followers[id].match = {};
     s.configuration = o.configuration;
     const auto place = std::partition_point(configurations_.begin(), configurations_.end(),
                                             [&o](const auto& each) { return each.id < o.entry; });

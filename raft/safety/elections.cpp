@@ -20,7 +20,7 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
 // If one election breaks several properties, the first one found names the verdict. So the checks
 // start with what users notice and end with how Raft prevents it.
 void Checkers::elected(ObservedServer& s) {
-    s.followers.fill({});
+    s.followers = {};
     election_safety(s);
     durability_at_election(s);
     leader_completeness_at_election(s);

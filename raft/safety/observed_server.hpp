@@ -1,7 +1,7 @@
 // One server as the checkers know it from its observations.
 #pragma once
 
-#include <array>
+#include <vector>
 
 #include "raft/observation.hpp"
 #include "raft/safety/durable_state.hpp"
@@ -29,6 +29,21 @@ struct FollowerAcks {
     Index match;    // the leader's match index
 };
 
+// Grows on demand, because a table for all pairs of servers would slow down short runs.
+class AcksByFollower {
+  public:
+    FollowerAcks operator[](NodeId id) const {
+        return id.value < acks_.size() ? acks_[id.value] : FollowerAcks{};
+    }
+    FollowerAcks& operator[](NodeId id) {
+        if (id.value >= acks_.size()) acks_.resize(id.value + 1);
+        return acks_[id.value];
+    }
+
+  private:
+    std::vector<FollowerAcks> acks_;
+};
+
 struct ObservedServer {
     Role role{};
     NodeId self;
@@ -51,7 +66,7 @@ struct ObservedServer {
     EntryId must_recover;          // the last entry that its disk must still have after a crash
     bool is_disk_damaged = false;  // then it needn't recover anything
 
-    std::array<FollowerAcks, max_nodes + 1> followers{};  // by node, while this server leads
+    AcksByFollower followers;  // while this server leads
 
     bool leads_in(Term t) const { return role == Role::leader && term == t; }
 };

@@ -24,7 +24,7 @@ void Checkers::vote_sent(ObservedServer& s, CastVote vote) {
 void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
     const bool is_durable = persisted_before_sent(s, o);
     if (!is_node(o.peer) || !server(o.peer).leads_in(o.term)) return;
-    FollowerAcks& acks = server(o.peer).followers[s.self.value];
+    FollowerAcks& acks = server(o.peer).followers[s.self];
     acks.sent = std::max(acks.sent, o.entry.index);
     if (is_durable) acks.durable = std::max(acks.durable, o.entry.index);
 }
@@ -45,7 +45,7 @@ void Checkers::match_advanced(ObservedServer& s, const Observation& o) {
     if (!is_node(o.peer)) return;
     monotonic_match(s, o.peer, o.entry.index);
     match_is_acknowledged(s, o.peer, o.entry.index);
-    s.followers[o.peer.value].match = o.entry.index;
+    s.followers[o.peer].match = o.entry.index;
 }
 
 // persisted_before_sent, for votes (§3.8, Figure 3.1): currentTerm and votedFor are "updated on
@@ -137,7 +137,7 @@ void Checkers::persisted_before_sent(const ObservedServer& s, const SentMessage&
 void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match) {
     if (s.role != Role::leader || follower == s.self) return;
     count_comparison(Check::match_is_acknowledged);
-    const Index sent = s.followers[follower.value].sent;
+    const Index sent = s.followers[follower].sent;
     if (match <= sent) return;
     report(Check::match_is_acknowledged, [&]() -> ViolationDetails {
         return {fmt::format("{}, leader of term {}, set its match index for {} to {}, but {} had "
@@ -153,7 +153,7 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
 void Checkers::monotonic_match(const ObservedServer& s, NodeId follower, Index match) {
     if (s.role != Role::leader) return;
     count_comparison(Check::monotonic_match);
-    const Index before = s.followers[follower.value].match;
+    const Index before = s.followers[follower].match;
     if (match >= before) return;
     report(Check::monotonic_match, [&]() -> ViolationDetails {
         return {fmt::format("{}, leader of term {}, lowered its match index for {} from {} to {}.",
