@@ -3,6 +3,7 @@
 
 #include <bit>
 
+#include "sim/base/fixed.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::kv {
@@ -63,18 +64,21 @@ void Keyspace::assign(Held& held, std::string_view value, const Stamp& stamp) {
     held.word = word;
 }
 
-void Keyspace::save(Writer& to) const {
+void Keyspace::save(Bytes& out) const {
+    FixedWriter to = appending(static_cast<std::size_t>(2 * 8 + size_), out);
     to.u64(bits(revision_));
     to.u64(pairs_.size());
     for (const auto& [key, held] : pairs_) {
-        to.blob(as_bytes(key));
-        to.blob(as_bytes(held.value));
+        for (const ByteView text : {as_bytes(key), as_bytes(held.value)}) {
+            to.u32(static_cast<std::uint32_t>(text.size()));
+            to.raw(text);
+        }
         for (const auto number : {held.stamp.created, held.stamp.modified, held.stamp.version})
             to.u64(bits(number));
     }
 }
 
-std::optional<Keyspace> Keyspace::load(Reader& from) {
+[[gnu::flatten]] std::optional<Keyspace> Keyspace::load(Reader& from) {
     Keyspace keys;
     keys.completed_ = keys.revision_ = read_number(from);
     for (std::uint64_t left = from.u64(); left > 0 && from.ok(); --left) {

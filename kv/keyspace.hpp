@@ -62,7 +62,8 @@ class Keyspace {
         return hash_ + static_cast<std::uint64_t>(revision_ - 1) * 0x9E3779B97F4A7C15U;
     }
 
-    void save(Writer& to) const;
+    // Appends the revision and all pairs.
+    void save(Bytes& out) const;
     // Returns nullopt if the bytes are malformed.
     static std::optional<Keyspace> load(Reader& from);
 

@@ -135,8 +135,8 @@ void Store::change(const Command& command, Response& response) {
 Bytes Store::snapshot() const {
     Bytes bytes;
     bytes.reserve(static_cast<std::size_t>(keys_.size()) + 64 * (sessions_.size() + 1));
+    keys_.save(bytes);
     Writer to(bytes);
-    keys_.save(to);
     for (const Session& session : sessions_) {
         const Result& result = session.result;
         to.u32(session.client.value);

@@ -31,7 +31,7 @@ Entry Log::at(Index index) const {
 
 // Never copies. A leader holds several slices at the same time, one for each follower, until it has
 // encoded its messages. A shared buffer would let one slice overwrite another.
-EntryBatch Log::slice(Index first, std::uint32_t count) const {
+[[gnu::flatten]] EntryBatch Log::slice(Index first, std::uint32_t count) const {
     CHECK(first > base_.index, "a slice from index {} reaches below the base", first.value);
     if (first > last_.index || count == 0) return {};
     const std::size_t from = position(first);

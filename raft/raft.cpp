@@ -190,7 +190,7 @@ void Raft::commit_up_to(Index index) {
 // snapshot with the entries after it.
 void Raft::persist() {
     if (!hard_state_changed_ && !snapshot_changed_ && appended_from_ == Index{}) return;
-    Persist write;
+    Persist& write = out_->persist.emplace();
     write.hard_state = hard_state_;
     write.first = appended_from_;
     write.last = log_.last().index;
@@ -207,7 +207,6 @@ void Raft::persist() {
     persisting.token = write.token;
     persisting.peer = hard_state_.vote;
     persisting.entry = log_.last();
-    out_->persist = write;
 }
 
 // If the clock was set back, moves all remembered times back with it. Otherwise the election timer
@@ -292,7 +291,7 @@ const Progress* Raft::progress(NodeId follower) const {
 }
 
 // Adds an observation with node, term, and role filled in.
-Observation& Raft::observe(ObservationKind kind) {
+[[gnu::flatten]] Observation& Raft::observe(ObservationKind kind) {
     Observation& observation = out_->observations.emplace_back();
     observation.kind = kind;
     observation.node = settings_.self;

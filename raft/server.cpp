@@ -140,7 +140,7 @@ void Server::publish(Effects& effects) {
 }
 
 // Reports the state of the core, even if it took no part in this step.
-void Server::conclude(Effects& effects) const {
+[[gnu::flatten]] void Server::conclude(Effects& effects) const {
     effects.committed = raft_->commit();
     effects.durable = raft_->durable();
     effects.wants_snapshot = raft_->wants_snapshot();

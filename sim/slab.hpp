@@ -12,26 +12,25 @@ template <class T>
 class Slab {
   public:
     std::uint32_t take() {
-        if (free_.empty()) {
-            slots_.emplace_back();
-            return static_cast<std::uint32_t>(slots_.size() - 1);
-        }
-        const std::uint32_t slot = free_.back();
-        free_.pop_back();
-        return slot;
+        if (free_count_ > 0) return free_[--free_count_];
+        slots_.emplace_back();
+        free_.emplace_back();
+        return static_cast<std::uint32_t>(slots_.size() - 1);
     }
-    void give_back(std::uint32_t slot) { free_.push_back(slot); }
+    // REQUIRES: the slot is in use.
+    void give_back(std::uint32_t slot) { free_[free_count_++] = slot; }
 
     T& operator[](std::uint32_t slot) { return slots_[slot]; }
     const T& operator[](std::uint32_t slot) const { return slots_[slot]; }
 
     // Returns all slots, including unused ones.
     std::vector<T>& all() { return slots_; }
-    std::size_t in_use() const { return slots_.size() - free_.size(); }
+    std::size_t in_use() const { return free_.size() - free_count_; }
 
   private:
     std::vector<T> slots_;
-    std::vector<std::uint32_t> free_;
+    std::vector<std::uint32_t> free_;  // a stack with room for all slots
+    std::size_t free_count_ = 0;
 };
 
 }  // namespace whitewater::sim

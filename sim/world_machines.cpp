@@ -40,8 +40,8 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     drop_waiting(host);
 }
 
-void World::State::destroy_crashed() {
-    if (running == nullptr && !crashed.empty()) crashed.clear();
+[[gnu::noinline]] void World::State::destroy_crashed_now() {
+    crashed.clear();
 }
 
 // Drops the events that waited for a paused machine when it crashes.

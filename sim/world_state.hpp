@@ -97,7 +97,11 @@ struct World::State : Timeline {
     void first_boot(Host& host, std::span<const Bytes> files);
     void boot(Host& host);
     void crash(Host& host, CrashStyle style, std::uint64_t ordinal);
-    void destroy_crashed();  // destroys crashed processes unless a process is in a call
+    // Destroys crashed processes unless a process is in a call. This runs twice for each event.
+    void destroy_crashed() {
+        if (!crashed.empty() && running == nullptr) destroy_crashed_now();
+    }
+    void destroy_crashed_now();
     void pause(Host& host, std::uint64_t ordinal);
     void resume(Host& host);
     void drop_waiting(Host& host);

@@ -31,8 +31,7 @@ TEST(Transactions, AnswerAsAPlainModelDoes) {
             ASSERT_TRUE(decode_answer(encode(answer)) == answer);
         }
         Bytes saved;
-        Writer to(saved);
-        keys.save(to);
+        keys.save(saved);
         EXPECT_EQ(saved.size(), keys.size() + 16);
     }
 }
