@@ -201,6 +201,12 @@ export const bugTexts: Record<string, BugText> = {
     chip: 'rejections count as acknowledgements',
     sources: 'CCF (#5324)', time: 1_318_000,
   },
+  progress_sort_broken: {
+    title: 'Sort the acknowledgements only in part', consequence: 'commit without a majority',
+    text: 'That is enough for three or four servers. With five, two copies can count as a majority.',
+    chip: 'two of five can commit',
+    sources: 'openraft (#1802)', time: 119_000,
+  },
   match_not_monotonic: {
     title: 'Let a late acknowledgement undo a newer one', consequence: 'forgotten copies',
     text: 'The leader forgets that the follower has more entries.',

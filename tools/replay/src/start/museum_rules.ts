@@ -94,6 +94,8 @@ export const groups: BugGroup[] = [
     rules: {
       fig8_commit_old_term: 'A leader counts copies only for entries of its own term. When it ' +
         'commits one of them, all earlier entries are committed, too.',
+      progress_sort_broken: 'A leader sorts how far the logs of all voters match its own. The ' +
+        'index in the middle is on a majority.',
       follower_commit_lastindex: 'A follower commits entries only up to where its log is known ' +
         'to match the leader’s.',
       heartbeat_commits_unmatched: 'A follower first checks that its log matches. Until then, ' +
