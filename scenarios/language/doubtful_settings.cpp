@@ -19,6 +19,7 @@ class SettingsCheck {
     std::vector<Warning> find() {
         if (setup_.nodes > 1) check_elections();
         check_clients();
+        if (setup_.nodes > 1 && setup_.raft.reads == ReadMode::lease) check_leases();
         if (setup_.network.loss == Ratio::percent(100))
             warn({Setting::network_loss}, "no message ever arrives");
         return std::move(found_);
@@ -69,6 +70,17 @@ class SettingsCheck {
             warn({Setting::client_attempt, Setting::client_timeout},
                  fmt::format("clients give up after {}, so they never wait {} for a server",
                              to_text(setup_.timeout), to_text(setup_.attempt)));
+    }
+
+    // The bound is a share of the faster clock's rate.
+    void check_leases() {
+        const Range<Ratio>& drift = setup_.clock.drift;
+        const Ratio bound = setup_.raft.drift_bound;
+        if ((drift.max.ppm - drift.min.ppm) * Ratio::one > bound.ppm * (Ratio::one + drift.max.ppm))
+            warn({Setting::clock_drift, Setting::raft_drift_bound},
+                 fmt::format("the rates of two clocks may differ by more than the drift-bound of "
+                             "{}, so a lease may outlast its leader",
+                             to_text(bound)));
     }
 
     // Points at the first of these settings that the scenario changes.

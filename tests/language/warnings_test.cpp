@@ -47,6 +47,14 @@ TEST(Warnings, NameSettingsWithWhichNoClientGetsAnAnswer) {
     expect_warning("client attempt 3ms timeout 3ms\nheal\n", "1:1", "a write takes at least 5ms");
 }
 
+TEST(Warnings, NameClocksThatDriftBeyondTheBoundOfALease) {
+    expect_warning("raft reads lease\nclock drift -1%..1%\nheal\n", "2:1", "drift-bound of 1%");
+    EXPECT_TRUE(warnings("clock drift -1%..1%\nheal\n").empty());
+    const std::string lease = "raft reads lease drift-bound 20%\n";
+    EXPECT_TRUE(warnings(lease + "clock drift 0%..25%\nheal\n").empty());
+    expect_warning(lease + "clock drift 0%..26%\nheal\n", "2:1", "drift-bound of 20%");
+}
+
 TEST(Warnings, NameStepsThatCannotBeInTime) {
     expect_warning("limit 2s\nwait 1s\nalways leaders <= 1 for 2s\nwait 1s\n", "3:1", "at least 3");
     expect_warning("wait 2s\nat 1s\n", "2:1", "at least 2");
