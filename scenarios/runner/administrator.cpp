@@ -160,7 +160,11 @@ std::string Administrator::obstacle(const Request& request) const {
     const auto about = [](NodeSet nodes, const char* what) {
         return name_of(nodes.lowest()) + what;
     };
-    if (request.kind == Kind::transfer && !(request.who - current.new_voters()).is_empty())
+    // A leader uses a configuration before it is committed (§4.1).
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    const Configuration& latest = leader ? cluster_.membership().used_by(*leader) : current;
+    const NodeSet successors = current.new_voters() | latest.new_voters();
+    if (request.kind == Kind::transfer && !(request.who - successors).is_empty())
         return about(request.who, " was not a voter");
     if (request.kind == Kind::promote && !(request.who - current.members()).is_empty())
         return about(request.who - current.members(), " was not a learner; write 'add'");
