@@ -109,6 +109,6 @@ class Source:
         while code.count("".join(self.words[context:last + 1])) > 1:
             context -= 1
         start = self.tokens[first].start()
-        functions = re.findall(r"^\w[^(\n]*?(\w+)\(", self.text[:start], re.MULTILINE)
+        functions = re.findall(r"^[\w\[][^(\n]*?(\w+)\(", self.text[:start], re.MULTILINE)
         return Change(self.file, self.text.count("\n", 0, start) + 1, "".join(functions[-1:]),
                       self.text[self.tokens[context].start():start], self.between(first, last), added)
