@@ -10,6 +10,7 @@ namespace whitewater::kv {
 
 namespace {
 
+constexpr std::size_t header_size = 16;                  // the revision and the number of pairs
 constexpr std::uint64_t bytes_per_pair = 2 * 4 + 3 * 8;  // two lengths and a stamp
 
 std::uint64_t bits(std::int64_t number) {
@@ -65,7 +66,7 @@ void Keyspace::assign(Held& held, std::string_view value, const Stamp& stamp) {
 }
 
 void Keyspace::save(Bytes& out) const {
-    FixedWriter to = appending(static_cast<std::size_t>(2 * 8 + size_), out);
+    FixedWriter to = appending(header_size + static_cast<std::size_t>(size_), out);
     to.u64(bits(revision_));
     to.u64(pairs_.size());
     for (const auto& [key, held] : pairs_) {
