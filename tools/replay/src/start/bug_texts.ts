@@ -203,9 +203,9 @@ export const bugTexts: Record<string, BugText> = {
   },
   progress_sort_broken: {
     title: 'Sort the acknowledgements only in part', consequence: 'commit without a majority',
-    text: 'That is enough for three or four servers. With five, two copies can count as a majority.',
+    text: 'That works for three or four servers. With five, two copies can count as a majority.',
     chip: 'two of five can commit',
-    sources: 'openraft (#1802)', time: 119_000,
+    sources: 'openraft (#1802)', time: 120_000,
   },
   match_not_monotonic: {
     title: 'Let a late acknowledgement undo a newer one', consequence: 'forgotten copies',
