@@ -203,7 +203,7 @@ export const bugTexts: Record<string, BugText> = {
   },
   progress_sort_broken: {
     title: 'Sort the acknowledgements only in part', consequence: 'commit without a majority',
-    text: 'That works for three or four servers. With five, two copies can count as a majority.',
+    text: 'A partial sort works for up to four servers. With five, two can count as a majority.',
     chip: 'two of five can commit',
     sources: 'openraft (#1802)', time: 120_000,
   },
