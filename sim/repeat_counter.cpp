@@ -36,7 +36,8 @@ std::uint64_t RepeatCounter::count_unique(const Key& key) {
 }
 
 RepeatCounter::Ring& RepeatCounter::ring() {
-    if (ring_ == nullptr) ring_.reset(new Ring);  // make_unique would clear the slots
+    // NOLINTNEXTLINE(modernize-make-unique): it would clear the slots
+    if (ring_ == nullptr) ring_.reset(new Ring);
     return *ring_;
 }
 
