@@ -19,12 +19,6 @@ std::uint8_t address(NodeId id) {
     return static_cast<std::uint8_t>(id.value);
 }
 
-// A 32-bit length, then the bytes.
-void write_text(std::string_view text, FixedWriter& to) {
-    to.u32(static_cast<std::uint32_t>(text.size()));
-    to.raw(as_bytes(text));
-}
-
 }  // namespace
 
 void encode(const Command& command, Bytes& out) {
@@ -41,7 +35,7 @@ void encode(const Command& command, Bytes& out) {
     to.u32(command.session);
     if (high != 0) to.u64(high);
     for (const std::string_view text : {command.key, command.argument, command.expected})
-        write_text(text, to);
+        to.blob(as_bytes(text));
 }
 
 [[gnu::flatten]] std::optional<Command> decode_command(ByteView bytes) {
@@ -84,7 +78,7 @@ void encode(const Reply& reply, Bytes& out) {
     to.u64(reply.entry_term);
     to.u8(address(reply.leader));
     to.u8(value.has_value() ? 1 : 0);
-    write_text(text, to);
+    to.blob(as_bytes(text));
 }
 
 std::optional<Reply> decode_reply(ByteView bytes) {

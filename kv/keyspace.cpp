@@ -70,10 +70,8 @@ void Keyspace::save(Bytes& out) const {
     to.u64(bits(revision_));
     to.u64(pairs_.size());
     for (const auto& [key, held] : pairs_) {
-        for (const ByteView text : {as_bytes(key), as_bytes(held.value)}) {
-            to.u32(static_cast<std::uint32_t>(text.size()));
-            to.raw(text);
-        }
+        to.blob(as_bytes(key));
+        to.blob(as_bytes(held.value));
         for (const auto number : {held.stamp.created, held.stamp.modified, held.stamp.version})
             to.u64(bits(number));
     }

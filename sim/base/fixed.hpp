@@ -16,6 +16,11 @@ class FixedWriter {
     void u8(std::uint8_t v) { *to_++ = v; }
     void u32(std::uint32_t v) { store(v); }
     void u64(std::uint64_t v) { store(v); }
+    // Writes a 32-bit length, then the bytes. REQUIRES: fewer than 2^32 bytes.
+    void blob(ByteView v) {
+        u32(static_cast<std::uint32_t>(v.size()));
+        raw(v);
+    }
     void raw(ByteView v) {
         if (v.empty()) return;
         std::memcpy(to_, v.data(), v.size());
