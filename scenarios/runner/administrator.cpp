@@ -51,6 +51,13 @@ Request random_request(ChaosRequest::Kind kind, const kv::Cluster& cluster, Key 
     return {Kind::transfer, sim::choose_nodes(others, 1, key.with("who"))};
 }
 
+// A leader uses a configuration before it is committed (§4.1), so its voters count, too.
+NodeSet possible_successors(const kv::Cluster& cluster) {
+    const NodeSet committed = cluster.configuration().new_voters();
+    const std::optional<NodeId> leader = cluster.leader(cluster.servers());
+    return leader ? committed | cluster.membership().used_by(*leader).new_voters() : committed;
+}
+
 EmptyStep without_effect(const Step& step, std::string reason) {
     return {fmt::format("'{}' never took effect", step.text), std::move(reason), step.at};
 }
@@ -160,11 +167,7 @@ std::string Administrator::obstacle(const Request& request) const {
     const auto about = [](NodeSet nodes, const char* what) {
         return name_of(nodes.lowest()) + what;
     };
-    // A leader uses a configuration before it is committed (§4.1).
-    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
-    const Configuration& latest = leader ? cluster_.membership().used_by(*leader) : current;
-    const NodeSet successors = current.new_voters() | latest.new_voters();
-    if (request.kind == Kind::transfer && !(request.who - successors).is_empty())
+    if (request.kind == Kind::transfer && !(request.who - possible_successors(cluster_)).is_empty())
         return about(request.who, " was not a voter");
     if (request.kind == Kind::promote && !(request.who - current.members()).is_empty())
         return about(request.who - current.members(), " was not a learner; write 'add'");
