@@ -2,16 +2,12 @@
 // explanations.
 #include <benchmark/benchmark.h>
 
-#include <filesystem>
-#include <fstream>
-#include <sstream>
-
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
 #include "kv/real_time_order_checker.hpp"
 #include "sim/base/check.hpp"
+#include "tests/linearizability/known_logs.hpp"
 #include "tests/linearizability/long_history.hpp"
-#include "tests/support/project_file.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -23,29 +19,11 @@ Counter rate(std::uint64_t operations, const benchmark::State& state) {
     return Counter(static_cast<double>(operations * times), Counter::kIsRate);
 }
 
-History recorded(const std::filesystem::path& file) {
-    std::ifstream in(file);
-    std::ostringstream text;
-    text << in.rdbuf();
-    const Result<Log> log = read_log(text.str(), file.string());
-    CHECK(log.is_ok(), "{} cannot be read", file.string());
-    return store_history(log.value(), *suggested_store_model(log.value())).value();
-}
-
-std::vector<std::filesystem::path> files_in(const char* folder) {
-    std::vector<std::filesystem::path> files;
-    const std::filesystem::path all = testing::project_file("tests/linearizability/testdata");
-    for (const auto& entry : std::filesystem::directory_iterator(all / folder))
-        files.push_back(entry.path());
-    std::sort(files.begin(), files.end());
-    return files;
-}
-
-void judge_recorded(benchmark::State& state, const std::vector<std::filesystem::path>& files) {
+void judge_logs(benchmark::State& state, const std::vector<KnownLog>& logs) {
     std::vector<History> histories;
     std::uint64_t operations = 0;
-    for (const auto& file : files) {
-        histories.push_back(recorded(file));
+    for (const KnownLog& log : logs) {
+        histories.push_back(history_of(log));
         operations += histories.back().size();
     }
     for ([[maybe_unused]] auto _ : state)
@@ -56,15 +34,23 @@ void judge_recorded(benchmark::State& state, const std::vector<std::filesystem::
     state.counters["operations/s"] = rate(operations, state);
 }
 
-// Registers a benchmark for each file, and one for all logs of etcd.
-const bool recorded_are_registered = [] {
-    for (const char* folder : {"etcd", "porcupine-kv"})
-        for (const auto& file : files_in(folder))
-            benchmark::RegisterBenchmark(("recorded/" + file.stem().string()).c_str(),
-                                         judge_recorded, std::vector{file})
-                ->Unit(benchmark::kMicrosecond);
-    benchmark::RegisterBenchmark("recorded/all_etcd", judge_recorded, files_in("etcd"))
-        ->Unit(benchmark::kMicrosecond);
+// Registers a benchmark for each log, and one for all of them.
+void register_logs(const std::string& group, const std::vector<KnownLog>& logs) {
+    const auto add = [&](const std::string& name, const std::vector<KnownLog>& some) {
+        benchmark::RegisterBenchmark((group + "/" + name).c_str(), judge_logs, some)
+            ->Unit(benchmark::kMicrosecond);
+    };
+    for (const KnownLog& log : logs) add(log.name, {log});
+    if (!logs.empty()) add("all", logs);
+}
+
+// The recorded logs are those in the folder that WHITEWATER_HISTORIES names.
+const bool logs_are_registered = [] {
+    register_logs("generated_register", generated_register_logs());
+    register_logs("generated_store", generated_store_logs());
+    const Result<std::vector<KnownLog>> recorded = recorded_logs();
+    CHECK(recorded.is_ok(), "{}", to_text(recorded.errors().front()));
+    register_logs("recorded", recorded.value());
     return true;
 }();
 
