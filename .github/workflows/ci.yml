@@ -1,0 +1,98 @@
+# Tests each change. For a tag v*, also publishes the packages and the page.
+#
+# This workflow passes actionlint, but it hasn't run on GitHub yet. Before the first tag, make
+# GitHub Actions the source of Pages, and let the tags v* deploy to the environment github-pages.
+name: CI
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+
+permissions: {}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: debian:12
+      options: --init  # reaps the servers that tests kill
+    permissions:
+      contents: read
+    steps:
+      # Without git, the checkout would have no history.
+      - name: Install git
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0  # tools/lint needs the history to tell which files are new
+          persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/whitewater
+          key: debian-12-${{ github.sha }}
+          restore-keys: debian-12-
+      - run: .ci/run
+
+      - name: Check that the tag is the program's version
+        if: github.ref_type == 'tag'
+        run: |
+          version=$(build/release/tools/whitewater --version)
+          echo "the tag is $GITHUB_REF_NAME, and the program says: $version"
+          test "$GITHUB_REF_NAME" = "v${version##* }"
+      - if: github.ref_type == 'tag'
+        run: ./tools/package
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          if-no-files-found: error
+          path: |
+            build/release/package/*.deb
+            build/release/package/*.tar.gz
+            build/release/package/whitewater.html
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: packages
+      - name: Publish the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: >
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          ./*.deb ./*.tar.gz whitewater.html
+
+  page:
+    needs: release
+    runs-on: ubuntu-24.04
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: packages
+      - run: install -D -m 644 whitewater.html site/index.html
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
+      - id: deploy
+        uses: actions/deploy-pages@v4
