@@ -1,4 +1,25 @@
 // The parts of the audit. Each checks some rules, and remembers what they need of earlier steps.
+//
+// A broken rule is the finding `audit:RULE`. These are the rules, and what they ask of a server:
+//
+// - adopts_higher_terms, starts_elections, answers_candidates, ignores_disruptions, check_quorum,
+//   retires: it votes, starts elections, and steps down exactly when it should.
+// - timer, randomized_timeouts: it restarts its timer exactly when it should, even if its clock is
+//   set back.
+// - consistency_check, flow_control: it says where logs differ, and sends each entry once and as
+//   early as its window allows.
+// - compaction, sends_chunks, receives_chunks: it keeps the entries that followers may need, and
+//   goes on with a transfer where it stopped.
+// - changes_members, leaves_joint, learners: it takes the next step of a change exactly when it
+//   may.
+// - transfer, takes_over, takes_commands: it hands over once its successor is ready, gives up in
+//   time, and refuses commands only for a reason.
+// - read_index, read_rounds, lease: it answers each read once, as soon as that is safe.
+// - observations, dropped_messages, messages, effects: it tells the checkers and the trace what it
+//   really did.
+// - drops_forgeries: it drops impossible messages that have a valid checksum.
+// - syncs, recovery, saves_chunks, torn_vote, torn_log, rot, lost_files, forged_records: it would
+//   restart with its state after a crash, and would refuse to start after worse damage.
 #pragma once
 
 #include <array>

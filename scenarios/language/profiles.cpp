@@ -16,7 +16,7 @@ struct Profile {
     std::string_view text;
 };
 
-// A test compares these with scenarios/README.md.
+// A test compares these with tools/docs/language.md.
 constexpr std::array<Profile, 3> profiles = {{
     {"calm", R"(
     crash      1 nodes         every 8s..15s    for 500ms..2s

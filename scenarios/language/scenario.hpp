@@ -3,7 +3,7 @@
 //     Result<Scenario> parsed = parse(text, "quorum.scenario");
 //     if (!parsed) for (const Diagnostic& d : parsed.errors()) std::cerr << to_text(d);
 //
-// scenarios/README.md describes the language. A program may also change a scenario or build one
+// tools/docs/language.md describes the language. A program may also change a scenario or build one
 // from scratch. It must then call label(), and print() returns the scenario's text.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Writes and reads binary traces, for archives and the replay page. README.md describes the format.
+// Writes and reads binary traces, for archives and the replay page. See tools/docs/traces.md.
 #pragma once
 
 #include <cstdint>

@@ -13,7 +13,7 @@
 
 namespace whitewater::sim {
 
-// The columns of a chunk, in the order of the file. README.md describes them.
+// The columns of a chunk, in the order of the file. tools/docs/traces.md describes them.
 enum class ChunkColumn : std::uint8_t {
     wide,
     state_entity,

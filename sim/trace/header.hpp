@@ -10,7 +10,7 @@
 
 namespace whitewater::sim {
 
-// The format version that we write, and the oldest one that we read (see README.md).
+// The format version that we write, and the oldest one that we read (see tools/docs/traces.md).
 inline constexpr std::uint64_t trace_format_version = 3;
 inline constexpr std::uint64_t oldest_trace_format_version = 2;
 

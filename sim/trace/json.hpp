@@ -1,4 +1,4 @@
-// Writes and reads traces as JSON Lines, for jq, grep, and diff. README.md describes the format.
+// Writes and reads traces as JSON Lines, for jq, grep, and diff. See tools/docs/traces.md.
 #pragma once
 
 #include <functional>

@@ -122,7 +122,7 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
 
 // The table has one row per kind, with the names of its three fields.
 TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
-    const std::string document = testing::read_project_file("sim/trace/README.md");
+    const std::string document = testing::read_project_file("tools/docs/traces.md");
     const std::size_t begin = document.find("## The kinds");
     ASSERT_NE(begin, std::string::npos);
     const std::string section = document.substr(begin, document.find("\n## ", begin) - begin);
@@ -131,13 +131,13 @@ TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
     };
     std::size_t rows = 0;
     for (const sim::Schema::KindRow& kind : trace_schema().kinds) {
-        const std::string row = "\n| `" + kind.name + "` | " + cell(kind.label) + " | " +
-                                cell(kind.a) + " | " + cell(kind.b) + " | ";
+        const std::string row = "\n|`" + kind.name + "`|" + cell(kind.label) + "|" + cell(kind.a) +
+                                "|" + cell(kind.b) + "|";
         EXPECT_NE(section.find(row), std::string::npos) << row;
         ++rows;
     }
     std::size_t written = 0;
-    for (std::size_t at = 0; (at = section.find("\n| `", at)) != std::string::npos; ++at) ++written;
+    for (std::size_t at = 0; (at = section.find("\n|`", at)) != std::string::npos; ++at) ++written;
     EXPECT_EQ(written, rows);
 }
 

@@ -1,4 +1,4 @@
-// The language reference, scenarios/README.md: its examples are valid, and it covers every word.
+// The language reference, tools/docs/language.md: its examples are valid, and it covers every word.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace whitewater::scenarios {
 namespace {
 
 const std::string& reference() {
-    static const std::string text = testing::read_project_file("scenarios/README.md");
+    static const std::string text = testing::read_project_file("tools/docs/language.md");
     return text;
 }
 
@@ -49,8 +49,8 @@ TEST(Reference, EveryExampleIsACanonicalScenario) {
     for (const Example& example : examples()) {
         const auto result = parse(example.text, "example");
         ASSERT_TRUE(result.is_ok())
-            << "README.md:" << example.line << ": " << to_text(result.errors()[0]);
-        EXPECT_EQ(print(result.value()), example.text) << "README.md:" << example.line;
+            << "language.md:" << example.line << ": " << to_text(result.errors()[0]);
+        EXPECT_EQ(print(result.value()), example.text) << "language.md:" << example.line;
     }
 }
 

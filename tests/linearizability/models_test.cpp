@@ -69,7 +69,7 @@ TEST(Models, AQueueIsFirstInFirstOutAndAStackIsNot) {
     EXPECT_EQ(judged<Stack>(with("push", "pop")).judgement, bad);
 }
 
-// readers/README.md says so. A store compares values as texts instead.
+// tools/docs/histories.md says so. A store compares values as texts instead.
 TEST(Models, DistinguishANumberFromItsText) {
     const auto taken = [](const std::string& value) {
         return judged<Queue>(R"({"p":0,"e":"invoke","f":"enqueue","v":3}

@@ -268,7 +268,7 @@ TEST(Readers, RequireAKeyIfTheFormatHasOne) {
                          {"h:2:", "get", "no key"}));
 }
 
-// readers/README.md describes this rule.
+// tools/docs/histories.md describes this rule.
 TEST(Readers, DetectKeysInEdnFromAllValues) {
     const auto suggested = [](const std::string& text) {
         return suggested_store_model(read_log(text, "h").value());

@@ -1,5 +1,5 @@
-// Compares the table in scenarios/library/bugs/README.md, which lists the mutations that violate
-// each check, with the scenario files and their runs.
+// Compares the last table of tools/docs/checks.md, which lists the mutations that violate each
+// check, with the scenario files and their runs.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -52,12 +52,13 @@ Row row_of(std::string_view cell) {
 // Returns the rows of the table by check.
 std::map<std::string, Row> table() {
     std::map<std::string, Row> rows;
-    std::istringstream lines(testing::read_file(bugs / "README.md"));
+    const std::string page = testing::read_project_file("tools/docs/checks.md");
+    std::istringstream lines(page.substr(page.find("## Planted bugs")));
     for (std::string line; std::getline(lines, line);) {
-        if (!line.starts_with("| `")) continue;
-        const std::size_t check_end = line.find('`', 3);
-        const std::size_t cell = line.find("| ", check_end) + 2;
-        rows[line.substr(3, check_end - 3)] = row_of(line.substr(cell, line.rfind(" |") - cell));
+        if (!line.starts_with("|`")) continue;
+        const std::size_t check_end = line.find('`', 2);
+        const std::size_t cell = line.find('|', check_end) + 1;
+        rows[line.substr(2, check_end - 2)] = row_of(line.substr(cell, line.rfind('|') - cell));
     }
     return rows;
 }

@@ -22,7 +22,7 @@ const std::filesystem::path source_dir = testing::project_file("");
 // numbers.
 std::vector<std::pair<int, std::string>> examples(const std::string& fence) {
     std::vector<std::pair<int, std::string>> blocks;
-    std::istringstream lines(testing::read_file(source_dir / "scenarios/README.md"));
+    std::istringstream lines(testing::read_file(source_dir / "tools/docs/language.md"));
     bool is_inside = false;
     int number = 0;
     for (std::string line; std::getline(lines, line);) {
@@ -44,13 +44,13 @@ TEST(Reference, EveryExampleRunsAndPasses) {
     EXPECT_GE(blocks.size(), 5U);
     for (const auto& [line, text] : blocks) {
         const Scenario scenario = scenario_of(text);
-        ASSERT_TRUE(missing_features(scenario).empty()) << "scenarios/README.md:" << line;
+        ASSERT_TRUE(missing_features(scenario).empty()) << "language.md:" << line;
         for (std::uint64_t seed = 1; seed <= 3; ++seed) {
             RunOptions options;
             options.seed = seed;
             const RunResult result = run(scenario, options);
             EXPECT_EQ(result.verdict, Verdict::passed)
-                << "scenarios/README.md:" << line << " seed " << seed << ": " << complaint(result);
+                << "language.md:" << line << " seed " << seed << ": " << complaint(result);
         }
     }
 }
@@ -60,13 +60,13 @@ TEST(Reference, EveryExampleOfABugViolatesTheExpectedProperty) {
     EXPECT_FALSE(blocks.empty());
     for (const auto& [line, text] : blocks) {
         const Scenario scenario = scenario_of(text);
-        ASSERT_TRUE(scenario.setup.must.has_value()) << "scenarios/README.md:" << line;
+        ASSERT_TRUE(scenario.setup.must.has_value()) << "language.md:" << line;
         MustResult shown = MustResult::inconclusive;
         for (RunOptions options; shown == MustResult::inconclusive; ++options.seed) {
-            ASSERT_LE(options.seed, scenario.setup.must->seeds) << "scenarios/README.md:" << line;
+            ASSERT_LE(options.seed, scenario.setup.must->seeds) << "language.md:" << line;
             shown = judge_must(scenario, run(scenario, options));
         }
-        EXPECT_EQ(shown, MustResult::expected) << "scenarios/README.md:" << line;
+        EXPECT_EQ(shown, MustResult::expected) << "language.md:" << line;
     }
 }
 

@@ -18,11 +18,11 @@ std::string error_in(const std::string& text) {
     return fmt::format("{}:{} {}", first.place.line, first.place.column, first.message);
 }
 
-TEST(Config, HasTheSettingsAndDefaultsOfTheReadme) {
-    const std::string readme = testing::read_project_file("tools/server/README.md");
-    const std::size_t begin = readme.find("```yaml\n") + 8;
+TEST(Config, HasTheSettingsAndDefaultsOfTheManual) {
+    const std::string page = testing::read_project_file("tools/docs/server.md");
+    const std::size_t begin = page.find("```yaml\n") + 8;
     const Result<Config> read =
-        parse_config(readme.substr(begin, readme.find("```", begin) - begin), "/etc/cluster.yaml");
+        parse_config(page.substr(begin, page.find("```", begin) - begin), "/etc/cluster.yaml");
     ASSERT_TRUE(read) << to_text(read.errors().front());
     const Config& shown = read.value();
     const auto defaults_of = [](const Config& c) {

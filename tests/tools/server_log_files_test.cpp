@@ -15,23 +15,23 @@ constexpr const char* second =
 constexpr const char* wrong =
     "{\"node\":3,\"event\":\"append\",\"term\":1,\"index\":1,\"entry_term\":1,\"data\":\"y\"}\n";
 
-// Returns the contents of the first block of README.md that starts with this line.
-std::string block_of_readme(const std::string& opening) {
-    const std::string text = testing::read_project_file("tools/whitewater/server_logs/README.md");
+// Returns the contents of the first block of the manual's page that starts with this text.
+std::string block_of_manual(const std::string& opening) {
+    const std::string text = testing::read_project_file("tools/docs/histories.md");
     const std::size_t start = text.find("\n```" + opening);
     EXPECT_NE(start, std::string::npos) << opening;
     const std::size_t first_line = text.find('\n', start + 1) + 1;
     return text.substr(first_line, text.find("```", first_line) - first_line);
 }
 
-TEST(ServerLogFiles, TheExampleOfTheReadmeHasTheOutputShownThere) {
-    const std::string file = file_of("example.log", block_of_readme("json"));
+TEST(ServerLogFiles, TheExampleOfTheManualHasTheOutputShownThere) {
+    const std::string file = file_of("example.log", block_of_manual("json\n"));
     CommandResult result = result_of(check_command, {file});
     EXPECT_EQ(result.code, 1);
     for (std::size_t at = result.out.find(file); at != std::string::npos;
          at = result.out.find(file))
         result.out.replace(at, file.size(), "example.log");
-    EXPECT_EQ(result.out, block_of_readme("\nFAILED"));
+    EXPECT_EQ(result.out, block_of_manual("\nFAILED"));
 }
 
 TEST(ServerLogFiles, AreCheckedTogether) {

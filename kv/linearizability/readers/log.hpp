@@ -14,7 +14,7 @@
 namespace whitewater::linearizability {
 
 enum class Format : std::uint8_t {
-    json_lines,  // our own format; see readers/README.md
+    json_lines,  // our own format; see tools/docs/histories.md
     jepsen_edn,  // Jepsen's history.edn
     porcupine,   // Porcupine's test data: EDN with a :key
     etcd,        // Jepsen's log of etcd: "INFO  jepsen.util - 0 :invoke :read nil"

@@ -3,8 +3,28 @@
 // usage: weave PROJECT OUTPUT BUG-FILE...
 //
 // Writes each source that a bug touches to OUTPUT, under its path in the project, and
-// OUTPUT/planted_bugs.cpp with the names of all bugs. scenarios/library/bugs/README.md describes
-// the format of bug files.
+// OUTPUT/planted_bugs.cpp with the names of all bugs. So raft/ reads like the paper, and programs
+// that need no bugs link the sources as they are.
+//
+// A bug file begins with a comment that describes the bug and names its source:
+//
+//     # A voter only compares the lengths of the logs.
+//     # openraft a48a3282
+//
+//     raft/election.cpp
+//     - is_up_to_date(m.last, log_.last())
+//     + m.last.index >= log_.last().index
+//
+// - A line with a path names the source that the next changes apply to. It must be a .cpp file,
+//   because clean and planted code share the headers. An empty line ends a change.
+// - `-` is the correct text, and `+` is the bug. Without `-`, the text is inserted, and without
+//   `+`, it is removed. Indented lines are context.
+// - White space and comments don't matter. The text must occur exactly once in the source, so add
+//   context if it doesn't.
+// - Statements end with `;`, or with the `}` of a block. Anything else is an expression. Text
+//   inside a macro such as CHECK can't be changed, so replace the whole statement.
+//
+// The changes of guards.bug apply whenever any bug is planted.
 #include <algorithm>
 #include <cctype>
 #include <filesystem>

@@ -31,8 +31,8 @@ TEST(TraceJson, LooksAsDocumented) {
                                            to_jsonl(small_trace()));
 }
 
-TEST(TraceJson, IsQuotedCorrectlyInTheReadme) {
-    std::istringstream page(testing::read_project_file("sim/trace/README.md"));
+TEST(TraceJson, IsQuotedCorrectlyInTheManual) {
+    std::istringstream page(testing::read_project_file("tools/docs/traces.md"));
     const std::string text = to_jsonl(small_trace());
     int quotes = 0;
     for (std::string line; std::getline(page, line);) {

@@ -183,10 +183,7 @@ int check_command(const Words& words) {
         "Checks traces written by 'whitewater run --trace' for safety and linearizability, "
         "recorded histories of any store for linearizability, and logs of any Raft for safety. "
         "Nothing is run again. If a file cannot be read, none is checked. The exit code is that "
-        "of the worst verdict.\nThese describe the formats, in the source and in "
-        "/usr/share/whitewater/docs:\n"
-        "  kv/linearizability/readers/README.md     histories, and their models\n"
-        "  tools/whitewater/server_logs/README.md   logs of servers\n"};
+        "of the worst verdict.\ntools/docs/histories.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     CheckHistoryOptions options;
     if (const auto problem = read_options(parsed, options)) return report_errors({*problem});

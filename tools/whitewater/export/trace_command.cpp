@@ -200,7 +200,7 @@ int trace_command(const Words& words) {
         "  perfetto  Chrome's trace events, for ui.perfetto.dev (default: every event)\n"
         "  history   what the clients saw, for 'whitewater check' and other checkers\n"
         "  mermaid   a sequence diagram, for a README or an issue\n"
-        "tools/whitewater/FORMS.md describes these formats.\n"
+        "tools/docs/traces.md describes these formats.\n"
         "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     TraceCommandOptions options;
