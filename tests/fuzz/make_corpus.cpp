@@ -1,6 +1,9 @@
 // Writes the corpora of the fuzz targets, from real scenarios, runs, messages, and disks.
 //
 // usage: make_corpus SCENARIO-LIBRARY CORPUS
+//
+//     tools/build dev make_corpus
+//     build/dev/tests/fuzz/make_corpus scenarios/library tests/fuzz/corpus
 #include <fmt/format.h>
 
 #include <filesystem>

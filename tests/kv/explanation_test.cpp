@@ -21,7 +21,7 @@ namespace {
 
 using sim::Trace;
 
-// Returns a trace of tests/replay/runs. The README there describes each of them.
+// Returns a trace of tests/replay/runs. `whitewater show --brief` prints what happens in it.
 Trace recorded(const std::string& name) {
     const std::string file = testing::project_file(fmt::format("tests/replay/runs/{}.trace", name));
     const std::string text = testing::read_file(file);

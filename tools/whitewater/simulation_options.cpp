@@ -62,9 +62,10 @@ void add_simulation_options(po::options_description& options) {
         "raft", text("FILE"),
         "test another Raft instead of ours: a shared object with an adapter for whitewater.h")(
         "raft-command", text("CMD"),
-        "test the Raft of a program that speaks the protocol of PIPE.md on its standard input and "
-        "output")("beyond-needs",
-                  "also do what this Raft doesn't promise to survive, such as reordering messages")(
+        "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
+        "standard input and output")(
+        "beyond-needs",
+        "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
         "ignore this finding, which you already know, so that it can't hide others")(
         "strict", "also fail if the store broke real-time order without any client noticing");

@@ -1,6 +1,7 @@
-// Connects etcd's raft to Whitewater, over the pipe that ../PIPE.md describes.
+// Connects etcd's raft to Whitewater, over the pipe that tools/docs/adapters.md describes.
 //
 // handleReady is the loop that the documentation of package raft asks for: save, send, apply.
+// Every save blocks, as in the package's example, so the program needs no goroutines.
 package main
 
 import (
@@ -16,7 +17,8 @@ import (
 )
 
 // The package draws election timeouts from a private source, which it seeds from the clock. This is
-// a pointer to it.
+// a pointer to it, which works with Go 1.19 and etcd 3.4. Later versions draw from crypto/rand,
+// whose Reader can be replaced.
 //
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer

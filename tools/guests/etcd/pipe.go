@@ -1,4 +1,4 @@
-// The protocol of ../PIPE.md: frames and their fields.
+// The protocol of tools/docs/adapters.md: frames and their fields.
 package main
 
 import (

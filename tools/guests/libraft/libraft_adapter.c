@@ -1,7 +1,10 @@
 /* Connects canonical's C Raft (libraft 0.15) to Whitewater.
  *
  * libraft reaches its disk, network, and clock through the functions of a raft_io, and its state
- * machine through a raft_fsm. This adapter implements both with the harness. */
+ * machine through a raft_fsm. This adapter implements both with the harness.
+ *
+ * Callbacks never run within the call that asked for them, because libraft still uses a request
+ * after that. Snapshots and changes of members are left out. */
 #include <limits.h>
 #include <stdio.h>
 #include <whitewater.h>

@@ -20,7 +20,7 @@ class Guest {
     // for a newer whitewater.h.
     static Result<std::shared_ptr<Guest>> open(const std::string& file, Needs needs);
 
-    // Starts a program that speaks the protocol of tools/guests/PIPE.md. `command` is for the
+    // Starts a program that speaks the protocol of tools/docs/adapters.md. `command` is for the
     // shell.
     static Result<std::shared_ptr<Guest>> start(const std::string& command, Needs needs);
 
