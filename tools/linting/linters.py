@@ -44,9 +44,10 @@ def flake8(file: str) -> None:
 
 
 def mypy(file: str) -> None:
-    # An imported file is either exempt or gets a run of its own.
-    execute("mypy", "--strict", "--follow-imports=silent", "--no-error-summary",
-            "--cache-dir=build/mypy", file)
+    """Checks the file without those that it imports: they are exempt or get their own run."""
+    folder, name = os.path.split(os.path.abspath(file))  # a script imports from its folder
+    execute("mypy", "--strict", "--follow-imports=silent", "--show-absolute-path",
+            f"--cache-dir={os.getcwd()}/build/mypy", name, folder=folder)
 
 
 def gofmt(file: str) -> None:
