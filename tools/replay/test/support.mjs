@@ -4,10 +4,12 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createRequire } from 'node:module';
-import { chromium } from 'playwright-core';
+import { borrowTab } from './tabs.mjs';
+
+export { browser } from './browser.mjs';
 
 export const root = fileURLToPath(new URL('../../../', import.meta.url));
-const build = join(root, 'build/dev');
+const build = join(root, 'build/release');
 export const whitewater = process.env.WHITEWATER ?? join(build, 'tools/whitewater');
 const liveStates = process.env.LIVE_STATES ?? join(build, 'tests/live_states');
 export const out = process.env.PAGE_OUT ?? join(build, 'page');
@@ -95,19 +97,11 @@ export function pageAround(bytes, name, report = '{}') {
 // Returns the page without a run, as “whitewater view” writes it: it begins with the start page.
 export const startPage = (name) => pageAround([], name);
 
-export async function browser() {
-  const launched = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'],
-    env: { ...process.env, FONTCONFIG_FILE: join(root, 'tests/replay/fonts.conf') } });
-  return launched;
-}
-
 // Opens a page and waits until it shows a run or an error. Collects network requests and script
 // errors in `problems`. Unless the hash names a view or a run, the page opens in Investigate. Without
-// a hash (null), the page decides.
-export async function open(browser, file, { hash = '', width = 1440, height = 900, scheme = 'light', hasTouch = false } = {}) {
-  const context = await browser.newContext({ viewport: { width, height }, colorScheme: scheme, reducedMotion: 'reduce', hasTouch });
-  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT ?? 60_000));
-  const page = await context.newPage();
+// a hash (null) or with `isExact`, the page decides.
+export async function open(browser, file, { hash = '', isExact = false, width = 1440, height = 900, scheme = 'light', hasTouch = false } = {}) {
+  const { page, close } = await borrowTab(browser, { width, height, scheme, hasTouch });
   const problems = { requests: [], errors: [] };
   // The simulator's worker starts from the page itself.
   page.on('request', (request) => {
@@ -116,26 +110,24 @@ export async function open(browser, file, { hash = '', width = 1440, height = 90
   });
   page.on('pageerror', (error) => problems.errors.push(String(error.stack ?? error)));
   page.on('console', (message) => message.type() === 'error' && problems.errors.push(message.text()));
-  const place = /\b(view|runs?|s|bug|museum)\b/.test(hash) ? hash : `view=investigate&${hash}`;
+  const place = isExact || /\b(view|runs?|s|bug|museum)\b/.test(hash) ? hash : `view=investigate&${hash}`;
   await page.goto(`file://${file}${hash === null ? '' : `#${place}`}`);
   await page.waitForFunction(() => window.whitewater ||
     !document.getElementById('failure').hidden, null, { timeout: 60_000 });
-  return { page, problems, close: () => context.close() };
+  return { page, problems, close };
 }
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 // Returns the accessibility problems that axe finds on the page as it is now.
 export async function axeFindings(page) {
-  // The page's policy forbids scripts, but not those of the debugger.
-  const session = await page.context().newCDPSession(page);
-  await session.send('Page.setBypassCSP', { enabled: true }).catch(() => {});
-  const { result } = await session.send('Runtime.evaluate', {
-    expression: `${axe};axe.run().then((r) => JSON.stringify(r.violations.map((v) => v.id + ': ' + v.nodes.map((n) => n.target.join(' ') + ' ' + n.failureSummary).slice(0, 3).join(' | '))))`,
-    awaitPromise: true, returnByValue: true,
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${axe};0`);
+  return page.evaluate(async () => {
+    // All rules run, but axe doesn't describe the elements that pass them.
+    const { violations } = await window.axe.run({ resultTypes: ['violations'] });
+    return violations.flatMap(({ id, nodes }) =>
+      nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')} ${failureSummary}`));
   });
-  await session.detach();
-  return JSON.parse(result.value);
 }
 
 // Waits two frames, after which all changes are drawn.

@@ -1,14 +1,13 @@
 // Tests of the panels of Watch: the logs, the steps, and the transport, each in a real browser.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { browser, canonical, draws, out, settled } from './support.mjs';
+import { axeFindings, browser, canonical, draws, out, settled } from './support.mjs';
+import { borrowTab } from './tabs.mjs';
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const file = join(out, 'watch_panels.html');
 let chrome;
 
@@ -62,8 +61,7 @@ async function pageText() {
 }
 
 async function open(name, { width = 1440, height = 900, scheme = 'light', hasTouch = false, ...options } = {}) {
-  const context = await chrome.newContext({ viewport: { width, height }, hasTouch, isMobile: hasTouch, reducedMotion: 'reduce' });
-  const page = await context.newPage();
+  const { page, close: closeTab } = await borrowTab(chrome, { width, height, hasTouch, isMobile: hasTouch });
   const errors = [];
   page.on('pageerror', (error) => errors.push(error.stack));
   await page.goto(`file://${file}`);
@@ -75,7 +73,7 @@ async function open(name, { width = 1440, height = 900, scheme = 'light', hasTou
   };
   const close = async () => {
     assert.deepEqual(errors, []);
-    await context.close();
+    await closeTab();
   };
   return { page, show, close, calls: () => page.evaluate(() => calls.splice(0)) };
 }
@@ -354,8 +352,7 @@ for (const scheme of ['light', 'dark'])
       const { page, show, close } = await open('crashed_leader', { scheme, rows: sixSteps, ...size });
       for (const mode of ['now', 'past', 'violation']) {
         await show({ time: 300000, end: 700000, mode, canUndo: mode === 'now' });
-        const problems = await page.evaluate(`${axe};axe.run().then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map((node) => id + ': ' + node.target + ' ' + node.failureSummary)))`);
-        assert.deepEqual(problems, [], `${mode}, ${JSON.stringify(size)}`);
+        assert.deepEqual(await axeFindings(page), [], `${mode}, ${JSON.stringify(size)}`);
       }
       await close();
     }

@@ -1,0 +1,40 @@
+// Lends tabs to tests. A used tab gets the next page, because its process has already compiled the
+// scripts and loaded the fonts. Nothing else carries over: the page stores nothing in the browser.
+
+const idle = new WeakMap(); // for each browser, the tabs that no test uses
+
+async function newTab(browser, { viewport, colorScheme, hasTouch, isMobile }) {
+  const context = await browser.newContext(
+    { viewport, colorScheme, hasTouch, isMobile, reducedMotion: 'reduce' });
+  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT ?? 60_000));
+  const page = await context.newPage();
+  return { page, hasTouch, isMobile, session: await context.newCDPSession(page) };
+}
+
+// Removes what a test has left in a tab.
+async function clear({ page, session }) {
+  for (const event of ['request', 'pageerror', 'console']) page.removeAllListeners(event);
+  await page.goto('about:blank');
+  await page.mouse.move(-1, -1);
+  await session.send('Page.resetNavigationHistory');
+}
+
+// Returns a blank tab, and a function that gives it back. A test that fails keeps its tab.
+export async function borrowTab(
+  browser, { width, height, scheme = 'light', hasTouch = false, isMobile = false }) {
+  if (!idle.has(browser)) idle.set(browser, new Set());
+  const tabs = idle.get(browser);
+  const viewport = { width, height };
+  let tab = [...tabs].find((one) => one.hasTouch === hasTouch && one.isMobile === isMobile);
+  if (tabs.delete(tab)) {
+    await tab.page.setViewportSize(viewport);
+    await tab.page.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' });
+  } else {
+    tab = await newTab(browser, { viewport, colorScheme: scheme, hasTouch, isMobile });
+  }
+  const close = async () => {
+    await clear(tab);
+    tabs.add(tab);
+  };
+  return { page: tab.page, close };
+}
