@@ -46,6 +46,6 @@ test('an open page follows the link of each run and each bug', async (t) => {
   const { page, problems, close } = await openLink({ place: 'start', hash: 'museum' });
   t.after(close);
   const seen = await factsOfEach(page, followed.map(({ hash }) => hash));
-  followed.forEach((link, i) => check(link, seen[i]));
+  for (const [i, link] of followed.entries()) check(link, seen[i]);
   assert.deepEqual(problems, { requests: [], errors: [] });
 });
