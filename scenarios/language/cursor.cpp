@@ -1,6 +1,8 @@
 // Takes words and names from a line, and reports mistakes.
 #include "scenarios/language/cursor.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "scenarios/language/print.hpp"

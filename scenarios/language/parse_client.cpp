@@ -1,4 +1,6 @@
 // Reads the steps of clients: single operations and loads.
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <limits>
 

@@ -2,6 +2,7 @@
 #include "scenarios/language/unwritten_values.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <functional>

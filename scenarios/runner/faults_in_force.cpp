@@ -2,6 +2,7 @@
 #include "scenarios/runner/faults_in_force.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "tools/whitewater/explanation_text.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>

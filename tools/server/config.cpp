@@ -1,6 +1,8 @@
 // Reads cluster.yaml. Quantities are written as in scenarios.
 #include "tools/server/config.hpp"
 
+#include <fmt/ranges.h>
+
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>

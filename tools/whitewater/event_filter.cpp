@@ -2,6 +2,7 @@
 #include "tools/whitewater/event_filter.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,6 @@
 // whitewater cluster: starts real servers on this machine, and does them harm.
+#include <fmt/ranges.h>
+
 #include <csignal>
 
 #include "scenarios/language/suggest.hpp"

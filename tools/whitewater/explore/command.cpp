@@ -1,4 +1,6 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
+#include <fmt/ranges.h>
+
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/explore/explorer.hpp"
 #include "tools/whitewater/files.hpp"

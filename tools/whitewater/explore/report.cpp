@@ -1,4 +1,6 @@
 // Describes the summary of a campaign for people and for CI servers.
+#include <fmt/ranges.h>
+
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/explore/summary.hpp"
 #include "tools/whitewater/run/junit.hpp"

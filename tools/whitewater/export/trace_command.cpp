@@ -1,5 +1,6 @@
 // whitewater trace: converts a trace for other programs.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <array>
