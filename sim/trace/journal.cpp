@@ -1,11 +1,14 @@
 // The bytes of a journal: a header, then entries that consist of a tag and varints.
 #include "sim/trace/journal.hpp"
 
+#include <fmt/format.h>
+
 namespace whitewater::sim {
 
 namespace {
 
-constexpr std::string_view magic = "\x89WWJ\r\n\x1A\x01";  // the last byte is the version
+constexpr std::string_view magic = "\x89WWJ\r\n\x1A";
+constexpr std::uint8_t journal_version = 1;  // the byte after the magic
 // Times beyond this one, in the year 2255, are damage.
 constexpr std::uint64_t end_of_time = std::uint64_t{1} << 53;
 
@@ -60,6 +63,7 @@ bool read_fact(ColumnReader& from, Journal& journal) {
 
 JournalWriter::JournalWriter(const JournalHeader& header) {
     out_.bytes(as_bytes(magic));
+    out_.byte(journal_version);
     out_.varint(header.cluster);
     out_.varint(header.server.value);
     out_.varint(header.servers);
@@ -98,6 +102,13 @@ void JournalWriter::write_text(std::string_view text) {
 Result<Journal> read_journal(ByteView bytes, const std::string& file) {
     ColumnReader from(bytes);
     const bool has_magic = as_text(from.bytes(magic.size())) == magic;
+    const std::uint8_t version = from.byte();
+    if (has_magic && from.is_good() && version != journal_version)
+        return Diagnostic{{file},
+                          fmt::format("this journal is in version {} of the format, but this "
+                                      "Whitewater reads only version {}; use the one that wrote it",
+                                      version, journal_version),
+                          ""};
     Journal journal;
     JournalHeader& header = journal.header;
     header = {from.varint(), read_address(from), read_address(from).value, from.varint(),

@@ -82,9 +82,9 @@ class Durability(ClusterTest):
         data = self.cluster / "n1"
         intact = shutil.copytree(data, self.folder / "intact")
 
-        def flip(name, offset):
+        def flip(name, offset, bits=1):
             content = bytearray((data / name).read_bytes())
-            content[offset] ^= 1
+            content[offset] ^= bits
             (data / name).write_bytes(content)
 
         # Usually only the file `synced` reveals damage at the end of the log. After a late
@@ -98,6 +98,7 @@ class Durability(ClusterTest):
                 ("'synced' is missing", (data / "synced").unlink),
                 ("far beyond the others", (data / "log.999999").touch),
                 ("wrong checksum", lambda: flip("manifest", 30)),
+                ("in version 2 of the format", lambda: flip("manifest", 3, ord("1") ^ ord("2"))),
                 ("'manifest' is missing", (data / "manifest").unlink),
                 ("belongs to n2", lambda: shutil.copy(self.cluster / "n2/manifest", data)),
                 ("knows this server with other data", lambda: shutil.rmtree(data))):

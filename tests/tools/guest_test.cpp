@@ -69,6 +69,14 @@ TEST(HostileProgram, IsRefusedIfItDoesNotSayHello) {
     }
 }
 
+TEST(HostileProgram, IsRefusedIfItSpeaksAnotherVersion) {
+    // In version 1, the field after the version would be cut off.
+    const std::string hello = R"(printf '\014\000\000\000H\002\000\000\000\000\000\000\000new')";
+    const CommandResult result = run_with({"--raft-command", hello + "; cat > /dev/null"});
+    EXPECT_EQ(result.code, 2);
+    EXPECT_NE(result.err.find("version 2 of the pipe protocol"), std::string::npos) << result.err;
+}
+
 // Says hello, and then answers the first server with `answer`.
 std::string program_that_answers(const std::string& answer) {
     const std::string zeros = R"(\000\000\000)";

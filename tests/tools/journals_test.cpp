@@ -115,5 +115,14 @@ TEST(Journals, CanBeCutOffAnywhereAfterTheHeader) {
         EXPECT_EQ(sim::read_journal(bytes.first(size), "j").value().events.records.size(), 1U);
 }
 
+TEST(Journals, OfAnotherVersionAreRefusedAsSuch) {
+    const Written one(1, 1, 0);
+    Bytes bytes(one.writer.bytes().begin(), one.writer.bytes().end());
+    bytes[7] = 2;
+    const Result<sim::Journal> journal = sim::read_journal(bytes, "j");
+    ASSERT_FALSE(journal);
+    EXPECT_NE(journal.errors()[0].message.find("in version 2 of the format"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace whitewater::tools

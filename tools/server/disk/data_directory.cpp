@@ -14,7 +14,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::uint32_t magic = 0x314D5757U;  // "WWM1"
+// A manifest begins with these letters and a digit, which is the version of the whole folder.
+constexpr std::string_view manifest_magic = "WWM";
+constexpr char data_version = '1';
 
 // Syncs the parent of each new folder, or a power failure could remove it with all its files.
 const fs::path& created(const fs::path& path) {
@@ -35,7 +37,8 @@ struct flock whole_file() {
 Bytes encode(const Manifest& manifest) {
     Bytes bytes;
     Writer to(bytes);
-    to.u32(magic);
+    to.raw(as_bytes(manifest_magic));
+    to.u8(data_version);
     to.u64(manifest.cluster);
     to.u32(manifest.server.value);
     to.u64(manifest.identity);
@@ -48,6 +51,14 @@ Bytes encode(const Manifest& manifest) {
     }
     to.u32(checksum(bytes));
     return bytes;
+}
+
+// Returns the version that a manifest names, or nullopt if it doesn't begin like a manifest.
+std::optional<char> version_named_in(std::string_view manifest) {
+    if (!manifest.starts_with(manifest_magic) || manifest.size() == manifest_magic.size())
+        return std::nullopt;
+    const char digit = manifest[manifest_magic.size()];
+    return digit >= '0' && digit <= '9' ? std::optional(digit) : std::nullopt;
 }
 
 // Encoding the result again verifies both the magic number and the checksum.
@@ -101,6 +112,11 @@ Manifest DataDirectory::load() const {
     const Descriptor file(path() / "manifest", O_RDONLY);
     Bytes bytes(std::min<std::uint64_t>(file.size(), 4'096));
     file.read(0, bytes);
+    if (const auto version = version_named_in(as_text(bytes)); version && version != data_version)
+        throw Refusal(
+            fmt::format("the data in {} is in version {} of the format, but this Whitewater reads "
+                        "only version {}; use the one that wrote it",
+                        path().string(), *version, data_version));
     const std::optional<Manifest> manifest = decode(bytes);
     if (!manifest) throw damage("the file 'manifest' has a wrong checksum");
     return *manifest;

@@ -1,4 +1,4 @@
-// The frames of the pipe protocol (tools/guests/PIPE.md): a letter, then numbers and byte strings.
+// The frames of the pipe protocol (tools/docs/adapters.md): a letter, numbers, and byte strings.
 #pragma once
 
 #include <cstdint>
@@ -8,6 +8,9 @@
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {
+
+// The version of the protocol, which both sides name in their hello.
+inline constexpr std::uint64_t pipe_version = 1;
 
 // Builds one frame after another in the same buffer.
 class FrameWriter {

@@ -20,10 +20,17 @@ void Program::ensure_started() {
 void Program::hello() {
     out_.clear();
     out_.begin('H');
-    out_.number(WW_HEADER_VERSION);
+    out_.number(pipe_version);
     FrameReader frame = ask('H');
+    // The version comes first, because another one may have other fields.
+    const std::uint64_t spoken = frame.is_at_end() ? pipe_version : frame.number();
+    if (frame.ok() && spoken != pipe_version)
+        fail(
+            fmt::format("speaks version {} of the pipe protocol, but this Whitewater knows only "
+                        "version {}",
+                        spoken, pipe_version));
     described_.struct_size = sizeof described_;
-    described_.header_version = frame.short_number();
+    described_.header_version = WW_HEADER_VERSION;
     name_ = as_text(frame.bytes());
     version_ = as_text(frame.bytes());
     described_.supports = frame.number();
