@@ -13,6 +13,11 @@ export interface Address {
   isEmbedded: boolean;
 }
 
+// Returns a seed in decimal, or '' if the text is none. A trace has large seeds in hexadecimal.
+function seedIn(text: string): string {
+  return /^(\d{1,20}|0x[0-9a-f]{1,16})$/.test(text) ? String(BigInt(text)) : '';
+}
+
 // Parses a hash. Ignores invalid values.
 export async function readAddress(hash: string): Promise<Address> {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
@@ -26,7 +31,7 @@ export async function readAddress(hash: string): Promise<Address> {
     run: words.get('run') ?? '',
     scenario: await unpacked(words.get('s') ?? ''),
     name: words.get('name') ?? '',
-    seed: /^\d{1,20}$/.test(words.get('seed') ?? '') ? words.get('seed')! : '',
+    seed: seedIn(words.get('seed') ?? ''),
     time: /^\d{1,15}$/.test(time) ? Number(time) : undefined,
     isEmbedded: words.has('embed'),
   };
