@@ -43,7 +43,8 @@ class Finder {
         if (!setup.must.has_value()) return;
         look_at_check(*setup.must, setup.must->property);
         for (const std::string& alternative : setup.must->alternatives)
-            if (alternative != name_of(Verdict::liveness)) look_at_check(*setup.must, alternative);
+            if (alternative != scenarios::name_of(Verdict::liveness))
+                look_at_check(*setup.must, alternative);
     }
 
     void look_at_check(const MustViolate& must, const std::string& name) {

@@ -75,7 +75,7 @@ std::string details(const RunResult& result) {
     if (figures.recovery.has_value())
         text +=
             fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));
-    if (!result.skipped.empty()) text += fmt::format("  {}\n", describe(result.skipped));
+    if (!result.skipped.empty()) text += fmt::format("  {}\n", raft::describe(result.skipped));
     text += void_line(result.void_reason);
     text += fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
     for (const std::string& warning : result.warnings)

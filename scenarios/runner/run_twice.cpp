@@ -23,7 +23,7 @@ std::string_view text_at(const sim::Trace& trace, sim::Seq seq) {
     return found != trace.texts.end() && found->seq == seq ? found->text : "";
 }
 
-std::string describe(const sim::Trace& trace, const sim::Record& record) {
+std::string event_text(const sim::Trace& trace, const sim::Record& record) {
     return fmt::format(
         "time {} cause {} node {} kind {} label {} peer {} msg {} term {} op {:x} a {} b {} '{}'",
         to_text(record.time), record.cause, name_of(record.node), kind_name(trace, record.kind),
@@ -36,8 +36,8 @@ std::string describe(const sim::Trace& trace, const sim::Record& record) {
 std::optional<std::string> first_difference(const sim::Trace& first, const sim::Trace& second) {
     const std::size_t common = std::min(first.records.size(), second.records.size());
     for (std::size_t i = 0; i < common; ++i) {
-        const std::string one = describe(first, first.records[i]);
-        const std::string other = describe(second, second.records[i]);
+        const std::string one = event_text(first, first.records[i]);
+        const std::string other = event_text(second, second.records[i]);
         if (one != other)
             return fmt::format("at event {}\n    first:  {}\n    second: {}", i + 1, one, other);
     }

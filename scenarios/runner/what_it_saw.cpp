@@ -141,7 +141,7 @@ struct Describer {
     }
     std::string operator()(const Fired& test) const {
         const std::uint64_t count = at.fired(test.fault);
-        return fmt::format("'{}' took effect {} time{}", word_for(test.fault), count,
+        return fmt::format("'{}' took effect {} time{}", scenarios::word_for(test.fault), count,
                            count == 1 ? "" : "s");
     }
 

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/unite/code.hpp"
+
 namespace whitewater::source {
 
 struct SourceFile {
@@ -26,12 +28,8 @@ std::string to_text(const Findings& findings);
 // Returns the lines without their newlines. A final newline doesn't start another line.
 std::vector<std::string_view> lines_of(std::string_view text);
 
-// Returns `text` with spaces instead of comments, the insides of literals, and preprocessor lines.
-// All other characters and all newlines stay in place.
-std::string code_of(std::string_view text);
-
-// Returns the opposite: only comments, the insides of literals, and preprocessor lines. Code is
-// replaced by '|'; white space stays where it was.
+// Returns the opposite of code_of(): only comments, the insides of literals, and preprocessor
+// lines. Code is replaced by '|'; white space stays where it was.
 std::string prose_of(std::string_view text);
 
 // Returns the number of the line with the character at `offset`, starting at 1.

@@ -46,7 +46,7 @@ void print_text(const sim::Trace& trace, const std::string& file, const Outcome&
     const Judgement& judged = outcome.judged;
     const bool failed = !judged.findings.empty() || outcome.reported.has_value();
     const std::string explanation =
-        to_text(judged.explanation, trace, title_of_explanation(failed));
+        tools::to_text(judged.explanation, trace, title_of_explanation(failed));
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);

@@ -76,7 +76,8 @@ class Replay {
         if (!recorded) return recorded.errors();
         const sim::Seq event = failure_.saved.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
-        print_wrapped(to_text(drift_between(recorded.value(), last, executor_.record(scenario))));
+        print_wrapped(
+            tools::to_text(drift_between(recorded.value(), last, executor_.record(scenario))));
         return {};
     }
 
@@ -113,7 +114,8 @@ class Replay {
             return print_err("the first event ended the process: nothing to show\n");
         const sim::Trace trace = trace_in(binary);
         if (options_.explain)
-            print_lines(to_text(explanation_of(trace), trace, title_of_explanation(has_failed)));
+            print_lines(
+                tools::to_text(explanation_of(trace), trace, title_of_explanation(has_failed)));
         if (!options_.html_file.empty())
             write_file(options_.html_file, page_of_run(binary, result, command));
     }

@@ -130,12 +130,13 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
     const std::string& name = file.scenario.source.file;
     if (file.seeds.first != file.seeds.last)
         print_err("{}: no run of {} fails, so there is nothing to shrink\n", name,
-                  to_text(file.seeds));
+                  tools::to_text(file.seeds));
     else if (last && last->verdict != Verdict::passed)
-        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, to_text(file.seeds),
+        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, tools::to_text(file.seeds),
                   name_of(last->verdict), last->findings.front().sentence);
     else
-        print_err("{}: {} passes, so there is nothing to shrink\n", name, to_text(file.seeds));
+        print_err("{}: {} passes, so there is nothing to shrink\n", name,
+                  tools::to_text(file.seeds));
     return std::nullopt;
 }
 
