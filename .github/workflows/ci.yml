@@ -34,9 +34,7 @@ jobs:
           persist-credentials: false
       - uses: actions/cache@v4
         with:
-          path: |
-            ~/.cache/ccache
-            ~/.cache/whitewater
+          path: ~/.cache/whitewater
           key: debian-12-${{ github.sha }}
           restore-keys: debian-12-
       - run: .ci/run
