@@ -1,29 +1,13 @@
 # The command line: a library, so that tests can call what it prints, and its main.
-find_package(Boost REQUIRED COMPONENTS program_options)
 file(GLOB sources CONFIGURE_DEPENDS whitewater/*.cpp whitewater/*/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|huge_pages)\\.cpp$")
-# The page that replays a run, and the simulator in it. tools/replay/build.mjs and tools/live/build
-# made them. They are checked in, so this build needs neither npm nor emscripten.
-function(embed file function)
-  set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
-  set(output ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
-  set(script ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
-  add_custom_command(OUTPUT ${output} DEPENDS ${input} ${script}
-    COMMAND ${CMAKE_COMMAND} -DINPUT=${input} -DOUTPUT=${output} -DNAME=tools/${file}
-      -DFUNCTION=${function} -P ${script})
-endfunction()
-embed(replay/page.html replay_template_parts)
-embed(live/whitewater.wasm.gz simulator_module_parts)
-add_library(whitewater_tools STATIC ${sources}
-  ${CMAKE_CURRENT_BINARY_DIR}/replay_template_parts.cpp
-  ${CMAKE_CURRENT_BINARY_DIR}/simulator_module_parts.cpp)
+add_library(whitewater_tools STATIC ${sources})
 add_library(whitewater::tools ALIAS whitewater_tools)
-target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}")
-set_source_files_properties(whitewater/library.cpp PROPERTIES COMPILE_DEFINITIONS
-  WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
+target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
+  PRIVATE WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
 target_link_libraries(whitewater_tools
   PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
-    whitewater::trace Boost::program_options
+    whitewater::trace Boost::program_options ${CMAKE_DL_LIBS}
   PRIVATE whitewater::warnings)
 if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than the fuzz tests
   foreach(layer tools shrink swarm budgets)
@@ -36,8 +20,47 @@ whitewater_unite(whitewater_tools)
 target_link_options(whitewater_tools INTERFACE
   LINKER:-u,__assert_fail LINKER:--export-dynamic-symbol=__assert_fail)
 
-add_executable(whitewater whitewater/main.cpp whitewater/huge_pages.cpp)
-target_link_libraries(whitewater PRIVATE planted_bugs whitewater::tools whitewater::warnings)
+# The page that replays a run, and the simulator in it. tools/replay/build.mjs and tools/live/build
+# made them. They are checked in, so this build needs neither npm nor emscripten.
+function(whitewater_embed file function)
+  set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  set(output ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
+  set(script ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
+  add_custom_command(OUTPUT ${output} DEPENDS ${input} ${script}
+    COMMAND ${CMAKE_COMMAND} -DINPUT=${input} -DOUTPUT=${output} -DNAME=tools/${file}
+      -DFUNCTION=${function} -P ${script})
+  target_sources(whitewater_tools PRIVATE ${output})
+endfunction()
+whitewater_embed(replay/page.html replay_template_parts)
+whitewater_embed(live/whitewater.wasm.gz simulator_module_parts)
+
+# The hash that guards a campaign. It covers every source of the program, so it changes whenever
+# runs do.
+set(patterns)
+foreach(folder sim raft kv scenarios tools/whitewater)
+  foreach(ending cpp hpp h bug)
+    list(APPEND patterns ${PROJECT_SOURCE_DIR}/${folder}/*.${ending})
+  endforeach()
+endforeach()
+file(GLOB_RECURSE hashed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${patterns})
+list(JOIN hashed "\n" lines)
+file(CONFIGURE OUTPUT hashed_sources.txt CONTENT "${lines}\n")
+list(TRANSFORM hashed PREPEND ${PROJECT_SOURCE_DIR}/)
+set(list ${CMAKE_CURRENT_BINARY_DIR}/hashed_sources.txt)
+set(output ${CMAKE_CURRENT_BINARY_DIR}/source_hash.cpp)
+set(script ${CMAKE_CURRENT_SOURCE_DIR}/cmake/hash_sources.cmake)
+add_custom_command(OUTPUT ${output} DEPENDS ${hashed} ${list} ${script}
+  COMMAND ${CMAKE_COMMAND} -DLIST=${list} -DOUTPUT=${output} -P ${script}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
+target_sources(whitewater_tools PRIVATE ${output})
+
+add_library(whitewater_main OBJECT whitewater/main.cpp whitewater/huge_pages.cpp)
+target_link_libraries(whitewater_main PRIVATE whitewater::tools whitewater::warnings)
+add_executable(whitewater)
+add_executable(whitewater::whitewater ALIAS whitewater)
+target_link_libraries(whitewater PRIVATE whitewater_main whitewater::planted_bugs whitewater::tools)
+set_target_properties(whitewater PROPERTIES
+  WHITEWATER_LTO ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
 # The program looks for the scenario library in ../share, where it is after an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/whitewater)

@@ -1,12 +1,16 @@
 # The benchmarks: one program with Google Benchmark, built by the release preset. tools/bench runs
 # it.
-find_package(benchmark REQUIRED)
+find_package(benchmark QUIET)
+if(NOT benchmark_FOUND)
+  return()
+endif()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 set(histories ${PROJECT_SOURCE_DIR}/tests/linearizability)
 add_executable(benchmarks EXCLUDE_FROM_ALL ${sources} ../support/project_file.cpp
   ${PROJECT_SOURCE_DIR}/tools/whitewater/huge_pages.cpp ${histories}/long_history.cpp
-  ${histories}/random_history.cpp)
+  ${histories}/random_history.cpp ${histories}/known_logs.cpp ${histories}/generated_logs.cpp)
 target_compile_definitions(benchmarks PRIVATE WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(benchmarks PRIVATE
   whitewater::scenarios whitewater::trace whitewater::warnings benchmark::benchmark_main)
+set_target_properties(benchmarks PROPERTIES WHITEWATER_LTO ON)

@@ -7,6 +7,10 @@ option(WHITEWATER_FUZZ "Link the fuzz targets with libFuzzer (clang++ only)" OFF
 add_custom_target(fuzz_targets)
 add_custom_target(server_fuzz_targets)
 
+add_library(replay_main OBJECT replay.cpp)
+target_compile_options(replay_main PRIVATE -O0)
+target_link_libraries(replay_main PRIVATE whitewater::base whitewater::warnings)
+
 # Adds the program fuzz_NAME or replay_NAME and its test. With libFuzzer, the test tries RUNS
 # inputs, which should take a few seconds.
 function(whitewater_fuzz name)
@@ -33,7 +37,8 @@ function(whitewater_fuzz name)
     add_dependencies(${ARG_GROUP}_targets ${program})
   else()
     set(program replay_${name})
-    add_executable(${program} ${ARG_SOURCES} replay.cpp)
+    add_executable(${program} ${ARG_SOURCES})
+    target_link_libraries(${program} PRIVATE replay_main)
     target_compile_options(${program} PRIVATE -O0)
     add_test(NAME fuzz/${name} COMMAND ${program} ${corpus})
   endif()
@@ -41,16 +46,16 @@ function(whitewater_fuzz name)
   set_tests_properties(fuzz/${name} PROPERTIES LABELS ${ARG_GROUP} TIMEOUT 300)
 endfunction()
 
-whitewater_fuzz(parser RUNS 5000 SOURCES parser.cpp LINKS planted_bugs whitewater::scenarios)
-whitewater_fuzz(runner RUNS 500 SOURCES runner.cpp LINKS planted_bugs whitewater::scenarios)
+whitewater_fuzz(parser RUNS 5000 SOURCES parser.cpp
+  LINKS whitewater::planted_bugs whitewater::scenarios)
+whitewater_fuzz(runner RUNS 500 SOURCES runner.cpp
+  LINKS whitewater::planted_bugs whitewater::scenarios)
 whitewater_fuzz(trace RUNS 10000 SOURCES trace.cpp trace_checksums.cpp LINKS whitewater::tools)
 whitewater_fuzz(codec RUNS 50000 SOURCES codec.cpp watched_server.cpp LINKS whitewater::kv)
 whitewater_fuzz(recovery RUNS 20000 SOURCES recovery.cpp storage_harness.cpp
   LINKS whitewater::raft whitewater::sim)
 
-whitewater_fuzz(history RUNS 10000
-  SOURCES history.cpp ${CMAKE_SOURCE_DIR}/tests/linearizability/random_history.cpp
-  LINKS whitewater::linearizability whitewater::tools)
+whitewater_fuzz(history RUNS 10000 SOURCES history.cpp LINKS random_history whitewater::tools)
 whitewater_fuzz(server_logs RUNS 5000 SOURCES server_logs.cpp LINKS whitewater::tools)
 
 whitewater_fuzz(journal RUNS 2000 SOURCES journal.cpp LINKS whitewater::tools)
@@ -65,4 +70,4 @@ endif()
 # Rewrites the corpora. tests/fuzz/README.md says when that is necessary.
 add_executable(make_corpus EXCLUDE_FROM_ALL make_corpus.cpp storage_harness.cpp)
 target_link_libraries(make_corpus PRIVATE
-  planted_bugs whitewater::scenarios whitewater::trace whitewater::warnings)
+  whitewater::planted_bugs whitewater::scenarios whitewater::trace whitewater::warnings)

@@ -11,10 +11,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Skips test data, installed npm packages, and build results.
+// Skips test data, stored samples, installed npm packages, and build results.
 bool is_left_out(const fs::path& folder) {
     const std::string name = folder.filename().string();
-    return name == "testdata" || name == "node_modules" || name == "build";
+    return name == "testdata" || name == "stored" || name == "node_modules" || name == "build";
 }
 
 bool is_source(const fs::path& path) {

@@ -1,4 +1,4 @@
-# What is installed, and the Debian package of it. tools/package builds the package.
+# What is installed, and the Debian package of it. tools/package builds the package and an archive.
 #
 # Other projects then call find_package(whitewater) and link whitewater::scenarios or another layer.
 # The linearizability checker is useful without the simulator, so it can be installed alone:
@@ -6,60 +6,94 @@
 include(CMakePackageConfigHelpers)
 set(package lib/cmake/whitewater)
 
-# The linearizability checker
-install(TARGETS whitewater_linearizability whitewater_base EXPORT checker
-  ARCHIVE DESTINATION lib COMPONENT linearizability)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/kv/linearizability DESTINATION include/whitewater/kv
-  COMPONENT linearizability FILES_MATCHING PATTERN "*.hpp")
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/sim/base DESTINATION include/whitewater/sim
-  COMPONENT linearizability FILES_MATCHING PATTERN "*.hpp"
-  PATTERN check.hpp EXCLUDE)  # its macro CHECK would clash with those of other projects
-install(EXPORT checker NAMESPACE whitewater:: FILE whitewater-checker.cmake
-  DESTINATION ${package} COMPONENT linearizability)
+# The target whitewater_installed builds everything that is installed.
+add_custom_target(whitewater_installed)
+function(install_targets component export)
+  add_dependencies(whitewater_installed ${ARGN})
+  install(TARGETS ${ARGN} EXPORT ${export}
+    ARCHIVE DESTINATION lib COMPONENT ${component} RUNTIME DESTINATION bin COMPONENT ${component})
+  install(EXPORT ${export} NAMESPACE whitewater:: FILE whitewater-${export}.cmake
+    DESTINATION ${package} COMPONENT ${component})
+endfunction()
+
+install(CODE "set(root [[${PROJECT_SOURCE_DIR}]])" ALL_COMPONENTS)
+install(SCRIPT files.cmake ALL_COMPONENTS)
+function(install_folder component folder pattern destination)
+  cmake_parse_arguments(ARG "" "EXCEPT" "" ${ARGN})
+  install(CODE "install_files(${folder} [[${pattern}]] [[${ARG_EXCEPT}]] ${destination})"
+    COMPONENT ${component})
+endfunction()
+
+# The linearizability checker. The macro of sim/base/check.hpp would clash with other projects'.
+install_targets(linearizability checker whitewater_linearizability whitewater_base)
+install_folder(linearizability kv/linearizability [[\.hpp$]] include/whitewater/kv/linearizability)
+install_folder(linearizability sim/base [[\.hpp$]] include/whitewater/sim/base
+  EXCEPT [[^check\.hpp$]])
+# Programs that were written against a release keep working with all later ones.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY AnyNewerVersion)
 install(FILES whitewater-config.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake
   DESTINATION ${package} COMPONENT linearizability)
 
-# The other layers
-install(TARGETS whitewater_sim whitewater_trace whitewater_raft whitewater_kv whitewater_language
-  whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm whitewater_testing
-  whitewater_budgets EXPORT simulator ARCHIVE DESTINATION lib)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/sim ${PROJECT_SOURCE_DIR}/raft ${PROJECT_SOURCE_DIR}/kv
-  ${PROJECT_SOURCE_DIR}/scenarios DESTINATION include/whitewater
-  FILES_MATCHING PATTERN "*.hpp" PATTERN whitewater.h
-  PATTERN sim/base EXCLUDE PATTERN kv/linearizability EXCLUDE
-  PATTERN scenarios/library EXCLUDE PATTERN scenarios/bugs/weave EXCLUDE)
-install(EXPORT simulator NAMESPACE whitewater:: FILE whitewater-simulator.cmake
-  DESTINATION ${package})
-
-if(CMAKE_INTERPROCEDURAL_OPTIMIZATION AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  install(SCRIPT strip.cmake ALL_COMPONENTS)
+# The other layers and the programs
+install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
+  whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
+  whitewater_testing whitewater_budgets whitewater)
+foreach(folder sim raft kv scenarios)
+  install_folder(simulator ${folder} [[\.hpp$|/whitewater\.h$]] include/whitewater/${folder}
+    EXCEPT [[^(base|linearizability|bugs/weave)/]])
+endforeach()
+if(TARGET whitewater-server)
+  add_dependencies(whitewater_installed whitewater-server)
+  install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)
 endif()
 
-# The header for adapters in C, the program, its scenarios, example adapters, and documentation
-install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include)
-install(TARGETS whitewater DESTINATION bin)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios/library/ DESTINATION share/whitewater/scenarios
-  FILES_MATCHING PATTERN "*.scenario")
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/guests DESTINATION share/whitewater
-  PATTERN __pycache__ EXCLUDE)
-foreach(folder scenarios scenarios/testing tools/whitewater tools/whitewater/server_logs
-    tools/whitewater/explore tools/server kv/linearizability/readers)
-  install(FILES ${PROJECT_SOURCE_DIR}/${folder}/README.md
-    DESTINATION share/whitewater/docs/${folder})
-endforeach()
-install(FILES ${PROJECT_SOURCE_DIR}/tools/whitewater/explore/MACHINES.md
-  DESTINATION share/whitewater/docs/tools/whitewater/explore)
-install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/whitewater)
-install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/whitewater RENAME copyright)
+if(WHITEWATER_LTO)
+  install(SCRIPT strip.cmake COMPONENT linearizability)
+  install(SCRIPT strip.cmake COMPONENT simulator)
+endif()
 
-# Debian wants the man page compressed.
+# What both packages have: the header for adapters, scenarios, example adapters, and the manual
+install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
+install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
+install_folder(data tools/guests [[\.(c|h|go|py|md|scenario)$|Makefile$]] share/whitewater/guests)
+install_folder(data tools/docs [[\.(md|png|webp)$]] share/whitewater/docs)
+install(FILES completion.bash RENAME whitewater
+  DESTINATION share/bash-completion/completions COMPONENT data)
+
+# The README finds the manual and the license where the repository has them. Debian wants the
+# license under another name, and the man page compressed.
+set(doc ${CMAKE_CURRENT_BINARY_DIR}/doc)
+file(MAKE_DIRECTORY ${doc})
+file(CREATE_LINK ../../../whitewater/docs ${doc}/docs SYMBOLIC)
+install(FILES ${doc}/docs DESTINATION share/doc/whitewater/tools COMPONENT data)
+install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/LICENSE
+  DESTINATION share/doc/whitewater COMPONENT data)
+install(FILES ${PROJECT_SOURCE_DIR}/LICENSE RENAME copyright
+  DESTINATION share/doc/whitewater COMPONENT data)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS whitewater.1)
 execute_process(COMMAND gzip -9nc ${CMAKE_CURRENT_SOURCE_DIR}/whitewater.1
-  OUTPUT_FILE ${CMAKE_CURRENT_BINARY_DIR}/whitewater.1.gz COMMAND_ERROR_IS_FATAL ANY)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/whitewater.1.gz DESTINATION share/man/man1)
+  OUTPUT_FILE ${doc}/whitewater.1.gz COMMAND_ERROR_IS_FATAL ANY)
+install(FILES ${doc}/whitewater.1.gz DESTINATION share/man/man1 COMPONENT data)
+
+# The program of the archive: the same objects, linked so that they need only the C library.
+find_library(STATIC_DEFLATE libdeflate.a)
+find_library(STATIC_PROGRAM_OPTIONS libboost_program_options.a)
+if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  add_executable(whitewater_portable EXCLUDE_FROM_ALL fmt_functions.cpp)
+  target_compile_options(whitewater_portable PRIVATE -O2 -fkeep-inline-functions
+    -ffunction-sections)
+  target_link_libraries(whitewater_portable PRIVATE
+    whitewater_main whitewater::planted_bugs whitewater::tools)
+  set_target_properties(whitewater_portable PROPERTIES WHITEWATER_LTO ON)
+  # The linker reads these before the shared libraries, which nothing needs then.
+  target_link_options(whitewater_portable PRIVATE -static-libstdc++ -static-libgcc
+    LINKER:--as-needed,--gc-sections
+    LINKER:--whole-archive,${STATIC_DEFLATE},${STATIC_PROGRAM_OPTIONS},--no-whole-archive)
+  install(PROGRAMS $<TARGET_FILE:whitewater_portable> RENAME whitewater
+    DESTINATION bin COMPONENT portable EXCLUDE_FROM_ALL)
+endif()
 
 # The Debian package
 set(CPACK_GENERATOR DEB)
@@ -82,4 +116,5 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libfmt-dev, libdeflate-dev, nlohmann-json3-dev")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bash-completion, libgtest-dev, librapidcheck-dev")
 include(CPack)

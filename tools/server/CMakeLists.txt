@@ -10,11 +10,6 @@ if(NOT (OpenSSL_FOUND AND Protobuf_FOUND AND Protobuf_PROTOC_EXECUTABLE AND NGHT
   return()
 endif()
 
-# A server spends its time in the kernel. More optimization would only slow down the build.
-set(CMAKE_INTERPROCEDURAL_OPTIMIZATION OFF)
-string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
-add_link_options($<$<CXX_COMPILER_ID:GNU>:-fno-lto>)
-
 set(generated ${PROJECT_BINARY_DIR}/generated)
 set(api ${generated}/tools/server/etcd/api.pb)
 file(MAKE_DIRECTORY ${generated})
@@ -34,11 +29,10 @@ target_link_libraries(whitewater_server
   PRIVATE whitewater::warnings OpenSSL::SSL Threads::Threads ${NGHTTP2} ${YAML_CPP})
 whitewater_unite(whitewater_server)
 
-# It doesn't link `planted_bugs`, so it gets the clean Raft and the clean store.
+# It doesn't link the planted bugs, so it gets the clean Raft and the clean store.
 file(GLOB sources CONFIGURE_DEPENDS commands/*.cpp)
 add_executable(whitewater-server ${sources})
 target_link_libraries(whitewater-server PRIVATE whitewater::server whitewater::warnings)
 whitewater_unite(whitewater-server)
 set_target_properties(whitewater-server PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)
-install(TARGETS whitewater-server DESTINATION bin OPTIONAL)

@@ -1,22 +1,40 @@
 # Planted bugs: the build weaves scenarios/library/bugs/*.bug into a second copy of the sources that
-# they change. A program that links `planted_bugs` gets this copy, because the linker prefers object
-# files to the libraries. Any other program gets the clean sources and no bugs.
-add_executable(weave weave.cpp)
-target_compile_features(weave PRIVATE cxx_std_20)
+# they change. A program that links whitewater::planted_bugs gets this copy, because the linker
+# prefers object files to the libraries. Any other program gets the clean sources and no bugs.
+add_executable(whitewater_weave weave.cpp)
+target_compile_features(whitewater_weave PRIVATE cxx_std_20)
+target_compile_options(whitewater_weave PRIVATE -O0)
+set_target_properties(whitewater_weave PROPERTIES OUTPUT_NAME weave)
 
 include(sources.cmake)
-find_planted_bugs(${PROJECT_SOURCE_DIR} bugs sources)
-list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_BINARY_DIR}/ OUTPUT_VARIABLE woven)
-list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/)
-list(APPEND woven ${CMAKE_CURRENT_BINARY_DIR}/planted_bugs.cpp)
+find_planted_bugs(${PROJECT_SOURCE_DIR} bugs changed)
+list(TRANSFORM changed PREPEND ${CMAKE_CURRENT_BINARY_DIR}/ OUTPUT_VARIABLE woven)
+list(TRANSFORM changed PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE originals)
+add_custom_command(OUTPUT ${woven} ${CMAKE_CURRENT_BINARY_DIR}/planted_bugs.cpp
+  DEPENDS whitewater_weave ${bugs} ${originals}
+  COMMAND whitewater_weave ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR} ${bugs}
+  COMMENT "Planting bugs" VERBATIM)
 
-add_custom_command(OUTPUT ${woven} DEPENDS weave ${bugs} ${sources}
-  COMMAND weave ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR} ${bugs})
-add_library(planted_bugs OBJECT ${woven})
-target_link_libraries(planted_bugs PUBLIC whitewater::kv whitewater::bugs)
-whitewater_unite(planted_bugs)
+# The linker can replace only whole units. So the copy also has the neighbors of these sources.
+set(groups)
+foreach(path ${changed})
+  whitewater_group_of(${path} group)
+  list(APPEND groups ${group})
+endforeach()
+file(GLOB_RECURSE paths RELATIVE ${PROJECT_SOURCE_DIR}
+  ${PROJECT_SOURCE_DIR}/raft/*.cpp ${PROJECT_SOURCE_DIR}/kv/*.cpp)
+set(sources)
+foreach(path ${paths})
+  whitewater_group_of(${path} group)
+  if(path IN_LIST changed)
+    list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/${path})
+  elseif(WHITEWATER_FROM_SCRATCH AND group IN_LIST groups)
+    list(APPEND sources ${PROJECT_SOURCE_DIR}/${path})
+  endif()
+endforeach()
 
-# The linker can replace only whole object files. tools/mutants/run replaces any source of the core.
-file(GLOB core ${PROJECT_SOURCE_DIR}/raft/*.cpp ${PROJECT_SOURCE_DIR}/raft/storage/*.cpp)
-set_source_files_properties(${sources} ${core} ${PROJECT_SOURCE_DIR}/scenarios/bugs/none.cpp
-  DIRECTORY ${PROJECT_SOURCE_DIR} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_library(whitewater_planted_bugs OBJECT ${sources})
+add_library(whitewater::planted_bugs ALIAS whitewater_planted_bugs)
+target_link_libraries(whitewater_planted_bugs PUBLIC whitewater::kv whitewater::bugs)
+whitewater_unite(whitewater_planted_bugs)
+target_sources(whitewater_planted_bugs PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/planted_bugs.cpp)

@@ -1,0 +1,94 @@
+# The test programs, one for each layer. Without optimization, they compile faster. The code that
+# they test is still optimized.
+function(whitewater_test_code target)
+  target_compile_definitions(${target} PRIVATE
+    WHITEWATER_VERSION="${PROJECT_VERSION}" WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_compile_options(${target} PRIVATE -O0)
+  target_link_libraries(${target} PRIVATE
+    ${ARGN} whitewater::base whitewater::warnings rapidcheck GTest::gtest)
+  if(WHITEWATER_FROM_SCRATCH AND NOT target STREQUAL test_support)
+    target_precompile_headers(${target} REUSE_FROM test_support)
+  endif()
+  whitewater_unite(${target})
+endfunction()
+
+add_library(test_support STATIC support/project_file.cpp support/transcript.cpp)
+whitewater_test_code(test_support)
+if(WHITEWATER_FROM_SCRATCH)
+  # None of our own headers: tools/unite must know all of those that a source sees.
+  target_precompile_headers(test_support PRIVATE <algorithm> <filesystem> <map> <set> <string>
+    <variant> <vector> <fmt/format.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
+endif()
+
+# Adds a library of sources that several programs need.
+function(whitewater_test_library name)
+  cmake_parse_arguments(ARG "" "" "SOURCES;LINKS" ${ARGN})
+  add_library(${name} STATIC ${ARG_SOURCES})
+  whitewater_test_code(${name} ${ARG_LINKS} test_support)
+  set(shared_sources ${shared_sources} ${ARG_SOURCES} PARENT_SCOPE)
+endfunction()
+whitewater_test_library(raft_harness LINKS whitewater::raft
+  SOURCES raft/raft_harness.cpp raft/text.cpp raft/safety/random_schedule.cpp)
+whitewater_test_library(world_harness LINKS whitewater::sim SOURCES sim/world_harness.cpp)
+whitewater_test_library(random_history LINKS whitewater::linearizability
+  SOURCES linearizability/random_history.cpp)
+
+# Adds the program LAYER_tests and labels its tests LAYER. It contains every source in FOLDER (by
+# default, the one named LAYER) and below, except those in the folders WITHOUT.
+function(whitewater_test layer)
+  cmake_parse_arguments(ARG "" "FOLDER" "WITHOUT;LINKS" ${ARGN})
+  if(NOT ARG_FOLDER)
+    set(ARG_FOLDER ${layer})
+  endif()
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS
+    RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${ARG_FOLDER}/*.cpp)
+  list(REMOVE_ITEM sources ${shared_sources})
+  foreach(folder ${ARG_WITHOUT})
+    list(FILTER sources EXCLUDE REGEX "^${folder}/")
+  endforeach()
+  add_executable(${layer}_tests ${sources})
+  whitewater_test_code(${layer}_tests ${ARG_LINKS} test_support GTest::gtest_main)
+  gtest_discover_tests(${layer}_tests PROPERTIES LABELS ${layer} DISCOVERY_TIMEOUT 60)
+endfunction()
+
+set(bugs whitewater::planted_bugs)
+whitewater_test(source LINKS whitewater_uniting)
+whitewater_test(unite LINKS whitewater_uniting)
+whitewater_test(base)
+whitewater_test(sim WITHOUT sim/trace LINKS world_harness whitewater::sim whitewater::trace)
+whitewater_test(trace FOLDER sim/trace LINKS whitewater::trace)
+whitewater_test(raft LINKS raft_harness whitewater::raft)
+whitewater_test(bugs LINKS ${bugs} raft_harness)
+whitewater_test(linearizability LINKS random_history whitewater::linearizability)
+whitewater_test(kv LINKS ${bugs} whitewater::kv whitewater::trace)
+whitewater_test(language LINKS whitewater::language)
+whitewater_test(scenarios LINKS ${bugs} whitewater::scenarios)
+whitewater_test(shrink LINKS ${bugs} whitewater::shrink)
+whitewater_test(swarm LINKS ${bugs} whitewater::shrink whitewater::swarm)
+whitewater_test(budgets LINKS whitewater::budgets)
+whitewater_test(testing LINKS ${bugs} whitewater::testing)
+whitewater_test(guest WITHOUT guest/hostile LINKS ${bugs} whitewater::scenarios)
+whitewater_test(tools LINKS ${bugs} whitewater::tools)
+if(TARGET whitewater-server)
+  whitewater_test(server LINKS world_harness whitewater::server)
+endif()
+
+add_library(hostile_adapter MODULE guest/hostile/adapter.cpp)
+target_link_libraries(hostile_adapter PRIVATE whitewater::warnings)
+target_include_directories(hostile_adapter PRIVATE ${PROJECT_SOURCE_DIR})
+target_compile_definitions(tools_tests PRIVATE HOSTILE_ADAPTER="$<TARGET_FILE:hostile_adapter>")
+add_dependencies(tools_tests hostile_adapter)
+
+# The golden fingerprints. These programs are separate because other presets build them, too: all
+# compilers, optimization levels, and sanitizers must agree on the fingerprints. The second has no
+# planted bugs: weaving them in must not change any other run.
+add_library(fingerprint_test OBJECT fingerprint/fingerprint_test.cpp)
+whitewater_test_code(fingerprint_test whitewater::scenarios)
+foreach(program fingerprint fingerprint_clean)
+  add_executable(${program})
+  target_link_libraries(${program} PRIVATE
+    fingerprint_test whitewater::scenarios test_support GTest::gtest_main)
+  add_test(NAME ${program} COMMAND ${program})
+  set_tests_properties(${program} PROPERTIES LABELS fingerprint)
+endforeach()
+target_link_libraries(fingerprint PRIVATE ${bugs})

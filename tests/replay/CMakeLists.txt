@@ -1,0 +1,25 @@
+# The replay page, in a browser. WHITEWATER_SKIP_PAGE=1 skips these tests.
+add_executable(live_states live_states.cpp)
+target_compile_definitions(live_states PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+target_link_libraries(live_states PRIVATE
+  whitewater::planted_bugs whitewater::scenarios whitewater::trace whitewater::warnings)
+target_compile_options(live_states PRIVATE -O1)
+set_target_properties(live_states PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+set(replay ${CMAKE_SOURCE_DIR}/tools/replay)
+set(programs WHITEWATER=$<TARGET_FILE:whitewater> LIVE_STATES=$<TARGET_FILE:live_states>)
+add_test(NAME page/packages COMMAND ${replay}/test/prepare)
+set_tests_properties(page/packages PROPERTIES
+  LABELS page FIXTURES_SETUP page_packages TIMEOUT 300 SKIP_RETURN_CODE 77)
+foreach(part
+    template engine states module content words stage session damaged page panels layout investigate
+    watch watch_panels places pictures membership links)
+  add_test(NAME page/${part} COMMAND ${replay}/test/run ${part})
+  set_tests_properties(page/${part} PROPERTIES
+    LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 SKIP_RETURN_CODE 77
+    ENVIRONMENT "${programs};PAGE_OUT=${CMAKE_BINARY_DIR}/page")
+endforeach()
+# At most two browsers run at once, or they would be too slow for the timeouts in these tests.
+set_tests_properties(page/damaged page/page page/panels page/layout page/pictures PROPERTIES
+  RESOURCE_LOCK browser TIMEOUT 1500)
+set_tests_properties(page/investigate page/watch page/watch_panels page/places page/links
+  PROPERTIES RESOURCE_LOCK other_browser TIMEOUT 1500)

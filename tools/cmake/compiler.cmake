@@ -1,0 +1,31 @@
+# The compiler's warnings and its cache. A project that includes Whitewater chooses its own.
+add_library(whitewater_warnings INTERFACE)
+add_library(whitewater::warnings ALIAS whitewater_warnings)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  return()
+endif()
+
+set(WHITEWATER_WARNINGS_AS_ERRORS OFF CACHE STRING
+  "Treat warnings as errors: ON, OFF, or TESTED (only with the toolchains that our CI uses)")
+set(toolchain "${CMAKE_SYSTEM_PROCESSOR} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
+if(WHITEWATER_WARNINGS_AS_ERRORS STREQUAL TESTED
+    AND NOT "${toolchain} fmt ${fmt_VERSION}" MATCHES "^x86_64 (GNU 12\\.2|Clang 14)\\..* fmt 9\\.")
+  set(WHITEWATER_WARNINGS_AS_ERRORS OFF)
+endif()
+
+# tools/unite relies on the warning about missing declarations. The four warnings that are off
+# depend on what GCC inlines, and misfire in the standard library.
+target_compile_options(whitewater_warnings INTERFACE
+  -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wswitch-enum
+  $<$<CXX_COMPILER_ID:GNU>:-Wmissing-declarations
+    -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-maybe-uninitialized>
+  $<$<BOOL:${WHITEWATER_WARNINGS_AS_ERRORS}>:-Werror>)
+
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+
+# A build folder keeps its first choice, because another launcher would compile everything again.
+if(NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+  find_program(ccache ccache NO_CACHE)
+  string(REGEX REPLACE ".*NOTFOUND" "" ccache "${ccache}")
+  set(CMAKE_CXX_COMPILER_LAUNCHER "${ccache}" CACHE STRING "The program that runs the compiler")
+endif()

@@ -1,0 +1,23 @@
+# Completes the commands and options of whitewater, and the names of its scenarios. It asks the
+# program, so it is never out of date.
+# shellcheck shell=bash
+
+_whitewater() {
+    local program=${1/#\~/$HOME} before=${COMP_LINE:0:COMP_POINT} words
+    local word=${before##*[[:space:]]}
+    if ((COMP_CWORD == 1)); then
+        words="$("$program" --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p') --help --version"
+    elif [[ $word == -* ]]; then
+        words=$("$program" "${COMP_WORDS[1]}" --help 2> /dev/null |
+            sed -n 's/^  \(-. \[ \)\?\(--[a-z0-9-]\+\).*/\2/p')
+    elif [[ $word == @* ]]; then
+        words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all"
+    else
+        return # bash completes the names of files
+    fi
+    mapfile -t COMPREPLY < <(compgen -W "$words" -- "$word" | sort -u)
+    # Bash replaces only $2, which may be the end of the word.
+    COMPREPLY=("${COMPREPLY[@]#"${word%"$2"}"}")
+}
+
+complete -o default -F _whitewater whitewater

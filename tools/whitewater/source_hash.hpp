@@ -1,0 +1,12 @@
+// Tells apart two programs of one version whose runs may differ.
+#pragma once
+
+#include <string_view>
+
+namespace whitewater::tools {
+
+// Returns a hash of all sources that can change a run or its verdict. It doesn't depend on the
+// compiler or the machine. The build generates the definition (tools/cmake/hash_sources.cmake).
+std::string_view hash_of_sources();
+
+}  // namespace whitewater::tools
