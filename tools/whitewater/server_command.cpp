@@ -20,8 +20,8 @@ int server_command(const Words& words) {
     arguments.push_back(nullptr);
     execv(arguments.front(), arguments.data());
     return report_errors({about(
-        all.front(), fmt::format("cannot start this program, which '{}' needs: {}; build it with "
-                                 "tools/cluster",
+        all.front(), fmt::format("cannot start this program, which '{}' needs: {}; install the "
+                                 "Debian package, or build it with tools/cluster",
                                  words.front(), std::strerror(errno)))});
 }
 

@@ -1,6 +1,7 @@
 # Builds the adapter for libraft. It needs Debian's libraft-dev, or the library's own `make install`.
-HEADER = ../../../raft/guest# the folder of whitewater.h
+# The folder of whitewater.h, in the repository and in a package.
+HEADER = ../../../raft/guest ../../../../include
 OUT = .
 
 $(OUT)/libraft_adapter.so: libraft_adapter.c messages.h server_memory.h
-	$(CC) -O2 -Wall -shared -fPIC -o $@ $< -I$(HEADER) -lraft
+	$(CC) -O2 -Wall -shared -fPIC -o $@ $< $(addprefix -I,$(HEADER)) -lraft
