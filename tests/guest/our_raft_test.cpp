@@ -89,7 +89,7 @@ TEST_P(OurRaft, GetsTheSameVerdictBehindTheHeader) {
     // The adapter saves no chunks.
     if (GetParam().starts_with("snapshots/a_transfer_resumes") || elsewhere.contains(GetParam()) ||
         GetParam() == looks_correct || !scenario.value().setup.logs.empty())
-        GTEST_SKIP();
+        GTEST_SKIP() << "this scenario needs a part of our Raft that the adapter replaces";
     if (scenario.value().setup.must) {
         EXPECT_GT(first_seed(scenario.value()), 0U);
         return;
