@@ -185,6 +185,34 @@ TEST(Merge, ReportsLikeOneCampaign) {
     expect_result(result_of(merge_command, {shards[0], whole}), 2, "another number of shards");
 }
 
+void replace_in_file(const std::string& file, std::string_view part, std::string_view other) {
+    std::string text = contents(file);
+    ASSERT_NE(text.find(part), std::string::npos) << text;
+    write_bytes(file, as_bytes(text.replace(text.find(part), part.size(), other)));
+}
+
+TEST(Merge, RefusesAShardOfAProgramWithOtherSources) {
+    const Words shards = {new_folder("1"), new_folder("2")};
+    explore({"--swarm", "--seeds", "1..2", "--shard", "1/2", "--out", shards[0]});
+    explore({"--swarm", "--seeds", "1..2", "--shard", "2/2", "--out", shards[1]});
+    expect_result(result_of(merge_command, shards), 0, "passed");
+    replace_in_file(shards[1] + "/campaign.json", hash_of_sources(), "0123456789ab");
+    expect_result(result_of(merge_command, shards), 2, "another version of Whitewater");
+    expect_result(explore({"--resume", shards[1]}), 2, "with the sources 0123456789ab");
+}
+
+TEST(Folders, OfAnotherFormatAreRefusedAsSuch) {
+    const std::string failure = found_failure();
+    const std::string campaign = fs::path(failure).parent_path().parent_path();
+    for (const std::string& file : {failure + "/verdict.json", campaign + "/campaign.json"})
+        replace_in_file(file, "\"format\":1", "\"format\":2");
+    const std::string refusal = "is in version 2 of the format";
+    expect_result(result_of(replay_command, {failure}), 2, refusal);
+    expect_result(result_of(shrink_command, {failure}), 2, refusal);
+    expect_result(result_of(merge_command, {campaign}), 2, refusal);
+    expect_result(explore({"--resume", campaign}), 2, refusal);
+}
+
 TEST(Merge, DoesNotPassIfRunsAreMissing) {
     const std::string out = new_folder();
     ASSERT_EQ(explore({"--swarm", "--seeds", "1..9", "--shard", "2/3", "--out", out}).code, 0);

@@ -1,4 +1,6 @@
 // whitewater merge: reports on the shards of a campaign as if one machine had run them all.
+#include <fmt/ranges.h>
+
 #include "tools/whitewater/explore/summary.hpp"
 #include "tools/whitewater/files.hpp"
 #include "tools/whitewater/output/print.hpp"
@@ -22,7 +24,7 @@ class Merge {
         if (!read) return read.errors();
         const Plan& plan = read.value();
         if (const std::string other = difference(plan_, plan); !other.empty())
-            return {about(path, fmt::format("this campaign has {} than the first one", other))};
+            return {about(path, fmt::format("unlike the first one, this campaign has {}", other))};
         const auto [same, is_new] = folders_.emplace(plan.shard.number, path);
         if (!is_new)
             return {about(path, fmt::format("this is the same shard as {}", same->second))};

@@ -21,6 +21,11 @@ std::uint64_t planned_failures(const Plan& plan) {
     return plan.has_planned_failure && plan.shard.number == 1 ? 1 : 0;
 }
 
+// Returns "0.2.0 with the sources 5c1e07a2b9f4".
+std::string maker_of(const Plan& plan) {
+    return plan.sources.empty() ? plan.version : plan.version + " with the sources " + plan.sources;
+}
+
 }  // namespace
 
 Result<Shard> parse_shard(const std::string& text) {
@@ -56,7 +61,8 @@ std::string Plan::name_of_scenario(const RunId& run) const {
 }
 
 std::string difference(const Plan& a, const Plan& b) {
-    if (a.version != b.version) return "another version of Whitewater";
+    if (a.version != b.version || a.sources != b.sources)
+        return fmt::format("another version of Whitewater ({}, not {})", maker_of(b), maker_of(a));
     if (a.raft != b.raft) return "another Raft";
     if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
     if (a.seeds != b.seeds) return "other seeds";

@@ -8,6 +8,7 @@
 
 #include "tools/whitewater/run/seeds.hpp"
 #include "tools/whitewater/simulation_options.hpp"
+#include "tools/whitewater/source_hash.hpp"
 
 namespace whitewater::tools {
 
@@ -39,7 +40,8 @@ struct RunId {
 // are done can always be described by their number.
 struct Plan {
     std::string version = WHITEWATER_VERSION;
-    std::string raft;  // its title and hash; empty: ours
+    std::string sources{hash_of_sources()};  // empty in a plan of version 0.1.0
+    std::string raft;                        // its title and hash; empty: ours
     std::vector<ScenarioText> scenarios;
     VerdictOptions options;
     bool is_swarm = false;

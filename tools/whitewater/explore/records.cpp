@@ -35,7 +35,9 @@ scenarios::Costs costs_in(const Json& json) {
 
 std::string to_json(const Plan& plan) {
     Json json;
+    json["format"] = folder_format_version;
     json["version"] = plan.version;
+    json["sources"] = plan.sources;
     json["raft"] = plan.raft;
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -53,6 +55,7 @@ Result<Plan> parse_plan(std::string_view text, const Place& place) {
     Plan plan;
     auto errors = read_json(text, place, [&plan](const Json& json) {
         json.at("version").get_to(plan.version);
+        plan.sources = json.value("sources", "");
         json.at("raft").get_to(plan.raft);
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);

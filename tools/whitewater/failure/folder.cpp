@@ -32,6 +32,7 @@ Scenario as_saved(const std::string& text, const std::string& file) {
 std::string verdict_text(const Scenario& scenario, const RunResult& result,
                          const SimulationOptions& options) {
     Json json = Json::parse(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
+    json["format"] = folder_format_version;
     json["options"] = json_of(without_setup(options));
     return json_line(json);
 }
@@ -102,7 +103,7 @@ std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
     std::optional<Shrunk> shrunk = shrinker.shrink(scenario);
     if (!shrunk || options.is_interrupted()) return std::nullopt;
 
-    const std::string text = to_text(*shrunk);
+    const std::string text = scenarios::to_text(*shrunk);
     const Scenario saved = as_saved(text, file(failure_files::shrunk));
     const RunResult result = result_alone(saved, options);
     if (was_interrupted(result)) return std::nullopt;

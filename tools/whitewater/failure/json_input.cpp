@@ -17,7 +17,14 @@ std::vector<Diagnostic> read_json(std::string_view text, Place place,
         return true;
     };
     try {
-        read(Json::parse(text, limit_depth));
+        const Json json = Json::parse(text, limit_depth);
+        if (json.contains("format") && count_in(json["format"]) != folder_format_version)
+            return {{place,
+                     fmt::format("this file is in version {} of the format, but this Whitewater "
+                                 "reads only version {}; use the one that wrote it",
+                                 count_in(json["format"]), folder_format_version),
+                     ""}};
+        read(json);
         return {};
     } catch (const Json::parse_error& error) {
         const std::string_view before = text.substr(0, error.byte - 1);

@@ -13,11 +13,14 @@ namespace whitewater::tools {
 
 using Json = nlohmann::ordered_json;
 
+// The version of the files in the folders of campaigns and failures. Their field "format" names it.
+inline constexpr std::uint64_t folder_format_version = 1;
+
 // Returns the JSON as one line, with its line break.
 std::string json_line(const Json& json);
 
 // Parses the text, which begins at `place`, and passes it to `read`. Returns an error if it isn't
-// JSON, or if `read` throws.
+// JSON, if it names an unknown version of the format, or if `read` throws.
 std::vector<Diagnostic> read_json(std::string_view text, Place place,
                                   const std::function<void(const Json&)>& read);
 
