@@ -41,6 +41,7 @@ constexpr std::array<Profile, 3> profiles = {{
 
 std::vector<std::string_view> profile_names() {
     std::vector<std::string_view> names;
+    names.reserve(profiles.size());
     for (const Profile& profile : profiles) names.push_back(profile.name);
     return names;
 }
