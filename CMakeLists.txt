@@ -68,7 +68,9 @@ whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
 whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
 whitewater_layer(testing FOLDER scenarios/testing
   LINKS whitewater::shrink whitewater::swarm whitewater::trace)
-target_include_directories(whitewater_testing PUBLIC $<INSTALL_INTERFACE:include>)  # whitewater.h
+configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
+target_include_directories(whitewater_testing INTERFACE
+  $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)
 target_compile_definitions(whitewater_testing PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 
 find_package(Boost CONFIG ${required} QUIET COMPONENTS program_options)
