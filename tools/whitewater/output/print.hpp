@@ -33,15 +33,25 @@ decltype(auto) escaped(const T& argument) {
         return argument;
 }
 
+// Returns a format for arguments of other types. fmt 9 has no get(), and fmt 12 deprecates the
+// conversion.
+template <class Format>
+auto unchecked(const Format& format) {
+    if constexpr (requires { format.get(); })
+        return fmt::runtime(format.get());
+    else
+        return fmt::runtime(format);
+}
+
 // Print a formatted message to standard output or standard error, wrapped like print_wrapped().
 // Newlines in the arguments are escaped, too, so that no name can look like another message.
 template <class... Args>
 void print_out(fmt::format_string<const Args&...> format, const Args&... args) {
-    print_wrapped(fmt::format(fmt::runtime(format), escaped(args)...));
+    print_wrapped(fmt::format(unchecked(format), escaped(args)...));
 }
 template <class... Args>
 void print_err(fmt::format_string<const Args&...> format, const Args&... args) {
-    print_err_wrapped(fmt::format(fmt::runtime(format), escaped(args)...));
+    print_err_wrapped(fmt::format(unchecked(format), escaped(args)...));
 }
 
 // Prints complete lines of JSON to standard output. The escapes keep them valid.

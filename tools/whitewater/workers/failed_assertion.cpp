@@ -2,10 +2,16 @@
 //
 // This function takes precedence over that of the C library, for our own code as well as for
 // libraries that are loaded later. So the main process can name the assertion.
+#include <cassert>
 #include <cstdio>
 #include <cstdlib>
 
 #include "sim/base/activity.hpp"
+
+#ifdef NDEBUG  // then <cassert> doesn't declare it
+// NOLINTNEXTLINE(bugprone-reserved-identifier)
+extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
+#endif
 
 extern "C" void __assert_fail(  // NOLINT(bugprone-reserved-identifier)
     const char* expression, const char* file, unsigned line, const char* function) noexcept {
