@@ -107,7 +107,7 @@ bool read_declaration(const Tokens& tokens, Declaration& found) {
     }
     const std::size_t name = follower == "operator" ? end : end - 1;
     if (name == 0 || name >= tokens.size() || !is_identifier(tokens[name]) ||
-        tokens[name - 1] == "::")
+        tokens[name - 1] == "::" || tokens[name - 1] == "~")
         return false;
     found.name = tokens[name];
     if (const std::size_t open = index_of({"("});
