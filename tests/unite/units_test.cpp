@@ -49,7 +49,8 @@ TEST(Units, SeparateAFunctionThatIsPassedFromItsOverloads) {
 TEST(Units, SeparateAPrivateFunctionFromATemplateInANeighborsHeader) {
     EXPECT_EQ(units_of({{"a.cpp", "#include \"outer.hpp\"\n"},
                         {"outer.hpp", "#include \"print.hpp\"\n"},
-                        {"print.hpp", "template <class T> auto escaped(const T& x) { return x; }"},
+                        {"print.hpp",
+                         "template <class T> decltype(auto) escaped(const T& x) { return x; }"},
                         {"b.cpp",
                          "namespace { std::string escaped(std::string_view); }"
                          "auto b(std::string s) { return escaped(s); }"}}),
@@ -76,6 +77,30 @@ TEST(Units, FollowCallsThroughAliasesAndTheGlobalScope) {
             << caller;
 }
 
+TEST(Units, FollowCallsInHeadersAndMacros) {
+    for (const char* header : {"inline int g() { return f(1); }", "#define G() \\\n  1 + f(1)\n",
+                               "template <class T> int g(T t) { return f(t); }"})
+        for (const char* neighbor : {"#include \"a.hpp\"\n", "static int f(int);"})
+            EXPECT_NE(units_of({{"a.cpp", neighbor},
+                                {"a.hpp", "int f(int);"},
+                                {"b.cpp", "#include \"b.hpp\"\n"},
+                                {"b.hpp", header}})
+                          .find('|'),
+                      std::string::npos)
+                << header << neighbor;
+}
+
+TEST(Units, KeepASourceWithAMacroAlone) {
+    EXPECT_EQ(units_of({{"a.cpp", ""}, {"b.cpp", "#define NDEBUG\n#include <cassert>\n"}}),
+              "a.cpp | b.cpp");
+}
+
+TEST(Units, KnowTheNamespaceOfAQualifiedDefinition) {
+    EXPECT_EQ(units_of({{"a.cpp", "namespace x::y { namespace { int limit = 2; } }"},
+                        {"b.cpp", "int x::y::b() { return limit; }"}}),
+              "b.cpp a.cpp");
+}
+
 TEST(Units, JoinAnOverloadThatTheCallerCannotReach) {
     const auto units_with = [](const std::string& header) {
         return units_of({{"a.cpp", "#include \"a.hpp\"\n"},
@@ -85,6 +110,9 @@ TEST(Units, JoinAnOverloadThatTheCallerCannotReach) {
     EXPECT_EQ(units_with("struct Time {}; int f(Time);"), "a.cpp b.cpp");
     EXPECT_EQ(units_with("int f(int, int); int g();"), "a.cpp b.cpp");
     EXPECT_EQ(units_with("struct A { int f(int); }; // int f(int);"), "a.cpp b.cpp");
+    EXPECT_EQ(units_with("struct Time { explicit Time(int); }; int f(Time);"), "a.cpp b.cpp");
+    EXPECT_EQ(units_with("struct Time { Time(int); }; int f(Time);"), "a.cpp | b.cpp");
+    EXPECT_EQ(units_with("template <class T> requires(sizeof(T) < 4) int f(T);"), "a.cpp | b.cpp");
     EXPECT_EQ(units_with("using Time = int; int f(Time);"), "a.cpp | b.cpp");
     EXPECT_EQ(units_with("struct Time {}; int f(int, Time = {});"), "a.cpp | b.cpp");
     EXPECT_EQ(units_with("template <class... T> int f(int, T... rest);"), "a.cpp | b.cpp");
@@ -105,7 +133,7 @@ TEST(Units, PutASourceBeforeThePrivateNamesThatCouldHideItsOwn) {
          {"namespace { using Size = char; }", "struct Size {};", "constexpr int limit = 2;",
           "namespace z {}", "enum { other, limit };", "const int other = 1, limit = 2;",
           "int f(int);", "extern int f(int);", "static void close(int);", "using z::f;",
-          "using namespace z;", "\n#define limit 2\n"})
+          "using std::f;", "using namespace std;", "using namespace z;", "\n#define limit 2\n"})
         EXPECT_NE(units_with(neighbor), "a.cpp b.cpp") << neighbor;
 }
 

@@ -31,16 +31,17 @@ class Exposure {
     std::string captured_by_headers() const {
         for (const auto& [path, header] : neighbor_.headers) {
             if (user_.headers.contains(path)) continue;
-            for (const Declaration& other : header->declarations)
+            for (const Declaration& other : header->declared.all)
                 if (const std::string name = captured_by(other); !name.empty())
                     return "'" + name + "' of " + path;
         }
         return "";
     }
 
-    std::string captured_by_source() const {
-        for (const Declaration& other : neighbor_.source->declarations) {
-            if (other.kind == Kind::function && is_from_a_header(other)) continue;
+    // `is_visible` says which of the neighbor's own declarations count.
+    std::string captured_by_source(const Filter& is_visible) const {
+        for (const Declaration& other : neighbor_.source->declared.all) {
+            if (!is_visible(other) || is_from_a_header(other)) continue;
             if (const std::string name = captured_by(other); !name.empty()) return "'" + name + "'";
         }
         return "";
@@ -50,10 +51,11 @@ class Exposure {
     // Returns true if a function only defines what a header declares. -Wmissing-declarations
     // catches an overload that differs in nothing but the types of its parameters.
     bool is_from_a_header(const Declaration& function) const {
-        return !function.is_private && declares(neighbor_, function.name, [&](auto& it) {
-            return it.is_in_header && it.scope == function.scope &&
-                   it.arguments.most == function.arguments.most;
-        });
+        return function.kind == Kind::function && !function.is_private &&
+               declares(neighbor_, function.name, [&](auto& it) {
+                   return it.is_in_header && it.scope == function.scope &&
+                          it.arguments.most == function.arguments.most;
+               });
     }
 
     std::string captured_by(const Declaration& other) const {
@@ -86,10 +88,16 @@ class Exposure {
     bool may_call(const Declaration& function) const {
         const std::string& scope = function.scope;
         const std::string innermost = scope.substr(scope.rfind(':', scope.size() - 3) + 1);
+        // A header that both include meets the neighbor's other headers in any build.
+        const auto fits = [&](const auto& each) {
+            const Call& call = each.second;
+            return call.arguments.least <= function.arguments.most &&
+                   call.arguments.most >= function.arguments.least &&
+                   !(function.is_in_header && neighbor_.headers.contains(call.header));
+        };
         const auto has_call = [&](const std::string& name) {
-            const auto call = uses_.calls.find(name);
-            return call != uses_.calls.end() && call->second.least <= function.arguments.most &&
-                   call->second.most >= function.arguments.least;
+            const auto range = user_.calls.equal_range(name);
+            return std::any_of(range.first, range.second, fits);
         };
         return (has_call(function.name) || has_call(innermost + function.name)) &&
                !needs_unknown_type(function);
@@ -103,9 +111,12 @@ class Exposure {
 
     // Returns true if the user can't have the arguments of a function.
     bool needs_unknown_type(const Declaration& function) const {
-        const auto is_class = [](const Declaration& it) { return it.kind == Kind::type; };
+        const auto is_class = [](const Declaration& it) {
+            return it.kind == Kind::type && !it.converts;
+        };
         const auto is_class_or_alias_of_one = [&](const Declaration& it) {
-            return is_class(it) || (it.kind == Kind::alias && names_unknown(it, is_class));
+            return is_class(it) ||
+                   (it.kind == Kind::alias && !it.converts && names_unknown(it, is_class));
         };
         return names_unknown(function, is_class_or_alias_of_one);
     }
@@ -132,14 +143,22 @@ class Exposure {
         const auto is_rival = [&](const Declaration& it) {
             return it.kind == Kind::import ? !is_same_import(it) : !is_imported(it);
         };
-        return (declares(user_, name, is_imported) || declares(neighbor_, name, is_imported)) &&
+        // A namespace of a library may have any name, but we use no literal as a name.
+        const bool is_foreign = !origin.ends_with("literals::") && !is_ours(origin);
+        return (is_foreign || declares(user_, name, is_imported) ||
+                declares(neighbor_, name, is_imported)) &&
                declares(user_, name, is_rival) && !declares(user_, name, is_same_import) &&
                !declares(user_, "", is_same_import);
     }
 
+    bool is_ours(std::string scope) const {
+        scope.resize(scope.size() - 2);
+        return declares(neighbor_, scope, [](auto& it) { return it.kind == Kind::other; });
+    }
+
     bool is_inside(const std::string& scope) const {
         return scope.empty() ||
-               std::any_of(uses_.scopes.begin(), uses_.scopes.end(),
+               std::any_of(uses_.declared.scopes.begin(), uses_.declared.scopes.end(),
                            [&](const std::string& own) { return own.starts_with(scope); });
     }
 
@@ -151,11 +170,18 @@ class Exposure {
 }  // namespace
 
 std::string captured_name(const Compilation& earlier, const Compilation& later) {
+    if (earlier.source->has_directive || later.source->has_directive) return "a directive";
     const Exposure of_later(later, earlier);
-    std::string name = of_later.captured_by_source();
-    if (name.empty()) name = of_later.captured_by_headers();
-    if (name.empty()) name = Exposure(earlier, later).captured_by_headers();
-    return name;
+    const Exposure of_earlier(earlier, later);
+    // A template also finds later functions, in the namespaces of its arguments.
+    const auto is_found_later = [](auto& it) {
+        return it.kind == Kind::function && !it.is_unnamed;
+    };
+    for (const std::string& name :
+         {of_later.captured_by_source([](auto&) { return true; }), of_later.captured_by_headers(),
+          of_earlier.captured_by_source(is_found_later), of_earlier.captured_by_headers()})
+        if (!name.empty()) return name;
+    return "";
 }
 
 }  // namespace whitewater::source

@@ -1,57 +1,34 @@
-// Splits code into tokens, and these into the statements of its namespaces.
+// Splits the namespaces of a file into statements, and reads the name in each.
 #include "tools/unite/declarations.hpp"
 
 #include <algorithm>
-
-#include "tools/unite/code.hpp"
 
 namespace whitewater::source {
 
 namespace {
 
 using Kind = Declaration::Kind;
-using Tokens = std::vector<std::string_view>;
 
-bool is_identifier(std::string_view token) {
-    return !token.empty() && is_word_char(token[0]);
+bool takes_parentheses(std::string_view word) {
+    return word == "decltype" || word == "requires" || word == "alignas" || word == "__attribute__";
 }
 
-// Returns the words and the signs of `code`. Only "::" and "->" are signs of two characters.
-Tokens tokens_of(std::string_view code) {
-    Tokens tokens;
-    for (std::size_t at = 0; (at = code.find_first_not_of(" \t\r\n", at)) < code.size();) {
-        std::size_t size = code.substr(at, 2) == "::" || code.substr(at, 2) == "->" ? 2 : 1;
-        while (is_identifier(code.substr(at)) && is_identifier(code.substr(at + size))) ++size;
-        tokens.push_back(code.substr(at, size));
-        at += size;
-    }
-    return tokens;
-}
-
-// Returns the index after the bracket that closes the one at `at`.
-std::size_t after_brackets(const Tokens& tokens, std::size_t at, std::string_view close) {
-    const std::string_view open = tokens[at];
-    for (int depth = 0; at < tokens.size(); ++at) {
-        if (tokens[at] == open) ++depth;
-        if (tokens[at] == close && --depth == 0) return at + 1;
-    }
-    return at;
-}
-
-// Returns a statement without its attributes and without what is in angle brackets before the
-// declared name.
+// Returns a statement without its attributes, and without the brackets before the declared name.
 Tokens plain_form(const Tokens& statement) {
     Tokens plain;
     bool is_before_name = true;
     for (std::size_t at = 0; at < statement.size();) {
         const std::string_view token = statement[at];
-        if (token == "(" || token == "=" || token == "operator") is_before_name = false;
         if (token == "[")
             at = after_brackets(statement, at, "]");
+        else if (token == "(" && at > 0 && takes_parentheses(statement[at - 1]))
+            at = after_brackets(statement, at, ")");
         else if (token == "<" && is_before_name)
             at = after_brackets(statement, at, ">");
         else if (++at; token != "template")
             plain.push_back(token);
+        if (!plain.empty() && (plain.back() == "(" || plain.back() == "=" || token == "operator"))
+            is_before_name = false;
     }
     return plain;
 }
@@ -69,22 +46,30 @@ std::vector<std::string> required_words(const Tokens& tokens, std::size_t open) 
     return words;
 }
 
-// Counts the arguments or parameters in the list at `open`.
-Arity arity_at(const Tokens& tokens, std::size_t open) {
-    const std::size_t close = after_brackets(tokens, open, ")") - 1;
-    if (close == open + 1) return {0, 0};
-    Arity arity{1, 1};
-    bool is_certain = true;
-    for (std::size_t at = open + 1; at < close; ++at) {
-        const std::string_view token = tokens[at];
-        if (token == "(") at = after_brackets(tokens, at, ")") - 1;
-        if (token == "{") at = after_brackets(tokens, at, "}") - 1;
-        if (token == "." && tokens[at + 1] == ".") return {};  // a pack
-        if (token == "<" || token == "[" || token == "=") is_certain = false;
-        if (token == ",") ++arity.most;
+// Counts the parameters in the list at `open`. Before a default, each "<" is a bracket.
+Arity parameters_at(const Tokens& tokens, std::size_t open) {
+    Tokens list;
+    bool has_default = false;
+    for (std::size_t at = open; at < tokens.size(); ++at) {
+        has_default |= tokens[at] == "=";
+        if (tokens[at] == "<" && !has_default)
+            at = after_brackets(tokens, at, ">") - 1;
+        else
+            list.push_back(tokens[at]);
     }
-    arity.least = is_certain ? arity.most : 0;
-    return arity;
+    return arity_at(list, 0);
+}
+
+// Returns true if the body of the class `name` has a constructor that may convert another type.
+bool has_conversion(const Tokens& body, std::string_view name) {
+    for (std::size_t at = 1; at + 3 < body.size(); ++at) {
+        if (body[at] == "using" && body[at + 1] == body[at + 3]) return true;  // inherits some
+        if (body[at] != name || body[at + 1] != "(" || body[at - 1] == "explicit") continue;
+        const Arity arity = arity_at(body, at + 1);
+        const bool is_copy = body[at + (body[at + 2] == "const" ? 3 : 2)] == name;
+        if (arity.least <= 1 && arity.most >= 1 && !is_copy) return true;
+    }
+    return false;
 }
 
 // Fills in what a statement in plain form declares. Returns false if it declares no new name, as
@@ -114,11 +99,12 @@ bool read_declaration(const Tokens& tokens, Declaration& found) {
         open < tokens.size() && (follower == "(" || follower == "operator")) {
         found.kind = Kind::function;
         found.required = required_words(tokens, open);
-        if (follower == "(") found.arguments = arity_at(tokens, open);
+        if (follower == "(") found.arguments = parameters_at(tokens, open);
     } else if (tokens[0] == "using") {
         found.kind = Kind::alias;
         found.required.assign(tokens.begin() + static_cast<std::ptrdiff_t>(end), tokens.end());
         std::erase(found.required, found.name);  // "using Kind = sim::Kind;"
+        found.converts = index_of({"variant", "optional", "function"}) < tokens.size();
     } else {
         found.kind = index_of({"struct", "class", "enum"}) == 0 ? Kind::type : Kind::other;
     }
@@ -128,7 +114,7 @@ bool read_declaration(const Tokens& tokens, Declaration& found) {
 
 class NamespaceReader {
   public:
-    explicit NamespaceReader(Names& names) : names_(names) {}
+    explicit NamespaceReader(Declared& declared) : declared_(declared) {}
 
     void read(const Tokens& tokens) {
         for (std::size_t at = 0; at < tokens.size(); ++at) {
@@ -138,12 +124,12 @@ class NamespaceReader {
             } else if (token == "{") {
                 const std::size_t close = after_brackets(tokens, at, "}") - 1;
                 if (count("enum") > count("class")) add_listed(tokens, at, close);
+                if (count("(") == count(")")) end_statement({&tokens[at], &tokens[close]});
                 at = close;
-                if (count("(") == count(")")) end_statement();
             } else if (token == "}" && open_.size() > 1) {
                 open_.pop_back();
             } else if (token == ";") {
-                end_statement();
+                end_statement({});
             } else {
                 statement_.push_back(token);
             }
@@ -159,11 +145,12 @@ class NamespaceReader {
         Declaration inner = open_.back();
         for (const std::string_view word : statement_) {
             if (word == "namespace" || word == "::") continue;
-            names_.declarations.push_back({Kind::other, std::string(word), inner.scope});
+            declared_.all.push_back({Kind::other, std::string(word), inner.scope});
             inner.scope.append(word).append("::");
         }
-        inner.is_private |= statement_.size() == 1;
-        names_.scopes.insert(inner.scope);
+        inner.is_unnamed |= statement_.size() == 1;
+        inner.is_private = inner.is_unnamed;
+        declared_.scopes.insert(inner.scope);
         open_.push_back(inner);
         statement_.clear();
     }
@@ -176,74 +163,41 @@ class NamespaceReader {
             Declaration listed = open_.back();
             listed.kind = Kind::other;
             listed.name = tokens[at + 1];
-            names_.declarations.push_back(listed);
+            declared_.all.push_back(listed);
         }
     }
 
-    void end_statement() {
+    // Notes that the body of "int kv::f() {...}" is inside the namespace kv.
+    void add_qualifiers(const Tokens& plain) {
+        std::string qualifiers;
+        auto at = std::find(plain.begin(), plain.end(), "(");
+        for (; at - plain.begin() >= 3 && at[-2] == "::"; at -= 2)
+            qualifiers.insert(0, std::string(at[-3]) + "::");
+        declared_.scopes.insert(open_.back().scope + qualifiers);
+    }
+
+    void end_statement(const Tokens& body) {
         Declaration found = open_.back();
-        if (const Tokens plain = plain_form(statement_); read_declaration(plain, found)) {
+        const Tokens plain = plain_form(statement_);
+        add_qualifiers(plain);
+        if (read_declaration(plain, found)) {
+            if (found.kind == Kind::type) found.converts = has_conversion(body, found.name);
             if (found.kind == Kind::other) add_listed(plain, 0, plain.size());
             found.is_private |= statement_[0] == "template";
-            names_.declarations.push_back(found);
+            declared_.all.push_back(found);
         }
         statement_.clear();
     }
 
-    Names& names_;
+    Declared& declared_;
     std::vector<Declaration> open_{1};  // for each open namespace, what its declarations share
     Tokens statement_;
 };
 
-void read_uses(const Tokens& tokens, Names& names) {
-    names.calls["operator"] = {};
-    std::set<std::string_view> no_scopes = {"return"};  // and aliases of namespaces
-    for (std::size_t at = 2; at + 1 < tokens.size(); ++at) {
-        const std::string_view before = tokens[at - 1];
-        if (!is_identifier(tokens[at]) || before == "." || before == "->") continue;
-        std::string name(tokens[at]);
-        if (before == "using" || before == "struct" || before == "class") names.types.insert(name);
-        if (before == "namespace" && tokens[at + 1] == "=") no_scopes.insert(tokens[at]);
-        if (before == "::" && is_identifier(tokens[at - 2]) && !no_scopes.contains(tokens[at - 2]))
-            name.insert(0, std::string(tokens[at - 2]) + "::");
-        else if (before != "::")
-            names.mentioned.insert(name);
-        const std::size_t next =
-            tokens[at + 1] == "<" ? after_brackets(tokens, at + 1, ">") : at + 1;
-        if (next >= tokens.size() || tokens[next] != "(") {
-            names.passed.emplace(tokens[at]);
-            continue;
-        }
-        const Arity arity = arity_at(tokens, next);
-        Arity& all = names.calls.emplace(name, arity).first->second;
-        all = {std::min(all.least, arity.least), std::max(all.most, arity.most)};
-    }
-}
-
-void read_directives(std::string_view text, Names& names) {
-    constexpr std::string_view include = "#include \"";
-    for (std::size_t at = 0; (at = text.find("\n#", at)) != std::string_view::npos;) {
-        ++at;
-        const std::string_view line = text.substr(at, text.find('\n', at) - at);
-        if (line.starts_with(include)) {
-            const std::string_view rest = line.substr(include.size());
-            names.includes.emplace_back(rest.substr(0, rest.find('"')));
-        } else if (line.starts_with("#define ")) {
-            names.declarations.push_back({Kind::macro, std::string(tokens_of(line).at(2)), ""});
-        }
-    }
-}
-
 }  // namespace
 
-Names names_in(std::string_view text) {
-    Names names;
-    const std::string code = code_of(text);
-    const Tokens tokens = tokens_of(code);
-    NamespaceReader(names).read(tokens);
-    read_uses(tokens, names);
-    read_directives('\n' + std::string(text), names);
-    return names;
+void read_declarations(const Tokens& tokens, Declared& declared) {
+    NamespaceReader(declared).read(tokens);
 }
 
 }  // namespace whitewater::source

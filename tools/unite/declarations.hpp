@@ -2,20 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <limits>
-#include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
-namespace whitewater::source {
+#include "tools/unite/tokens.hpp"
 
-// Bounds on a number of arguments. They are apart if a "," may be inside angle brackets.
-struct Arity {
-    int least = 0;
-    int most = std::numeric_limits<int>::max();
-};
+namespace whitewater::source {
 
 struct Declaration {
     enum class Kind : std::uint8_t {
@@ -23,8 +16,7 @@ struct Declaration {
         type,      // a class or an enum
         alias,
         import,  // "using raft::Term;", or "using namespace raft;" with an empty name
-        macro,
-        other  // a variable, a concept, or a namespace
+        other    // a variable, a concept, a namespace, or a macro
     };
     Kind kind{};
     std::string name;
@@ -33,21 +25,17 @@ struct Declaration {
     // The words in a function's parameters that have no default, or in what an alias stands for.
     std::vector<std::string> required{};
     Arity arguments{};        // of a function
+    bool converts = false;    // values of other types may convert to this type
     bool is_private = false;  // a source needs no header to declare it
+    bool is_unnamed = false;  // it is in an unnamed namespace
     bool is_in_header = false;
 };
 
-// The names that a file declares, and those that it uses.
-struct Names {
-    std::vector<std::string> includes;  // those in quotes
-    std::vector<Declaration> declarations;
-    std::set<std::string> scopes;        // the namespaces that it opens
-    std::set<std::string> mentioned;     // the words that follow neither ".", "->", nor "::"
-    std::set<std::string> types;         // those that it defines anywhere, also in functions
-    std::set<std::string> passed;        // the words that no "(" follows; no members
-    std::map<std::string, Arity> calls;  // "f" for "f(", and "raft::f" for "raft::f("; no members
+struct Declared {
+    std::vector<Declaration> all;
+    std::set<std::string> scopes;  // the namespaces that the file's code is in
 };
 
-Names names_in(std::string_view text);
+void read_declarations(const Tokens& tokens, Declared& declared);
 
 }  // namespace whitewater::source

@@ -8,15 +8,17 @@ namespace whitewater::source {
 const Names& Uniter::names_of(const std::string& path) {
     if (!names_.contains(path)) {
         names_[path] = names_in(read_(path));
-        for (Declaration& each : names_[path].declarations)
+        for (Declaration& each : names_[path].declared.all)
             each.is_in_header = !path.ends_with(".cpp");
     }
     return names_[path];
 }
 
 void Uniter::add_includes(const Names& file, Compilation& compilation) {
-    for (const Declaration& each : file.declarations)
+    for (const Declaration& each : file.declared.all)
         compilation.declared.emplace(each.name, &each);
+    for (const auto& [name, arity] : file.macro_calls)
+        compilation.calls.emplace(name, Call{arity, ""});
     for (const std::string& path : file.includes)
         if (compilation.headers.emplace(path, &names_of(path)).second)
             add_includes(names_of(path), compilation);
@@ -27,6 +29,11 @@ const Compilation& Uniter::compilation_of(const std::string& source) {
     if (compilation.source == nullptr) {
         compilation.source = &names_of(source);
         add_includes(*compilation.source, compilation);
+        for (const auto& [name, arity] : compilation.source->calls)
+            compilation.calls.emplace(name, Call{arity, ""});
+        for (const auto& [path, header] : compilation.headers)
+            for (const auto& [name, arity] : header->sure_calls)
+                compilation.calls.emplace(name, Call{arity, path});
     }
     return compilation;
 }
