@@ -8,8 +8,12 @@ _whitewater() {
     if ((COMP_CWORD == 1)); then
         words="$("$program" --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p') --help --version"
     elif [[ $word == -* ]]; then
-        words=$("$program" "${COMP_WORDS[1]}" --help 2> /dev/null |
+        local command=("${COMP_WORDS[1]}")
+        [[ ${COMP_WORDS[*]:1:2} == 'trace merge' ]] && command+=(merge)
+        words=$("$program" "${command[@]}" --help 2> /dev/null |
             sed -n 's/^  \(-. \[ \)\?\(--[a-z0-9-]\+\).*/\2/p')
+    elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == cluster ]]; then
+        words=$("$program" cluster --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p')
     elif [[ $word == @* ]]; then
         words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all"
     else
