@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kv/trace_words.hpp"  // for tools/unite
 #include "raft/configuration.hpp"
 #include "scenarios/language/print.hpp"
 #include "sim/choose_nodes.hpp"

@@ -17,6 +17,8 @@ function(whitewater_group_of path group)
     set(folder scenarios/bugs/none)
   elseif(folder MATCHES "^(raft)/storage$|^(kv/explanation|kv/linearizability|tools/server)/")
     set(folder ${CMAKE_MATCH_1}${CMAKE_MATCH_2})
+  elseif(path MATCHES "^tools/whitewater/check/(judge|trace)\\.cpp$")  # they include the runner
+    set(folder tools/whitewater)
   elseif(folder MATCHES "^tools/whitewater/(check|diff|export|server_logs|show)$")
     set(folder tools/whitewater/traces)
   elseif(folder MATCHES "^tools/whitewater/")

@@ -29,8 +29,8 @@ class FilterOptionReader {
         read_time("until", filter_.to);
         if (filter_.to < filter_.from) add_error("until", "this time is before --from");
         if (given_.count("node") != 0)
-            for (const std::string& name : parts_of("node")) read_node(name);
-        if (given_.count("kind") != 0) filter_.kinds = parts_of("kind");
+            for (const std::string& name : items_of("node")) read_node(name);
+        if (given_.count("kind") != 0) filter_.kinds = items_of("kind");
         if (given_.count("why") != 0) {
             const auto count = scenarios::read_count(given_["why"].as<std::string>());
             if (!count.value || *count.value == 0)
@@ -42,7 +42,7 @@ class FilterOptionReader {
 
   private:
     // Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
-    Words parts_of(const char* name) const {
+    Words items_of(const char* name) const {
         Words parts;
         for (const std::string& list : given_[name].as<Words>()) {
             std::size_t begin = 0;

@@ -27,14 +27,14 @@ Finding finding_of(Verdict verdict) {
 }
 
 // The verdict on the trace, and the failure that the run itself reported, if any.
-struct Outcome {
+struct JudgedTrace {
     const Judgement& judged;
     Finding finding;
     std::optional<Finding> reported;
 };
 
-Outcome outcome_of(const sim::Trace& trace, const Judgement& judged) {
-    Outcome outcome{judged, finding_of(Verdict::passed), finding_of_header(trace)};
+JudgedTrace outcome_of(const sim::Trace& trace, const Judgement& judged) {
+    JudgedTrace outcome{judged, finding_of(Verdict::passed), finding_of_header(trace)};
     if (!judged.findings.empty())
         outcome.finding = judged.findings.front();
     else if (trace.records.empty())
@@ -42,7 +42,7 @@ Outcome outcome_of(const sim::Trace& trace, const Judgement& judged) {
     return outcome;
 }
 
-void print_text(const sim::Trace& trace, const std::string& file, const Outcome& outcome) {
+void print_text(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
     const Judgement& judged = outcome.judged;
     const bool failed = !judged.findings.empty() || outcome.reported.has_value();
     const std::string explanation =
@@ -77,7 +77,7 @@ void print_text(const sim::Trace& trace, const std::string& file, const Outcome&
     print_lines(explanation);
 }
 
-void print_json(const sim::Trace& trace, const std::string& file, const Outcome& outcome) {
+void print_json(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
     using Json = nlohmann::ordered_json;
     Json line;
     line["file"] = file;
@@ -114,7 +114,7 @@ Finding check_trace(const sim::Trace& trace, const std::string& file, ExplainMod
         return finding_of(Verdict::usage);
     }
     report_refuted_steps(judged.value().explanation, file);
-    const Outcome outcome = outcome_of(trace, judged.value());
+    const JudgedTrace outcome = outcome_of(trace, judged.value());
     format == ResultFormat::json ? print_json(trace, file, outcome)
                                  : print_text(trace, file, outcome);
     return outcome.finding;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "scenarios/shrink/shrunk_text.hpp"  // for tools/unite
+
 namespace whitewater::tools {
 
 using scenarios::budgets;
