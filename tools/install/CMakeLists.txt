@@ -82,7 +82,8 @@ find_library(STATIC_DEFLATE libdeflate.a)
 find_library(STATIC_PROGRAM_OPTIONS libboost_program_options.a)
 if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_executable(whitewater_portable EXCLUDE_FROM_ALL fmt_functions.cpp first_exception.cpp)
-  target_compile_options(whitewater_portable PRIVATE -fkeep-inline-functions -ffunction-sections)
+  target_compile_options(whitewater_portable PRIVATE -fkeep-inline-functions -ffunction-sections
+    -Wno-ignored-optimization-argument)  # clang-tidy lacks the first
   target_link_libraries(whitewater_portable PRIVATE
     whitewater_main whitewater::planted_bugs whitewater::tools)
   set_target_properties(whitewater_portable PROPERTIES WHITEWATER_LTO ON)

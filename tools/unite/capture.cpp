@@ -33,7 +33,7 @@ class Exposure {
             if (user_.headers.contains(path)) continue;
             for (const Declaration& other : header->declared.all)
                 if (const std::string name = captured_by(other); !name.empty())
-                    return "'" + name + "' of " + path;
+                    return ("'" + name).append("' of ").append(path);
         }
         return "";
     }

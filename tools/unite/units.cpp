@@ -46,8 +46,8 @@ std::string Uniter::insert(const std::string& source, Unit& unit) {
             return !captured_name(compilation_of(other), own).empty();
         });
     for (auto later = place; later != unit.sources.end(); ++later)
-        if (const std::string name = captured_name(own, compilation_of(*later)); !name.empty())
-            return name + " keeps " + source + " apart from " + *later;
+        if (std::string name = captured_name(own, compilation_of(*later)); !name.empty())
+            return name.append(" keeps ").append(source).append(" apart from ").append(*later);
     unit.sources.insert(place, source);
     for (const std::string& header : own.source->includes)
         if (std::find(unit.headers.begin(), unit.headers.end(), header) == unit.headers.end())

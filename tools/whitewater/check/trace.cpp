@@ -78,8 +78,8 @@ void print_text(const sim::Trace& trace, const std::string& file, const JudgedTr
 }
 
 void print_json(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
-    using Json = nlohmann::ordered_json;
-    Json line;
+    using Ordered = nlohmann::ordered_json;
+    Ordered line;
     line["file"] = file;
     line["format"] = "trace";
     line["scenario"] = trace.scenario_file;
@@ -91,7 +91,7 @@ void print_json(const sim::Trace& trace, const std::string& file, const JudgedTr
     line["verdict"] = name_of(outcome.finding.verdict);
     line["exit"] = exit_code(outcome.finding.verdict);
     line["verdict_of_run"] = trace.verdict;
-    line["findings"] = Json::array();
+    line["findings"] = Ordered::array();
     for (const Finding& each : outcome.judged.findings)
         line["findings"].push_back({{"verdict", name_of(each.verdict)},
                                     {"name", each.name},
@@ -101,7 +101,7 @@ void print_json(const sim::Trace& trace, const std::string& file, const JudgedTr
     line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
     line["void"] = scenarios::void_json(scenarios::void_reason(trace));
     line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);
-    print_json_lines(line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+    print_json_lines(line.dump(-1, ' ', false, Ordered::error_handler_t::replace) + "\n");
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 #include "sim/base/activity.hpp"
 
 #ifdef NDEBUG  // then <cassert> doesn't declare it
-// NOLINTNEXTLINE(bugprone-reserved-identifier)
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 #endif
 
