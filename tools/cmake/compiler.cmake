@@ -1,4 +1,4 @@
-# The compiler's warnings and its cache. A project that includes Whitewater chooses its own.
+# The compiler's warnings. A project that includes Whitewater chooses its own.
 add_library(whitewater_warnings INTERFACE)
 add_library(whitewater::warnings ALIAS whitewater_warnings)
 if(NOT PROJECT_IS_TOP_LEVEL)
@@ -22,10 +22,3 @@ target_compile_options(whitewater_warnings INTERFACE
   $<$<BOOL:${WHITEWATER_WARNINGS_AS_ERRORS}>:-Werror>)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-
-# A build folder keeps its first choice, because another launcher would compile everything again.
-if(NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
-  find_program(ccache ccache NO_CACHE)
-  string(REGEX REPLACE ".*NOTFOUND" "" ccache "${ccache}")
-  set(CMAKE_CXX_COMPILER_LAUNCHER "${ccache}" CACHE STRING "The program that runs the compiler")
-endif()
