@@ -4,7 +4,7 @@
 if(CMAKE_CROSSCOMPILING)  # then the build couldn't run tools/unite
   set(WHITEWATER_FROM_SCRATCH OFF)
 endif()
-option(WHITEWATER_FROM_SCRATCH "Compile sources in units. That is four times as fast." ON)
+option(WHITEWATER_FROM_SCRATCH "Compile sources in units, which is faster from scratch" ON)
 
 # Sets GROUP to the name of the sources that may share a unit with PATH. Usually that is its folder.
 # Larger groups compile faster from scratch, but slower after a small change.
