@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/clock.hpp"
-#include "sim/disk.hpp"
+#include "sim/disk/disk.hpp"
 #include "sim/event_queue.hpp"
 #include "sim/fault.hpp"
 #include "sim/process.hpp"

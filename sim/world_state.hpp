@@ -12,7 +12,7 @@
 #include "sim/base/check_failure.hpp"
 #include "sim/event_queue.hpp"
 #include "sim/host.hpp"
-#include "sim/network.hpp"
+#include "sim/network/network.hpp"
 #include "sim/slab.hpp"
 #include "sim/world.hpp"
 

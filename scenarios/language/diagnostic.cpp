@@ -1,5 +1,5 @@
 // Points at a place in a scenario's source text.
-#include "scenarios/language/lexer.hpp"
+#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {

@@ -1,7 +1,7 @@
 // Checks that a file is text and splits it into lines.
 #include <algorithm>
 
-#include "scenarios/language/lexer.hpp"
+#include "scenarios/language/parse/lexer.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {

@@ -1,7 +1,7 @@
 // Translates a scenario's setup into the settings of the cluster.
 #pragma once
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {

@@ -3,10 +3,10 @@
 
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/condition_input.hpp"
+#include "scenarios/runner/conditions/input.hpp"
+#include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/step_runner.hpp"
-#include "scenarios/runner/what_it_saw.hpp"
-#include "sim/choose_nodes.hpp"
+#include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 #include "raft/guest/adapter.hpp"
 #include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/explanation/claims/phrases.hpp"
-#include "scenarios/runner/void_checks.hpp"
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

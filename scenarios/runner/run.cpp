@@ -7,12 +7,12 @@
 
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
+#include "scenarios/runner/checks/run_limits.hpp"
+#include "scenarios/runner/checks/vacuity_check.hpp"
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/liveness_phase.hpp"
-#include "scenarios/runner/run_limits.hpp"
 #include "scenarios/runner/step_runner.hpp"
-#include "scenarios/runner/vacuity_check.hpp"
-#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run_limits.hpp"
+#include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "sim/trace.hpp"
 

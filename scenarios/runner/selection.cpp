@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "kv/trace_words.hpp"  // for tools/unite
+#include "kv/observe/trace_words.hpp"  // for tools/unite
 #include "raft/configuration.hpp"
-#include "scenarios/language/print.hpp"
-#include "sim/choose_nodes.hpp"
+#include "scenarios/language/print/print.hpp"
+#include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {
 

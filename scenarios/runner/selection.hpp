@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/base/prng.hpp"
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/condition_input.hpp"
-#include "scenarios/runner/what_it_saw.hpp"
+#include "scenarios/runner/conditions/input.hpp"
+#include "scenarios/runner/conditions/what_it_saw.hpp"
 
 namespace whitewater::scenarios {
 

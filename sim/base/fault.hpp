@@ -5,7 +5,7 @@
 //
 // A new fault of machines needs
 //   - its type here and its text in fault.cpp,
-//   - its words in scenarios/language/parse_machine_fault.cpp and vocabulary.cpp, and
+//   - its words in scenarios/language/parse/machine_fault.cpp and vocabulary.cpp, and
 //   - its effect in sim/machine_faults.cpp.
 //
 // Amounts are ranges because chaos draws them. The simulator and scenario steps use ranges of one

@@ -3,10 +3,10 @@
 
 #include <memory>
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
+#include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/workload.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/workers/keep_memory.hpp"

@@ -4,7 +4,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
-#include "kv/real_time_order_checker.hpp"
+#include "kv/observe/real_time_order_checker.hpp"
 #include "sim/base/check.hpp"
 #include "tests/linearizability/known_logs.hpp"
 #include "tests/linearizability/long_history.hpp"

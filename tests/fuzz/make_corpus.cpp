@@ -12,8 +12,8 @@
 #include <string>
 
 #include "kv/command.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 #include "raft/codec.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "raft/storage/storage.hpp"
-#include "sim/disk_crash.hpp"
+#include "sim/disk/crash.hpp"
 
 namespace whitewater::fuzz {
 

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/explanation/explanation.hpp"
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "kv/trace_schema.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"

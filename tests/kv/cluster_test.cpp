@@ -1,5 +1,5 @@
 // How a cluster elects, commits and recovers, and what it reports to the conditions of scenarios.
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 
 #include <gtest/gtest.h>
 

@@ -11,7 +11,7 @@
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/words.hpp"
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "sim/trace/file.hpp"
 #include "tests/kv/changed_claims.hpp"
 #include "tests/support/project_file.hpp"

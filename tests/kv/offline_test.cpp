@@ -1,16 +1,16 @@
 // The offline checkers find in a trace exactly what the live checkers found in the run.
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 
 #include <gtest/gtest.h>
 
 #include <tuple>
 
+#include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/workload.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "sim/base/check.hpp"
-#include "sim/chaos_injector.hpp"
+#include "sim/chaos/injector.hpp"
 #include "tests/kv/run_cluster.hpp"
 
 namespace whitewater::kv {

@@ -1,5 +1,5 @@
 // Violations of real-time order that no client notices.
-#include "kv/real_time_order_checker.hpp"
+#include "kv/observe/real_time_order_checker.hpp"
 
 #include <gtest/gtest.h>
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/storage/storage.hpp"
-#include "sim/disk.hpp"
+#include "sim/disk/disk.hpp"
 
 namespace whitewater::kv {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "kv/cluster.hpp"
+#include "kv/cluster/cluster.hpp"
 
 namespace whitewater::kv {
 

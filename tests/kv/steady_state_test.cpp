@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "kv/workload.hpp"
+#include "kv/cluster/workload.hpp"
 #include "tests/kv/allocations.hpp"
 #include "tests/kv/run_cluster.hpp"
 

@@ -1,5 +1,5 @@
 // How operations and results are written to a trace and read back, and the schema that names them.
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "kv/transactions/requests.hpp"
-#include "sim/chaos_injector.hpp"
+#include "sim/chaos/injector.hpp"
 #include "tests/kv/plain_keyspace.hpp"
 #include "tests/kv/run_cluster.hpp"
 

@@ -1,5 +1,5 @@
 // A load issues the operations that its clause describes, whatever else happens in the run.
-#include "kv/workload.hpp"
+#include "kv/cluster/workload.hpp"
 
 #include <gtest/gtest.h>
 

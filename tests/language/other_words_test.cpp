@@ -1,7 +1,7 @@
 // Hints for people who try words from elsewhere.
 #include <gtest/gtest.h>
 
-#include "scenarios/language/other_words.hpp"
+#include "scenarios/language/parse/other_words.hpp"
 #include "tests/language/reading.hpp"
 
 namespace whitewater::scenarios {

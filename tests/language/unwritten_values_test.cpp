@@ -1,5 +1,5 @@
 // Conditions about values that no operation writes are typos.
-#include "scenarios/language/unwritten_values.hpp"
+#include "scenarios/language/lint/unwritten_values.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Warnings about settings and steps that can't work, or hardly ever do.
-#include "scenarios/language/warnings.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // Tokens, quantities, suggestions, and reserved words.
 #include <gtest/gtest.h>
 
-#include "scenarios/language/lexer.hpp"
+#include "scenarios/language/parse/lexer.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/language/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
 
 namespace whitewater::scenarios {

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "kv/offline.hpp"
-#include "scenarios/runner/void_checks.hpp"
+#include "kv/observe/offline.hpp"
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios {

@@ -3,10 +3,10 @@
 
 #include <filesystem>
 
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "kv/trace_schema.hpp"
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/runner/void_checks.hpp"
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"

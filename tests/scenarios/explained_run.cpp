@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios {

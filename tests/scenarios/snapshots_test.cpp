@@ -1,5 +1,5 @@
 // Tests of snapshots that scenarios can't express: disk space, traces, and failing steps.
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios {

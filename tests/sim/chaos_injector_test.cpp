@@ -1,5 +1,5 @@
 // Chaos: clauses are independent, hit sensible victims, and are undone.
-#include "sim/chaos_injector.hpp"
+#include "sim/chaos/injector.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "sim/disk.hpp"
+#include "sim/disk/disk.hpp"
 #include "tests/sim/crash_model.hpp"
 
 namespace whitewater::sim {

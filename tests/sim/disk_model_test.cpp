@@ -7,7 +7,7 @@
 #include <ostream>
 #include <vector>
 
-#include "sim/disk.hpp"
+#include "sim/disk/disk.hpp"
 #include "tests/sim/crash_model.hpp"
 
 namespace whitewater::sim {

@@ -1,5 +1,5 @@
 // Disks: what syncs cover, how long they take, and what reads return.
-#include "sim/disk.hpp"
+#include "sim/disk/disk.hpp"
 
 #include <gtest/gtest.h>
 

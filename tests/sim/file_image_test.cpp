@@ -1,5 +1,5 @@
 // Compares FileImage with a plain vector.
-#include "sim/file_image.hpp"
+#include "sim/disk/file_image.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -9,7 +9,7 @@
 #include <cmath>
 #include <vector>
 
-#include "sim/network.hpp"
+#include "sim/network/network.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // Latency, loss, duplication, and order of messages.
-#include "sim/network.hpp"
+#include "sim/network/network.hpp"
 
 #include <gtest/gtest.h>
 

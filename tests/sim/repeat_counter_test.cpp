@@ -1,5 +1,5 @@
 // Repeat counters never give a key the same number twice.
-#include "sim/repeat_counter.hpp"
+#include "sim/network/repeat_counter.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

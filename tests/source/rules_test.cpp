@@ -33,7 +33,7 @@ TEST(DependencyRule, FindsIncludesOfHigherLayers) {
     EXPECT_TRUE(breaks("sim/world.cpp", "sim/trace/binary.hpp"));
     EXPECT_TRUE(breaks("kv/store.cpp", "scenarios/language/step.hpp"));
     EXPECT_TRUE(breaks("kv/linearizability/search.cpp", "kv/store.hpp"));
-    EXPECT_TRUE(breaks("scenarios/language/parser.cpp", "kv/cluster.hpp"));
+    EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "kv/cluster/cluster.hpp"));
     EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "tools/whitewater/main.hpp"));
     EXPECT_TRUE(breaks("tools/whitewater/main.cpp", "tests/support/transcript.hpp"));
     EXPECT_TRUE(breaks("raft/log.cpp", "log.hpp")) << "not from the project's root";
@@ -46,8 +46,8 @@ TEST(DependencyRule, AllowsIncludesOfLowerLayers) {
     EXPECT_TRUE(keeps("sim/world.cpp", "sim/base/time.hpp"));
     EXPECT_TRUE(keeps("raft/log.cpp", "sim/base/ids.hpp"));
     EXPECT_TRUE(keeps("kv/replica.cpp", "raft/raft.hpp"));
-    EXPECT_TRUE(keeps("kv/cluster.cpp", "sim/world.hpp"));
-    EXPECT_TRUE(keeps("scenarios/runner/runner.cpp", "kv/cluster.hpp"));
+    EXPECT_TRUE(keeps("kv/cluster/cluster.cpp", "sim/world.hpp"));
+    EXPECT_TRUE(keeps("scenarios/runner/runner.cpp", "kv/cluster/cluster.hpp"));
     EXPECT_TRUE(keeps("tools/whitewater/run.cpp", "scenarios/runner/runner.hpp"));
     EXPECT_TRUE(keeps("tests/kv/store_test.cpp", "kv/store.hpp"));
 }
@@ -59,7 +59,7 @@ TEST(DependencyRule, AllowsSystemHeadersOnlyInTheirLayers) {
     EXPECT_TRUE(breaks("raft/log.cpp", "nlohmann/json.hpp"));
     EXPECT_TRUE(breaks("sim/world.cpp", "thread"));
     EXPECT_TRUE(breaks("kv/store.cpp", "unordered_map"));
-    EXPECT_TRUE(breaks("scenarios/language/parser.cpp", "fstream"));
+    EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "fstream"));
     EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "boost/program_options.hpp"));
     EXPECT_TRUE(breaks("sim/world.cpp", "unistd.h"));
     EXPECT_TRUE(breaks("tests/kv/store_test.cpp", "ranges")) << "in no layer";
@@ -121,7 +121,7 @@ TEST(BannedWords, AreAllowedInCommentsStringsAndLongerNames) {
 TEST(BannedWords, DependOnTheLayer) {
     EXPECT_EQ(found(banned_words, "scenarios/runner/explore.cpp", "std::thread t;"), "");
     EXPECT_EQ(found(banned_words, "tests/sim/network_test.cpp", "double x;"), "");
-    EXPECT_NE(found(banned_words, "scenarios/language/parser.cpp", "double x;"), "");
+    EXPECT_NE(found(banned_words, "scenarios/language/parse/parser.cpp", "double x;"), "");
     EXPECT_NE(found(banned_words, "scenarios/runner/explore.cpp", "std::jthread t;"), "");
     EXPECT_NE(found(banned_words, "tools/whitewater/main.cpp", "fmt::print(text);"), "");
     EXPECT_EQ(found(banned_words, "tools/whitewater/output/print.cpp", "std::fwrite(text);"), "");

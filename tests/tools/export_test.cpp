@@ -8,8 +8,8 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
-#include "kv/offline.hpp"
-#include "kv/trace_words.hpp"
+#include "kv/observe/offline.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "tests/tools/support.hpp"
 #include "tests/tools/trace_builder.hpp"
 #include "tools/whitewater/check/judge_log.hpp"

@@ -1,5 +1,5 @@
 // Findings that --known ignores, in the run and in its trace.
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "tests/tools/support.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "raft/server.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/trace/binary.hpp"

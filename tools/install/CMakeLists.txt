@@ -44,6 +44,7 @@ foreach(folder sim raft kv scenarios)
   install_folder(simulator ${folder} [[\.hpp$|/whitewater\.h$]] include/whitewater/${folder}
     EXCEPT [[^(base|linearizability|bugs/weave)/]])
 endforeach()
+install(DIRECTORY ${PROJECT_BINARY_DIR}/moved/ DESTINATION include/whitewater COMPONENT simulator)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
   install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)

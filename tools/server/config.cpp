@@ -9,8 +9,8 @@
 #include <functional>
 #include <set>
 
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/language/suggest.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/files.hpp"

@@ -1,9 +1,9 @@
 // Runs kv::Replica, the same one as in the simulator, on a real machine.
 #pragma once
 
+#include "kv/observe/server_view.hpp"
+#include "kv/observe/trace_emitter.hpp"
 #include "kv/replica.hpp"
-#include "kv/server_view.hpp"
-#include "kv/trace_emitter.hpp"
 #include "tools/server/config.hpp"
 #include "tools/server/machine/real_machine.hpp"
 #include "tools/server/report/metrics.hpp"

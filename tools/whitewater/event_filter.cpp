@@ -9,7 +9,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "scenarios/language/suggest.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/show/event_formatter.hpp"
 
 namespace whitewater::tools {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <system_error>
 
-#include "scenarios/language/suggest.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 
 namespace whitewater::tools {
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/language/warnings.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "tools/whitewater/files.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/language/suggest.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/commands.hpp"
 #include "tools/whitewater/output/print.hpp"

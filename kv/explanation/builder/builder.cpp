@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 

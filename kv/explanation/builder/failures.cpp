@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 

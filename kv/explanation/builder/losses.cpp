@@ -4,7 +4,7 @@
 
 #include "kv/explanation/builder/builder.hpp"
 #include "kv/explanation/claims/phrases.hpp"
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 

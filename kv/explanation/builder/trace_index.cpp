@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 
 namespace whitewater::kv {
 

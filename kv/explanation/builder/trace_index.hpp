@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
-#include "kv/membership.hpp"
-#include "kv/server_view.hpp"
+#include "kv/observe/membership.hpp"
+#include "kv/observe/server_view.hpp"
 #include "kv/trace_schema.hpp"
 #include "sim/trace.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "kv/explanation/claims/words.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 

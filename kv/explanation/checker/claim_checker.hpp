@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
-#include "kv/membership.hpp"
-#include "kv/offline.hpp"
+#include "kv/observe/membership.hpp"
+#include "kv/observe/offline.hpp"
 #include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {

@@ -2,8 +2,8 @@
 #include <regex>
 
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -3,8 +3,8 @@
 #include <set>
 
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 
 namespace whitewater::kv {
 

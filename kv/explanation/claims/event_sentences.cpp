@@ -3,8 +3,8 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 #include "sim/fault.hpp"
 
 namespace whitewater::kv {

@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-#include "scenarios/language/suggest.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "tools/server/commands/local_cluster.hpp"
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/whitewater/files.hpp"

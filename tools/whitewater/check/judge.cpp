@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/offline.hpp"
+#include "kv/observe/offline.hpp"
 #include "kv/trace_schema.hpp"
 #include "sim/base/check.hpp"
 

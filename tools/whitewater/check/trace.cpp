@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/runner/void_checks.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/explanation_text.hpp"
 #include "tools/whitewater/files.hpp"

@@ -1,8 +1,8 @@
 // Writes what the clients of a run saw, for checkers of histories.
 #include <fmt/format.h>
 
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/json_text.hpp"

@@ -6,8 +6,8 @@
 #include <array>
 #include <optional>
 
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/language/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/binary.hpp"

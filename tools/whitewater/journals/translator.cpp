@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "kv/trace_words.hpp"
 #include "sim/base/fault.hpp"
 
 namespace whitewater::tools {

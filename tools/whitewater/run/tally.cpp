@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/void_checks.hpp"
+#include "scenarios/runner/checks/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "kv/trace_words.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"

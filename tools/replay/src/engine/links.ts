@@ -41,7 +41,7 @@ export class Links {
 }
 
 // Returns what a fault does to links, or undefined if it is about something else. Follows
-// sim/network_faults.cpp.
+// sim/network/faults.cpp.
 function ruleOf(fault: Fault, healed: number[]): Rule | undefined {
   const isHealed = (from: number, to: number) => healed.includes(from) || healed.includes(to);
   if (fault.verb === 'partition') {

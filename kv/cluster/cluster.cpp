@@ -1,0 +1,228 @@
+// Connects servers, clients, checkers, and the trace.
+#include "kv/cluster/cluster.hpp"
+
+#include <fmt/format.h>
+
+#include "raft/audit/audited_server.hpp"
+#include "raft/server.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
+    world.seed = seed;
+    for (int kind = 0; kind <= static_cast<int>(raft::MessageKind::other); ++kind)
+        world.message_kinds.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
+    // Rot elsewhere would make a server forget a promise unnoticed. No Raft survives that.
+    world.rot_targets[DiskRots::Area::log] = {static_cast<std::uint8_t>(raft::FileId::log),
+                                              raft::LogFile::protected_offsets};
+    world.rot_targets[DiskRots::Area::meta] = {
+        static_cast<std::uint8_t>(raft::FileId::meta),
+        [](ByteView file, std::uint64_t) { return raft::MetaFile::protected_offsets(file); }};
+    world.rot_targets[DiskRots::Area::snapshot] = {static_cast<std::uint8_t>(raft::FileId::log),
+                                                   raft::LogFile::snapshot_offsets};
+    return world;
+}
+
+}  // namespace
+
+std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
+    if (settings.audit == raft::Switch::on)
+        return std::make_unique<raft::audit::AuditedServer>(settings);
+    return std::make_unique<raft::Server>(settings);
+}
+
+Cluster::Cluster(const ClusterSettings& settings)
+    : settings_(settings),
+      servers_(NodeSet::first(settings.nodes + settings.learners + settings.spares)),
+      membership_(raft::Configuration(NodeSet::first(settings.nodes),
+                                      NodeSet::first(settings.nodes + settings.learners))),
+      replicas_(max_addresses, nullptr),
+      client_of_(max_addresses, nullptr),
+      safety_(configuration().voters(), configuration().learners()),
+      world_(complete(settings.world, settings.seed)),
+      emitter_(world_.timeline()) {
+    safety_.findings().ignore(settings.known);
+    world_.recorder().attach(settings.trace);
+    settings_.client.seed = settings.seed;
+    settings_.client.servers = servers_;
+    if (configuration().voters() != servers_) members_changed();
+    note_failures([this] {
+        for (const NodeId id : servers_) add_server(id);
+    });
+    for (std::uint32_t i = 1; i <= settings.clients; ++i) add_client(client(i));
+}
+
+Cluster::~Cluster() {
+    is_ending_ = true;
+}
+
+void Cluster::add_server(NodeId id) {
+    raft::Settings raft = settings_.raft;
+    raft.self = id;
+    raft.voters = configuration().voters();
+    raft.learners = configuration().learners();
+    raft.spares = servers_ - configuration().members();
+    raft.seed = settings_.seed;
+    const ReplicaSettings store{raft.reads, settings_.session_expiry};
+    const auto program = [this, id, raft, store](sim::Machine& machine) {
+        raft::Settings settings = raft;
+        settings.incarnation = machine.incarnation();
+        settings.joins_after = joins_after_[id];
+        auto replica =
+            std::make_unique<Replica>(machine, settings_.consensus(settings), *this, store);
+        replicas_[id.value] = replica.get();
+        return replica;
+    };
+    const auto disk = settings_.disks.find(id);
+    world_.add_machine(id, program,
+                       disk == settings_.disks.end() ? std::span<const Bytes>() : disk->second);
+}
+
+void Cluster::add_client(NodeId id) {
+    clients_.insert(id);
+    world_.add_machine(id, [this, id](sim::Machine& machine) {
+        auto made = std::make_unique<Client>(machine, *this, settings_.client);
+        client_of_[id.value] = made.get();
+        return made;
+    });
+}
+
+std::uint32_t Cluster::add_probe_client() {
+    add_client(client(max_clients));
+    return max_clients;
+}
+
+void Cluster::step() {
+    note_failures([this] { world_.step(); });
+}
+
+// -- Reports of servers ---------------------------------------------------------------------------
+
+void Cluster::on_observation(const raft::Observation& said) {
+    if (!leases_.empty() && said.kind == raft::ObservationKind::commit_advanced)
+        report_moved_leases();
+    ++changes_;
+    const sim::Seq event = emitter_.emit(said);
+    ServerView& view = views_[said.node];
+    if (world_.recorder().is_tracing()) {
+        const ServerState before = view;
+        views_.follow(said);
+        emitter_.emit_change(said.node, before, view);
+    } else {
+        views_.follow(said);
+    }
+    if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
+        ++elections_;
+        last_led_ = std::max(last_led_, said.term);
+        if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
+    }
+    if (Membership::cares_about(said.kind) && membership_.follow(said, view)) members_changed();
+    safety_.observe(said, world_.now(), event);
+    if (safety_.findings().all().size() != violations_reported_) report_new_violations();
+}
+
+void Cluster::report_new_violations() {
+    const std::vector<raft::Violation>& found = safety_.findings().all();
+    for (; violations_reported_ < found.size(); ++violations_reported_) {
+        const raft::Violation& violation = found[violations_reported_];
+        emitter_.emit_violation(fmt::format("{}: {}", violation.property, violation.sentence));
+    }
+}
+
+void Cluster::on_sent(const raft::SentMessage& message, sim::Seq sent) {
+    safety_.sent(message, world_.now(), sent);
+    if (safety_.findings().all().size() != violations_reported_) report_new_violations();
+}
+
+void Cluster::on_proposed(NodeId node, raft::EntryId entry, const Command& command) {
+    emitter_.emit_proposed(node, command.op, entry);
+    operations_.proposed(entry, command.op);
+    operations_.served(command.op, node, views_[node].role, views_[node].term);
+}
+
+void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& command,
+                         Store::Taken taken) {
+    const std::optional<std::uint64_t> again =
+        operations_.applied(entry, command, taken, world_.now());
+    if (!again.has_value()) return;
+    sim::Record event;
+    event.seq = world_.recorder().last();
+    event.time = world_.now();
+    event.node = node;
+    event.a = entry.index.value;
+    safety_.findings().add(raft::Check::exactly_once,
+                           executed_again(command.client, *again, event));
+    report_new_violations();
+}
+
+void Cluster::on_read_served(NodeId node, OperationId op, raft::Index applied) {
+    emitter_.emit_read(node, op, applied);
+    operations_.served(op, node, views_[node].role, views_[node].term);
+}
+
+// Only the trace needs the deadline. It changes with almost every message from the leader.
+void Cluster::on_election_due(NodeId node, LocalTime due) {
+    if (!world_.recorder().is_tracing()) return;
+    Time deadline = world_.true_time(node, due);
+    if (deadline == Time::never()) deadline = {};
+    ServerView& view = views_[node];
+    if (deadline == view.deadline) return;
+    const ServerState before = view;
+    view.deadline = deadline;
+    emitter_.emit_change(node, before, view);
+}
+
+void Cluster::on_snapshot(std::uint64_t size) {
+    largest_snapshot_ = std::max(largest_snapshot_, size);
+}
+
+// At the end of the run, processes end without a crash, and nothing is recorded any more.
+void Cluster::on_stopped(NodeId node) {
+    if (is_ending_) return;
+    ++changes_;
+    replicas_[node.value] = nullptr;
+    ServerView& view = views_[node];
+    const ServerState before = view;
+    view.went_down();
+    emitter_.emit_change(node, before, view);
+    leases_.erase(node);
+    safety_.crashed(node);
+}
+
+// -- Reports of clients ---------------------------------------------------------------------------
+
+void Cluster::submit(std::uint32_t ordinal, Task task) {
+    client_of_[client(ordinal).value]->submit(std::move(task));
+}
+
+bool Cluster::is_idle(std::uint32_t ordinal) const {
+    return client_of_[client(ordinal).value]->is_idle();
+}
+
+void Cluster::abandon_operations() {
+    ++changes_;
+    for (const NodeId id : clients_) client_of_[id.value]->abandon_all();
+}
+
+void Cluster::on_invoke(NodeId client, const Task& task) {
+    ++changes_;
+    operations_.prefetch(task.op);
+    emitter_.emit_invoke(client, task);
+    operations_.invoked(client, task, world_.now());
+}
+
+void Cluster::on_result(NodeId client, const Task& task, const OperationResult& result) {
+    ++changes_;
+    const sim::Seq event = emitter_.emit_result(client, task, result);
+    operations_.resulted(task, result, world_.now(), event);
+    const bool was_written = result.ending == OperationResult::Ending::answered &&
+                             result.term != 0 && result.response.outcome == Outcome::ok;
+    if (!was_written) return;
+    const raft::EntryId entry{raft::Term{result.term}, raft::Index{result.index}};
+    safety_.acknowledged(entry, result.by, world_.now(), event);
+    report_new_violations();
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,192 @@
+// The simulated cluster that a scenario runs: servers, clients, and the checkers that watch them.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kv/client.hpp"
+#include "kv/observe/membership.hpp"
+#include "kv/observe/operation_tracker.hpp"
+#include "kv/observe/server_view.hpp"
+#include "kv/observe/trace_emitter.hpp"
+#include "kv/replica.hpp"
+#include "raft/safety/safety.hpp"
+#include "raft/storage/saved_files.hpp"
+#include "sim/base/check_failure.hpp"
+#include "sim/world.hpp"
+
+namespace whitewater::kv {
+
+// Creates the consensus of one server: our Raft or any other implementation of the interface.
+using ConsensusFactory =
+    std::function<std::unique_ptr<raft::Consensus>(const raft::Settings& settings)>;
+std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings);
+
+struct ClusterSettings {
+    std::uint32_t nodes = 5;     // voters n1.., 1..63
+    std::uint32_t learners = 0;  // numbered after the voters
+    std::uint32_t spares = 0;    // numbered after the learners
+    std::uint32_t clients = 1;   // c1.., 0..63
+    std::uint64_t seed = 1;
+    std::uint64_t session_expiry = 0;  // see Store
+    raft::Settings raft;               // the servers and `seed` are filled in
+    ClientSettings client;             // `seed` and `servers` are filled in
+    sim::WorldSettings world;          // `seed`, `message_kinds`, and `rot_targets` are filled in
+    ConsensusFactory consensus = our_raft;
+    bool can_replace = true;  // the consensus obeys raft::Settings::joins_after
+    // The files that servers find when they start for the first time. Only our own Raft reads them.
+    std::map<NodeId, raft::SavedFiles> disks;
+    std::set<std::string> known;  // signatures of violations to ignore
+    sim::Sink* trace = nullptr;   // may be null; must outlive the cluster
+};
+
+class Cluster final : public ReplicaListener, public ClientListener {
+  public:
+    explicit Cluster(const ClusterSettings& settings);
+    ~Cluster() override;
+    Cluster(const Cluster&) = delete;
+
+    sim::World& world() { return world_; }
+    const sim::World& world() const { return world_; }
+
+    // Executes the world's next event, and notes failures.
+    void step();
+    // Calls `act`, which may start or stop servers. If a CHECK or the consensus of a server fails,
+    // notes that.
+    template <class Act>
+    void note_failures(Act act) {
+        try {
+            act();
+        } catch (const CheckFailure& failure) {
+            failed_check_ = failure;
+        } catch (const raft::ConsensusFailure& failure) {
+            failed_consensus_ = failure;
+        }
+    }
+    // Returns the CHECK that failed, if one did. Then the run is over.
+    const std::optional<CheckFailure>& failed_check() const { return failed_check_; }
+    // Returns how the consensus of a server failed, if it did. Then the run is over, too.
+    const std::optional<raft::ConsensusFailure>& failed_consensus() const {
+        return failed_consensus_;
+    }
+
+    // Counts the changes of servers and clients that a condition could notice. Conditions about
+    // messages and fired faults can change without it.
+    std::uint64_t changes() const { return changes_; }
+
+    // -- Administration ---------------------------------------------------------------------------
+    // REQUIRES for these two: the server is up, and it isn't paused.
+    void take_snapshot(NodeId node);
+    void ask(NodeId node, const raft::Input& request);
+    // Starts an empty server with the ID of one that has lost its disk, unless some leader could
+    // still count on the old one.
+    void replace(NodeId node);
+    // Calls `actor` after each election and each committed configuration. May be null.
+    void notify(sim::Actor* actor) { notified_ = actor; }
+    const ClusterSettings& settings() const { return settings_; }
+
+    // -- Clients ----------------------------------------------------------------------------------
+    // `ordinal` is 1 for c1.
+    void submit(std::uint32_t ordinal, Task task);
+    bool is_idle(std::uint32_t ordinal) const;
+    // Gives up all operations in progress, so their outcomes stay unknown, and discards queued
+    // ones.
+    void abandon_operations();
+    // Adds one client for the liveness phase and returns its ordinal. Call it at most once.
+    std::uint32_t add_probe_client();
+
+    // -- Queries of conditions --------------------------------------------------------------------
+    NodeSet servers() const { return servers_; }  // members or not
+    const Membership& membership() const { return membership_; }
+    // Returns the latest committed configuration.
+    const raft::Configuration& configuration() const {
+        return membership_.committed().configuration;
+    }
+    NodeSet running_members() const { return up() & configuration().members(); }
+    NodeSet clients() const { return clients_; }
+    NodeSet up() const;
+    const ServerView& view(NodeId node) const { return views_[node]; }
+    bool is_leader(NodeId node) const;
+    // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
+    // is up and believes that it leads.
+    std::optional<NodeId> leader(NodeSet among) const;
+    std::uint32_t leader_count() const;
+    bool log_holds(NodeId node, std::string_view value) const;
+    // Returns true if `node` knows that an entry with this value is committed.
+    bool has_committed(NodeId node, std::string_view value) const;
+    // Returns null while the node is down.
+    const Store* store(NodeId node) const;
+    // Returns true if there is one leader, and all running members have the same term, log, and
+    // state and have committed and applied everything.
+    bool is_converged() const;
+
+    // -- The record of the run --------------------------------------------------------------------
+    const OperationTracker& operations() const { return operations_; }
+    const raft::SafetyChecker& safety() const { return safety_; }
+    TraceEmitter& emitter() { return emitter_; }
+    // Returns the first broken property; null if there is none.
+    const raft::Violation* first_property() const { return safety_.findings().first_property(); }
+    // Runs the final durability check. REQUIRES: is_converged().
+    void check_converged();
+    std::uint64_t largest_snapshot() const { return largest_snapshot_; }  // in bytes, so far
+    std::uint64_t elections() const { return elections_; }
+
+    void on_observation(const raft::Observation& observation) override;
+    void on_sent(const raft::SentMessage& message, sim::Seq sent) override;
+    void on_proposed(NodeId node, raft::EntryId entry, const Command& command) override;
+    void on_applied(NodeId node, raft::EntryId entry, const Command& command,
+                    Store::Taken taken) override;
+    void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
+    void on_election_due(NodeId node, LocalTime due) override;
+    void on_lease(NodeId node, std::optional<LocalTime> end) override;
+    void on_snapshot(std::uint64_t size) override;
+    void on_stopped(NodeId node) override;
+    void on_invoke(NodeId client, const Task& task) override;
+    void on_result(NodeId client, const Task& task, const OperationResult& result) override;
+
+  private:
+    struct Lease {
+        LocalTime end;
+        Time reported;
+    };
+
+    void report_lease(NodeId node, Time end);
+    void report_moved_leases();
+    void members_changed();
+    void add_server(NodeId id);
+    void add_client(NodeId id);
+    void report_new_violations();
+
+    ClusterSettings settings_;
+    NodeSet servers_;
+    NodeSet clients_;
+    ServerViews views_;
+    Membership membership_;
+    std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
+    std::map<NodeId, Lease> leases_;
+    raft::Term last_led_;  // the highest term that had a leader
+    sim::Actor* notified_ = nullptr;
+    std::vector<Replica*> replicas_;  // by NodeId; null while down
+    std::vector<Client*> client_of_;  // by NodeId
+    OperationTracker operations_;
+    raft::SafetyChecker safety_;
+    std::uint64_t changes_ = 0;
+    std::uint64_t largest_snapshot_ = 0;
+    std::uint64_t elections_ = 0;
+    std::size_t violations_reported_ = 0;
+    std::optional<CheckFailure> failed_check_;
+    std::optional<raft::ConsensusFailure> failed_consensus_;
+    bool is_ending_ = false;
+    // After the members above, which its processes use, so it is destroyed before them.
+    sim::World world_;
+    TraceEmitter emitter_;
+};
+
+}  // namespace whitewater::kv

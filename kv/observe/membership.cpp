@@ -1,0 +1,94 @@
+// Follows the configurations of a running cluster, and finds them in a trace.
+#include "kv/observe/membership.hpp"
+
+#include <algorithm>
+
+#include "kv/observe/trace_words.hpp"
+#include "kv/trace_schema.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::kv {
+
+using raft::Configuration;
+using raft::ObservationKind;
+
+namespace {
+
+bool is(const sim::Record& event, TraceKind kind) {
+    return event.kind == static_cast<sim::Kind>(kind);
+}
+
+Configuration first_configuration(const sim::Trace& trace) {
+    NodeSet servers;
+    for (const sim::Record& event : trace.records) {
+        if (is(event, TraceKind::members) && event.a == 0)
+            return parse_configuration(trace.text_of(event.seq));
+        if (is(event, TraceKind::recovered) && is_node(event.node)) servers.insert(event.node);
+    }
+    return Configuration(servers);
+}
+
+}  // namespace
+
+// Once an entry is committed, each configuration with a smaller ID is either committed or dead.
+bool Membership::follow(const raft::Observation& said, const ServerView& view) {
+    if (said.kind == ObservationKind::recovered) used_.erase(said.node);
+    if (said.kind == ObservationKind::configured) {
+        used_[said.node] = said.configuration;
+        if (said.entry > committed_.id) pending_.emplace(said.entry, said.configuration);
+    } else if (said.kind == ObservationKind::commit_advanced) {
+        last_commit_ = std::max(last_commit_, said.entry);
+    } else {
+        return false;
+    }
+    const raft::EntryId before = committed_.id;
+    for (; !pending_.empty() && pending_.begin()->first <= last_commit_;
+         pending_.erase(pending_.begin())) {
+        const auto& [id, configuration] = *pending_.begin();
+        if (id.index <= view.committed && view.term_at(id.index) == id.term)
+            committed_ = {id, configuration};
+    }
+    return committed_.id != before;
+}
+
+const Configuration& Membership::used_by(NodeId server) const {
+    const auto found = used_.find(server);
+    return found == used_.end() ? first_ : found->second;
+}
+
+NodeSet Membership::possible_members() const {
+    NodeSet members = committed_.configuration.members();
+    for (const auto& each : pending_) members = members | each.second.members();
+    return members;
+}
+
+bool Membership::is_met_by(NodeSet nodes) const {
+    return committed_.configuration.is_met_by(nodes) &&
+           std::all_of(pending_.begin(), pending_.end(),
+                       [nodes](const auto& each) { return each.second.is_met_by(nodes); });
+}
+
+Configuration parse_configuration(std::string_view text) {
+    const std::string_view voters = text.substr(0, text.find(','));
+    const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");
+    const Configuration found(nodes_in(voters.substr(arrow)), nodes_in(text.substr(voters.size())),
+                              nodes_in(voters.substr(0, arrow)));
+    CHECK(describe(found) == text, "'{}' is no configuration", text);
+    return found;
+}
+
+Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
+    if (seq == 0) return first_configuration(trace);
+    const sim::Record& asked = trace.records[seq - 1];
+    const NodeId server = is(asked, TraceKind::result) ? asked.peer : asked.node;
+    for (; seq > 0; --seq) {
+        const sim::Record& event = trace.records[seq - 1];
+        if (is_node(server) && event.node != server) continue;
+        if (is(event, is_node(server) ? TraceKind::configured : TraceKind::members))
+            return parse_configuration(trace.text_of(seq));
+        if (is_node(server) && is(event, TraceKind::recovered)) break;
+    }
+    return first_configuration(trace);
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,50 @@
+// The members of a cluster, as somebody who sees all servers knows them.
+#pragma once
+
+#include <map>
+#include <string_view>
+
+#include "kv/observe/server_view.hpp"
+#include "raft/configuration_log.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::kv {
+
+class Membership {
+  public:
+    explicit Membership(const raft::Configuration& first) : first_(first), committed_{{}, first} {}
+
+    // Returns false if follow() would ignore it. That is much faster than to call it.
+    static bool cares_about(raft::ObservationKind kind) {
+        using enum raft::ObservationKind;
+        return kind == commit_advanced || kind == configured || kind == recovered;
+    }
+    // Returns true if another configuration is committed now. `view` has followed it already.
+    bool follow(const raft::Observation& said, const ServerView& view);
+
+    const raft::ConfigurationEntry& committed() const { return committed_; }
+    const raft::Configuration& used_by(NodeId server) const;
+    // Returns true if a change has begun, and can still be completed.
+    bool is_changing() const { return !pending_.empty() || committed_.configuration.is_joint(); }
+    // Returns the members of all configurations that a future leader may have.
+    NodeSet possible_members() const;
+    // Returns true if `nodes` are a majority in each configuration that a future leader may have.
+    bool is_met_by(NodeSet nodes) const;
+
+  private:
+    raft::Configuration first_;
+    raft::ConfigurationEntry committed_;
+    std::map<raft::EntryId, raft::Configuration> pending_;
+    std::map<NodeId, raft::Configuration> used_;
+    raft::EntryId last_commit_;
+};
+
+// The inverse of describe(). Throws CheckFailure if the text is no configuration.
+raft::Configuration parse_configuration(std::string_view text);
+
+// Returns the configuration that the server of an event used after it. For a client's result, that
+// is the server that answered. If the event has no server, returns the committed one. 0 stands for
+// the beginning of the run.
+raft::Configuration configuration_at(const sim::Trace& trace, sim::Seq seq);
+
+}  // namespace whitewater::kv

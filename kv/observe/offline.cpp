@@ -1,0 +1,195 @@
+// Converts events to observations, and feeds these to the checkers.
+#include "kv/observe/offline.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "kv/observe/membership.hpp"
+#include "kv/observe/operation_tracker.hpp"
+#include "kv/observe/server_view.hpp"
+#include "kv/observe/trace_words.hpp"
+#include "kv/trace_schema.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::kv {
+
+using raft::Observation;
+using raft::ObservationKind;
+
+struct ObservationDecoder::State {
+    const sim::Trace& trace;
+    ServerViews views{};
+
+    // Returns the hash of the log that a server recovers, which the event for its last entry
+    // contains.
+    std::uint64_t recovered_hash(const sim::Record& event) const {
+        for (std::size_t i = event.seq; event.a > 0 && i < trace.records.size(); ++i) {
+            const sim::Record& later = trace.records[i];
+            const bool is_entry = later.kind == static_cast<sim::Kind>(TraceKind::appended) ||
+                                  later.kind == static_cast<sim::Kind>(TraceKind::snapshot_loaded);
+            if (is_entry && later.node == event.node && later.a == event.a) return later.b;
+        }
+        return 0;
+    }
+};
+
+ObservationDecoder::ObservationDecoder(const sim::Trace& trace) : state_(new State{trace}) {}
+ObservationDecoder::~ObservationDecoder() = default;
+
+std::optional<Observation> ObservationDecoder::observation(const sim::Record& event) {
+    const std::optional<ObservationKind> kind = observation_kind(event.kind);
+    if (!kind.has_value() || !is_node(event.node)) return std::nullopt;
+    const ServerView& view = state_->views[event.node];
+    Observation said;
+    said.node = event.node;
+    said.peer = event.peer;
+    said.term = raft::Term{event.term};
+    said.entry.index = raft::Index{event.a};
+    said.kind = *kind;
+    if (is_about_entry(said.kind)) {
+        said.entry.term = said.term;
+        said.term = view.term;
+    } else {
+        said.entry.term = view.term_at(said.entry.index);
+    }
+    said.hash = event.b;
+    if (said.kind == ObservationKind::recovered) {
+        said.entry.term = raft::Term{event.b};
+        said.hash = state_->recovered_hash(event);
+    }
+    said.token = raft::Token{event.b};
+    said.role = static_cast<raft::Role>(event.label);
+    said.detail = event.label;
+    if (said.kind == ObservationKind::configured)
+        said.configuration = parse_configuration(state_->trace.text_of(event.seq));
+    state_->views.follow(said);
+    return said;
+}
+
+namespace {
+
+// Checks one trace, event by event.
+class OfflineJudge {
+  public:
+    OfflineJudge(const sim::Trace& trace, const raft::Configuration& first)
+        : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
+        safety_.findings().ignore({trace.known.begin(), trace.known.end()});
+    }
+
+    OfflineJudgement judge() {
+        std::size_t next_text = 0;
+        for (const sim::Record& event : trace_.records) {
+            std::string_view text;
+            while (next_text < trace_.texts.size() && trace_.texts[next_text].seq < event.seq)
+                ++next_text;
+            if (next_text < trace_.texts.size() && trace_.texts[next_text].seq == event.seq)
+                text = trace_.texts[next_text].text;
+            add(event, text);
+        }
+        judgement_.findings = safety_.findings();
+        return std::move(judgement_);
+    }
+
+  private:
+    void add(const sim::Record& event, std::string_view text) {
+        if (const auto said = decoder_.observation(event)) {
+            ++judgement_.observations;
+            check_index(event);
+            if (said->kind == ObservationKind::recovered) up_.insert(said->node);
+            safety_.observe(*said, event.time, event.seq);
+            if (said->kind == ObservationKind::applied) check_exactly_once(event);
+            return;
+        }
+        if (event.kind == sim::Kind::send && is_node(event.node) && is_node(event.peer)) {
+            const auto kind = static_cast<raft::MessageKind>(event.label);
+            return safety_.sent({event.node, event.peer, kind, raft::Term{event.term}}, event.time,
+                                event.seq);
+        }
+        if (event.kind == sim::Kind::crash && up_.contains(event.node)) {
+            up_.erase(event.node);
+            return safety_.crashed(event.node);
+        }
+        if (is(event, TraceKind::invoke)) add_call(event, text);
+        if (is(event, TraceKind::proposed)) operation_in_.emplace(entry_of(event), event.op);
+        if (is(event, TraceKind::result)) add_result(event, text);
+        if (is(event, TraceKind::converged))
+            safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
+                              event.seq);
+    }
+
+    static bool is(const sim::Record& event, TraceKind kind) {
+        return event.kind == static_cast<sim::Kind>(kind);
+    }
+
+    // The checkers' tables grow up to the highest index. An index can't exceed the number of
+    // events, because each entry is appended by its own event. So a damaged file can't exhaust the
+    // memory.
+    void check_index(const sim::Record& event) const {
+        CHECK(event.a <= trace_.records.size(),
+              "event {} is about index {}, in a trace of {} events", event.seq, event.a,
+              trace_.records.size());
+        const bool changes_log = is(event, TraceKind::appended) ||
+                                 is(event, TraceKind::truncated) ||
+                                 is(event, TraceKind::snapshot_loaded);
+        CHECK(event.a > 0 || !changes_log, "event {} changes a log at index 0", event.seq);
+    }
+
+    static raft::EntryId entry_of(const sim::Record& event) {
+        return {raft::Term{event.term}, raft::Index{event.a}};
+    }
+
+    // Does what OperationTracker::applied does live (§6.3): only the first server to apply an index
+    // counts.
+    void check_exactly_once(const sim::Record& event) {
+        if (event.a <= frontier_) return;
+        frontier_ = event.a;
+        const auto held = operation_in_.find(entry_of(event));
+        const bool is_executed = event.label == static_cast<std::uint8_t>(Effect::executed);
+        if (!is_executed || held == operation_in_.end()) return;
+        if (executed_.insert(held->second).second) return;
+        const auto call = ordinals_.find(held->second);
+        if (call == ordinals_.end()) return;
+        safety_.findings().add(raft::Check::exactly_once,
+                               executed_again(call->second.first, call->second.second, event));
+    }
+
+    void add_call(const sim::Record& event, std::string_view text) {
+        const auto request = parse_request(text);
+        CHECK(request.has_value(), "event {} calls no operation: '{}'", event.seq, text);
+        judgement_.history.invoke(event.op, event.node, *request, event.time);
+        ordinals_.emplace(event.op, std::pair(event.node, ++call_counts_[event.node.value]));
+    }
+
+    void add_result(const sim::Record& event, std::string_view text) {
+        const auto response = response_of(static_cast<ResultWord>(event.label), text);
+        if (!response.has_value()) return judgement_.history.abandon(event.op, event.time);
+        judgement_.history.complete(event.op, *response, event.time);
+        const bool was_written = event.term != 0 && response->outcome == Outcome::ok;
+        if (!was_written) return;
+        check_index(event);
+        const raft::EntryId entry{raft::Term{event.term}, raft::Index{event.a}};
+        safety_.acknowledged(entry, event.peer, event.time, event.seq);
+    }
+
+    const sim::Trace& trace_;
+    ObservationDecoder decoder_;
+    raft::SafetyChecker safety_;
+    NodeSet up_;
+    OfflineJudgement judgement_;
+    std::map<raft::EntryId, OperationId> operation_in_;
+    std::map<OperationId, std::pair<NodeId, std::uint64_t>>
+        ordinals_;                                            // client, and number of its call
+    std::array<std::uint64_t, max_addresses> call_counts_{};  // by client
+    std::set<OperationId> executed_;
+    std::uint64_t frontier_ = 0;  // the last index that any server has applied
+};
+
+}  // namespace
+
+OfflineJudgement judge_offline(const sim::Trace& trace) {
+    return OfflineJudge(trace, configuration_at(trace, 0)).judge();
+}
+
+}  // namespace whitewater::kv

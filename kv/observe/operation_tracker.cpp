@@ -1,0 +1,151 @@
+// Maintains the history and the commit order.
+#include "kv/observe/operation_tracker.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace whitewater::kv {
+
+namespace {
+
+// No run has the memory for 2^32 entries. Terms and events are only displayed.
+std::uint32_t small(std::uint64_t number) {
+    return static_cast<std::uint32_t>(number);
+}
+
+}  // namespace
+
+raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event) {
+    raft::Violation violation;
+    violation.property = "exactly_once";
+    violation.sentence =
+        fmt::format("operation {} of {} was executed again at index {}: a retry took effect twice",
+                    ordinal, name_of(client), event.a);
+    violation.signature = "exactly_once: a retry was executed again";
+    violation.at = event.time;
+    violation.event = event.seq;
+    violation.involved = {event.node};
+    return violation;
+}
+
+void OperationTracker::invoked(NodeId client, const Task& task, Time now) {
+    history_.invoke(task.op, client, task.request, now);
+    real_time_order_.called();
+    services_.push_back({});
+}
+
+void OperationTracker::served(OperationId op, NodeId by, raft::Role role, raft::Term term) {
+    const std::size_t operation = history_.index_of(op);
+    if (operation == linearizability::History::nowhere) return;
+    Service& service = services_[operation];
+    if (service.answer != 0) return;  // a late attempt, whose answer nobody waits for
+    service.by = static_cast<std::uint8_t>(by.value);
+    service.role = role;
+    service.believed = small(term.value);
+}
+
+std::string OperationTracker::service_details(OperationId op) const {
+    const std::optional<std::size_t> operation = history_.find(op);
+    if (!operation) return {};
+    const Service& service = services_[*operation];
+    std::string details;
+    if (service.index != 0) details = fmt::format("index {}", service.index);
+    if (service.term != 0) details += fmt::format(" of term {}", service.term);
+    if (service.by == 0) return details;
+    if (service.believed == 0)
+        return fmt::format("{}, served by {}", details, name_of(node(service.by)));
+    return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
+                       details.empty() ? "" : ", ", name_of(node(service.by)),
+                       raft::name_of(service.role), service.believed);
+}
+
+// The outcome of a refused write stays unknown, as after a timeout. A copy of its request may still
+// be in flight to a node that will be the leader when it arrives.
+void OperationTracker::resulted(const Task& task, const OperationResult& result, Time now,
+                                sim::Seq event) {
+    if (result.ending != OperationResult::Ending::answered) {
+        history_.abandon(task.op, now);
+        return;
+    }
+    ++answered_;
+    history_.complete(task.op, result.response, now);
+    const std::size_t operation = history_.index_of(task.op);
+    if (result.by != nobody && services_[operation].by != 0 &&
+        services_[operation].by != result.by.value)
+        services_[operation] = {.by = static_cast<std::uint8_t>(result.by.value)};
+    services_[operation].index = small(result.index);
+    services_[operation].term = small(result.term);
+    services_[operation].answer = small(event);
+    if (result.term != 0) return real_time_order_.answered_from_log(operation, result.index, now);
+    reads_.push_back({small(result.index), small(operation)});
+    real_time_order_.answered_without_log_entry(operation, result.index, now);
+}
+
+sim::Seq OperationTracker::answer_to(OperationId op) const {
+    const std::optional<std::size_t> operation = history_.find(op);
+    return operation ? services_[*operation].answer : 0;
+}
+
+void OperationTracker::proposed(raft::EntryId entry, OperationId op) {
+    proposals_.push_back(
+        {small(entry.index.value), history_.index_of(op), small(entry.term.value)});
+}
+
+std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, const Command& command,
+                                                       Store::Taken taken, Time now) {
+    if (entry.index <= frontier_) return std::nullopt;
+    frontier_ = entry.index;
+    const std::uint32_t operation = history_.index_of(command.op);
+    if (taken != Store::Taken::executed || operation == linearizability::History::nowhere)
+        return std::nullopt;
+    const std::size_t slot = command.client.value - 65;
+    if (slot >= sequences_.size()) sequences_.resize(slot + 1);
+    // Only an operation with an old sequence number can have been executed before.
+    const bool is_late = command.sequence <= sequences_[slot];
+    const bool is_again = is_late && std::any_of(executed_.begin(), executed_.end(), [&](Effect e) {
+                              return e.operation == operation;
+                          });
+    executed_.push_back({small(entry.index.value), operation});
+    sequences_[slot] = std::max(sequences_[slot], command.sequence);
+    real_time_order_.took_effect(operation, entry.index.value, now);
+    if (!is_again) return std::nullopt;
+    return command.sequence;
+}
+
+std::vector<OperationId> OperationTracker::commit_order() const {
+    std::vector<Effect> reads = reads_;
+    std::stable_sort(reads.begin(), reads.end(),
+                     [](const Effect& a, const Effect& b) { return a.index < b.index; });
+    std::vector<OperationId> order;
+    order.reserve(reads.size() + executed_.size());
+    const auto add = [&](Effect e) { order.push_back(history_.operations()[e.operation].id); };
+    std::size_t next_read = 0;
+    for (const Effect& effect : executed_) {
+        while (next_read < reads.size() && reads[next_read].index < effect.index)
+            add(reads[next_read++]);
+        add(effect);
+    }
+    while (next_read < reads.size()) add(reads[next_read++]);
+    return order;
+}
+
+const std::vector<raft::EntryId>& OperationTracker::entries_writing(std::string_view value) const {
+    auto found = writes_.find(value);
+    if (found == writes_.end()) found = writes_.emplace(value, Writes{}).first;
+    Writes& writes = found->second;
+    for (; writes.examined < proposals_.size(); ++writes.examined) {
+        const Proposal& proposal = proposals_[writes.examined];
+        if (proposal.operation == linearizability::History::nowhere) continue;
+        const linearizability::RequestView& request =
+            history_.operations()[proposal.operation].request;
+        const bool is_write = request.kind == OperationKind::put ||
+                              request.kind == OperationKind::append ||
+                              request.kind == OperationKind::cas;
+        if (is_write && request.argument == value)
+            writes.entries.push_back({{proposal.term}, {proposal.index}});
+    }
+    return writes.entries;
+}
+
+}  // namespace whitewater::kv

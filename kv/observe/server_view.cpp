@@ -1,0 +1,112 @@
+// Applies observations to a server's state.
+#include "kv/observe/server_view.hpp"
+
+#include <algorithm>
+
+namespace whitewater::kv {
+
+using raft::Index;
+using raft::Observation;
+using raft::ObservationKind;
+
+void ServerView::truncate(Index from) {
+    log_.truncate(from);
+    last = log_.last().index;
+    durable = std::min(durable, last);
+    for (Write& write : writes_) write.last = std::min(write.last, last);
+}
+
+void ServerView::went_down() {
+    is_up = false;
+    role = raft::Role::follower;
+    leader = nobody;
+    deadline = {};
+    writes_.clear();
+}
+
+void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& applied_log) {
+    const Index end = said.entry.index;
+    if (said.peer != nobody)
+        truncate(std::min(raft::TermRuns::first_difference(log_, applied_log), next(end)));
+    log_.restart({});
+    log_.extend_from(applied_log, std::min(previous(end), applied_log.last().index));
+    log_.extend(said.entry.term, end);
+    last = committed = end;
+}
+
+[[gnu::flatten]] void ServerViews::follow(const Observation& said) {
+    if (said.kind == ObservationKind::applied && said.entry.index > applied_.last().index)
+        applied_.extend(said.entry.term, said.entry.index);
+    views_[said.node.value].follow(said, applied_);
+}
+
+void ServerView::follow(const Observation& said, const raft::TermRuns& applied_log) {
+    switch (said.kind) {
+        case ObservationKind::recovered:
+            *this = ServerView();
+            is_up = true;
+            term = said.term;
+            vote = said.peer;
+            durable = said.entry.index;
+            break;
+        case ObservationKind::role_changed:
+            role = said.role;
+            term = said.term;
+            leader = said.role == raft::Role::leader ? said.node : said.peer;
+            if (said.role == raft::Role::leader) deadline = {};
+            break;
+        case ObservationKind::term_changed:
+            term = said.term;
+            vote = nobody;
+            leader = nobody;
+            break;
+        case ObservationKind::voted:
+            vote = said.peer;
+            break;
+        case ObservationKind::appended:
+            if (said.entry.index <= last) truncate(said.entry.index);
+            log_.extend(said.entry.term, said.entry.index);
+            last = said.entry.index;
+            break;
+        case ObservationKind::truncated:
+            truncate(said.entry.index);
+            break;
+        case ObservationKind::commit_advanced:
+            committed = said.entry.index;
+            break;
+        case ObservationKind::snapshot_loaded:
+            load_snapshot(said, applied_log);
+            break;
+        case ObservationKind::restored:
+        case ObservationKind::applied:
+            applied = said.entry.index;
+            hash = said.hash;
+            break;
+        case ObservationKind::persisting:
+            writes_.push_back({said.token, last});
+            break;
+        case ObservationKind::persisted: {
+            std::size_t done = 0;
+            while (done < writes_.size() && writes_[done].token <= said.token)
+                durable = std::max(durable, writes_[done++].last);
+            writes_.erase(writes_.begin(), writes_.begin() + static_cast<std::ptrdiff_t>(done));
+            break;
+        }
+        case ObservationKind::vote_received:
+        case ObservationKind::match_advanced:
+        case ObservationKind::vote_sent:
+        case ObservationKind::ack_sent:
+        case ObservationKind::read_confirmed:
+        case ObservationKind::snapshot_taken:
+        case ObservationKind::configured:
+        case ObservationKind::transferring:
+        case ObservationKind::leased:
+        case ObservationKind::overloaded:
+        case ObservationKind::replaced:
+        case ObservationKind::dropped:
+        case ObservationKind::unreported:
+            break;
+    }
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,134 @@
+// How observations and operations are converted to events.
+#include "kv/observe/trace_emitter.hpp"
+
+#include <utility>
+
+#include "kv/observe/trace_words.hpp"
+
+namespace whitewater::kv {
+
+using raft::Observation;
+using raft::ObservationKind;
+
+sim::Record TraceEmitter::record(TraceKind kind, NodeId node) const {
+    sim::Record record;
+    record.time = timeline_.now;
+    record.cause = timeline_.cause;
+    record.kind = static_cast<sim::Kind>(kind);
+    record.node = node;
+    return record;
+}
+
+namespace {
+
+// Returns the event's field `b`. TraceKind documents its meaning for each kind.
+std::uint64_t field_b(const Observation& said) {
+    if (said.kind == ObservationKind::recovered) return said.entry.term.value;
+    const bool is_of_write =
+        said.kind == ObservationKind::persisting || said.kind == ObservationKind::persisted;
+    return is_of_write ? said.token.value : said.hash;
+}
+
+[[gnu::noinline]] std::string rare_text_of(const Observation& said) {
+    return describe(said.configuration);
+}
+
+}  // namespace
+
+// This is the most frequent event. Inlining lets the compiler skip its empty fields.
+[[gnu::flatten]] sim::Seq TraceEmitter::emit(const Observation& said) {
+    sim::Record event = record(trace_kind(said.kind), said.node);
+    event.peer = said.peer;
+    event.term = is_about_entry(said.kind) ? said.entry.term.value : said.term.value;
+    event.a = said.entry.index.value;
+    event.b = field_b(said);
+    event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
+                                                             : said.detail;
+    if (said.kind == ObservationKind::configured) [[unlikely]]
+        return timeline_.recorder.record(std::move(event), rare_text_of(said));
+    return timeline_.recorder.record(std::move(event));
+}
+
+void TraceEmitter::emit_change(NodeId node, const ServerState& before, const ServerState& after) {
+    sim::Recorder& recorder = timeline_.recorder;
+    const auto fact = [&recorder, node](Field field, std::uint64_t was, std::uint64_t is) {
+        recorder.fact(node, static_cast<std::uint8_t>(field), was, is);
+    };
+    fact(Field::up, before.is_up ? 1 : 0, after.is_up ? 1 : 0);
+    fact(Field::role, static_cast<std::uint64_t>(before.role),
+         static_cast<std::uint64_t>(after.role));
+    fact(Field::term, before.term.value, after.term.value);
+    fact(Field::vote, before.vote.value, after.vote.value);
+    fact(Field::leader, before.leader.value, after.leader.value);
+    fact(Field::last, before.last.value, after.last.value);
+    fact(Field::durable, before.durable.value, after.durable.value);
+    fact(Field::committed, before.committed.value, after.committed.value);
+    fact(Field::applied, before.applied.value, after.applied.value);
+    fact(Field::state, before.hash, after.hash);
+    fact(Field::deadline, static_cast<std::uint64_t>(before.deadline.us),
+         static_cast<std::uint64_t>(after.deadline.us));
+}
+
+sim::Seq TraceEmitter::emit_invoke(NodeId client, const Task& task) {
+    sim::Record event = record(TraceKind::invoke, client);
+    event.op = task.op;
+    event.peer = task.via;
+    event.label = static_cast<std::uint8_t>(task.request.kind);
+    words_.clear();
+    append_words(task.request, words_);
+    return timeline_.recorder.record(std::move(event), words_);
+}
+
+sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const OperationResult& result) {
+    sim::Record event = record(TraceKind::result, client);
+    event.op = task.op;
+    event.peer = result.by;
+    event.a = result.index;
+    event.term = result.term;
+    event.label = static_cast<std::uint8_t>(word_for(task.request.kind, result));
+    const bool has_value =
+        result.ending == OperationResult::Ending::answered && result.response.value.has_value();
+    return timeline_.recorder.record(
+        std::move(event),
+        has_value ? std::string_view(*result.response.value) : std::string_view());
+}
+
+sim::Seq TraceEmitter::emit_read(NodeId node, OperationId op, raft::Index applied) {
+    sim::Record event = record(TraceKind::read_served, node);
+    event.op = op;
+    event.a = applied.value;
+    return timeline_.recorder.record(std::move(event));
+}
+
+sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId entry) {
+    sim::Record event = record(TraceKind::proposed, node);
+    event.op = op;
+    event.term = entry.term.value;
+    event.a = entry.index.value;
+    return timeline_.recorder.record(std::move(event));
+}
+
+sim::Seq TraceEmitter::emit_step(std::string_view text, int line) {
+    return timeline_.recorder.record_from_line(record(TraceKind::step, nobody), text, line);
+}
+
+sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
+    sim::Record event = record(TraceKind::members, nobody);
+    event.term = committed.id.term.value;
+    event.a = committed.id.index.value;
+    return timeline_.recorder.record(std::move(event), describe(committed.configuration));
+}
+
+sim::Seq TraceEmitter::emit_request(std::string_view text) {
+    return timeline_.recorder.record(record(TraceKind::requested, nobody), text);
+}
+
+sim::Seq TraceEmitter::emit_converged() {
+    return timeline_.recorder.record(record(TraceKind::converged, nobody));
+}
+
+sim::Seq TraceEmitter::emit_violation(std::string_view text) {
+    return timeline_.recorder.record(record(TraceKind::violation, nobody), text);
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,45 @@
+// Records what servers and clients do as the events and facts of a trace.
+#pragma once
+
+#include <string_view>
+
+#include "kv/client.hpp"
+#include "kv/observe/server_view.hpp"
+#include "kv/trace_schema.hpp"
+#include "raft/configuration_log.hpp"
+#include "raft/observation.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::kv {
+
+class TraceEmitter {
+  public:
+    // `timeline` must outlive the emitter.
+    explicit TraceEmitter(sim::Timeline& timeline) : timeline_(timeline) {}
+
+    // Records an observation completely, so that judge_offline() finds the same violations as the
+    // live run. All emit functions return the number of the event.
+    sim::Seq emit(const raft::Observation& said);
+
+    // Records the fields of a server's state that have changed.
+    void emit_change(NodeId node, const ServerState& before, const ServerState& after);
+
+    sim::Seq emit_invoke(NodeId client, const Task& task);
+    sim::Seq emit_result(NodeId client, const Task& task, const OperationResult& result);
+    sim::Seq emit_read(NodeId node, OperationId op, raft::Index applied);
+    // Records that `node` appended an operation to its log as `entry`.
+    sim::Seq emit_proposed(NodeId node, OperationId op, raft::EntryId entry);
+    sim::Seq emit_step(std::string_view text, int line);
+    sim::Seq emit_members(const raft::ConfigurationEntry& committed);
+    sim::Seq emit_request(std::string_view text);
+    sim::Seq emit_converged();
+    sim::Seq emit_violation(std::string_view text);
+
+  private:
+    sim::Record record(TraceKind kind, NodeId node) const;
+
+    sim::Timeline& timeline_;
+    std::string words_;  // of the latest request
+};
+
+}  // namespace whitewater::kv

@@ -1,0 +1,219 @@
+// Finds steps that contradict earlier ones: about time, and about which nodes are cut off.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/language/print/print.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Follows the time of the steps. Waits are exact, and all other steps may take no time.
+class Schedule {
+  public:
+    Schedule(const Scenario& scenario, std::vector<Warning>& found)
+        : setup_(scenario.setup), found_(found) {}
+
+    void follow(const Step& step) {
+        if (step.depth > 0) load_left_ = {};  // it is unknown how long the other rounds take
+        if (const auto* wait = std::get_if<Wait>(&step.action)) pass(wait->lasting, step);
+        if (const auto* at = std::get_if<At>(&step.action)) follow(*at, step);
+        if (const auto* watch = std::get_if<Watch>(&step.action))
+            pass(watch->lasting.value_or(Duration{}), step);
+        if (const auto* await = std::get_if<Await>(&step.action)) follow(*await, step);
+        if (const auto* operation = std::get_if<ClientOperation>(&step.action))
+            if (!operation->outcomes.empty()) shorten_load(setup_.timeout);
+        if (const auto* load = std::get_if<Load>(&step.action))
+            load_left_ = std::max(load_left_, load->lasting.value_or(Duration{}));
+        const bool may_take_long = std::holds_alternative<Elect>(step.action);
+        if (std::holds_alternative<StopLoad>(step.action) || may_take_long) load_left_ = {};
+    }
+
+  private:
+    void follow(const At& at, const Step& step) {
+        if (!at.base.empty()) {
+            load_left_ = {};  // it is unknown how long this waits
+            return;
+        }
+        const Duration time = at.time - Time{};
+        if (time < now_)
+            found_.push_back(
+                {step.at, fmt::format("this time has passed already, because the steps "
+                                      "before take at least {}",
+                                      to_text(now_))});
+        load_left_ = {};  // it is unknown how long this waits
+        pass(std::max(time, now_) - now_, step);
+    }
+
+    void follow(const Await& await, const Step& step) {
+        if (std::holds_alternative<LoadDone>(await.condition.test) && load_left_ > await.within)
+            found_.push_back(
+                {step.at, fmt::format("the load runs for at least {} more, so it can't be done "
+                                      "within {}",
+                                      to_text(load_left_), to_text(await.within))});
+        shorten_load(await.within);
+    }
+
+    void pass(Duration time, const Step& step) {
+        const bool was_in_time = now_ <= setup_.limit;
+        now_ = now_ + time;
+        shorten_load(time);
+        if (was_in_time && now_ > setup_.limit)
+            found_.push_back({step.at, fmt::format("the steps up to here take at least {}, but the "
+                                                   "limit is {}",
+                                                   to_text(now_), to_text(setup_.limit))});
+    }
+
+    void shorten_load(Duration most) { load_left_ = std::max(load_left_ - most, Duration{}); }
+
+    const Setup& setup_;
+    std::vector<Warning>& found_;
+    Duration now_;        // at least
+    Duration load_left_;  // how long a load will still run, at least
+};
+
+// Follows which nodes are cut off.
+class Partitions {
+  public:
+    explicit Partitions(std::vector<Warning>& found) : found_(found) {}
+
+    void follow(const Step& step) {
+        if (const auto* let = std::get_if<Let>(&step.action))
+            if (const auto* nodes = std::get_if<Selector>(&let->value)) check_rest({nodes}, step);
+        if (const auto* fault = std::get_if<FaultStep>(&step.action))
+            std::visit([&](const auto& one) { follow(one, selectors_of(*fault), step); },
+                       fault->fault);
+    }
+
+  private:
+    using Names = std::set<std::string>;
+    using Selectors = std::vector<const Selector*>;
+
+    // The line that isolated nodes, and what it calls them.
+    struct Isolated {
+        int line = 0;
+        Names who;
+    };
+    // The line of a partition with a `rest`, and the other nodes that it names.
+    struct Partitioned {
+        int line = 0;
+        Names named;
+    };
+
+    static bool has_rest(const Selectors& selectors) {
+        return std::any_of(selectors.begin(), selectors.end(), [](const Selector* selector) {
+            return std::any_of(selector->items.begin(), selector->items.end(),
+                               [](const SelectorItem& item) { return item.pick == Pick::rest; });
+        });
+    }
+
+    // Returns the words for nodes in a line, except `rest`.
+    static Names names_in(const Selectors& selectors) {
+        Names names;
+        for (const Selector* selector : selectors)
+            for (const auto* items : {&selector->items, &selector->except})
+                for (const SelectorItem& item : *items)
+                    if (item.pick != Pick::rest) names.insert(print_selector({{item}, {}, {}}));
+        return names;
+    }
+
+    void follow(const Heal&, const Selectors&, const Step&) {
+        isolated_.reset();
+        partitioned_.reset();
+    }
+    void follow(const Isolate& isolate, const Selectors& selectors, const Step& step) {
+        check_rest(selectors, step);
+        const bool is_about_clients =
+            std::any_of(isolate.who.items.begin(), isolate.who.items.end(),
+                        [](const auto& item) { return is_client(item.node); });
+        if (!isolate.from && !is_about_clients)
+            isolated_ = Isolated{step.at.line, names_in({&isolate.who})};
+    }
+    void follow(const Partition&, const Selectors& groups, const Step& step) {
+        const bool is_alone =
+            isolated_ && std::any_of(groups.begin(), groups.end(), [this](auto* group) {
+                return names_in({group}) == isolated_->who && !has_rest({group});
+            });
+        if (!is_alone) check_isolation(step);
+        partitioned_.reset();
+        if (has_rest(groups)) partitioned_ = Partitioned{step.at.line, names_in(groups)};
+    }
+    void follow(const Bridge&, const Selectors&, const Step& step) {
+        check_isolation(step);
+        partitioned_.reset();
+    }
+    void follow(const OnLinks&, const Selectors& links, const Step& step) {
+        check_rest(links, step);
+    }
+    void follow(const OnMachines&, const Selectors& who, const Step& step) {
+        check_rest(who, step);
+    }
+    void follow(const Release&, const Selectors&, const Step&) {}
+
+    // People expect that a partition replaces an isolation, because it replaces a partition.
+    void check_isolation(const Step& step) {
+        if (!isolated_) return;
+        found_.push_back(
+            {step.at, fmt::format("the isolation on line {} stays in force; to end it, "
+                                  "write 'heal' above this line",
+                                  isolated_->line)});
+    }
+
+    // People expect that `rest` means the group of that name in the last partition.
+    void check_rest(const Selectors& selectors, const Step& step) {
+        if (!partitioned_ || !has_rest(selectors) || names_in(selectors) == partitioned_->named)
+            return;
+        found_.push_back(
+            {step.at, fmt::format("'rest' means all nodes that this line doesn't name, "
+                                  "not the group on line {}; name that group with 'let'",
+                                  partitioned_->line)});
+    }
+
+    std::vector<Warning>& found_;
+    std::optional<Isolated> isolated_;
+    std::optional<Partitioned> partitioned_;
+};
+
+// A watch without `for` ends with the steps. That is at once, unless something is still running.
+void check_last_watch(const std::vector<Step>& steps, std::vector<Warning>& found) {
+    const auto* watch = steps.empty() ? nullptr : std::get_if<Watch>(&steps.back().action);
+    if (watch == nullptr || watch->lasting || steps.back().depth > 0) return;
+    for (const Step& step : steps) {
+        const auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (std::holds_alternative<Load>(step.action) ||
+            std::holds_alternative<Chaos>(step.action) ||
+            (operation != nullptr && operation->outcomes.empty()))
+            return;
+    }
+    found.push_back(
+        {steps.back().at, "the steps end here, so this watches for no time; add 'for 1s'"});
+}
+
+}  // namespace
+
+std::vector<Warning> doubtful_steps(const Scenario& scenario) {
+    std::vector<Warning> found;
+    Schedule schedule(scenario, found);
+    Partitions partitions(found);
+    for (const Step& step : scenario.steps) {
+        schedule.follow(step);
+        partitions.follow(step);
+    }
+    check_last_watch(scenario.steps, found);
+    return found;
+}
+
+std::vector<Diagnostic> warnings_about(const Scenario& scenario) {
+    std::vector<Diagnostic> warnings;
+    for (const auto& part : {doubtful_settings(scenario), doubtful_steps(scenario)})
+        for (const Warning& warning : part)
+            warnings.push_back(diagnostic_at(scenario, warning.at, "warning: " + warning.message));
+    return warnings;
+}
+
+}  // namespace whitewater::scenarios

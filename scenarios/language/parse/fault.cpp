@@ -1,0 +1,154 @@
+// Reads the steps that inject faults.
+#include "scenarios/language/parse/grammar.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+Selector nodes(Cursor& line, Words follow = {}) {
+    return parse_selector(line, Naming::nodes, follow);
+}
+Selector anybody(Cursor& line, Words follow = {}) {
+    return parse_selector(line, Naming::nodes_and_clients, follow);
+}
+
+Partition parse_partition(Cursor& line) {
+    Partition partition;
+    do partition.groups.push_back(anybody(line, {"for"}));
+    while (line.accept("|"));
+    if (partition.groups.size() < 2) line.expect("|", "partition n1 n2 | rest");
+    return partition;
+}
+
+Isolate parse_isolate(Cursor& line) {
+    Isolate isolate{anybody(line, {"from", "for"}), std::nullopt};
+    if (line.accept("from")) isolate.from = anybody(line, {"for"});
+    return isolate;
+}
+
+OnLinks parse_arrow(Cursor& line, Words follow) {
+    OnLinks on;
+    on.links.from = anybody(line);
+    on.direction = line.word<Direction>();
+    on.links.to = anybody(line, follow);
+    return on;
+}
+
+OnLinks parse_slow(Cursor& line) {
+    OnLinks on = parse_arrow(line, {"by"});
+    line.expect("by", "slow n1 -> n2 by 50ms");
+    on.fault = Slow{line.duration()};
+    return on;
+}
+
+// Returns true if only "just in case" can follow.
+bool is_complete(const Cursor& line) {
+    return line.at_end() || line.is("just");
+}
+
+Heal parse_heal(Cursor& line) {
+    if (is_complete(line)) return {};
+    return {anybody(line)};
+}
+
+Release parse_release(Cursor& line) {
+    if (is_complete(line)) return {};
+    const MessageKind kind = line.word<MessageKind>();
+    return {kind, parse_links(line, {})};
+}
+
+void parse_rule_options(Cursor& line, MessageRule& rule, std::optional<Duration>& lasting) {
+    bool has_by = false;
+    while (!is_complete(line)) {
+        const Spot at = line.peek().at;
+        if (!has_by && line.accept("by")) {
+            has_by = true;
+            rule.by = line.duration();
+            if (!line.failed() && rule.effect != MessageRule::Effect::delay) {
+                line.fail(at, "'by' is for 'delay' only");
+            }
+        } else if (!lasting && line.is("for")) {
+            lasting = parse_optional_for(line);
+        } else if (line.peek().text.ends_with('%')) {
+            rule.share = line.ratio();
+        } else {
+            line.expect_end({"by", "for"});
+        }
+    }
+    if (!has_by && rule.effect == MessageRule::Effect::delay) {
+        line.expect("by", "delay any from n1 to n2 by 30ms");
+    }
+}
+
+FaultStep parse_message_rule(Cursor& line, MessageRule::Effect effect) {
+    OnLinks on;
+    MessageRule rule{effect};
+    std::optional<Duration> lasting;
+    on.message_kind = line.word<MessageKind>();
+    if (line.peek().kind == Token::Kind::ordinal) rule.nth = line.ordinal();
+    on.links = parse_links(line, {"by", "for"});
+    parse_rule_options(line, rule, lasting);
+    on.fault = rule;
+    return {std::move(on), lasting};
+}
+
+FaultStep parse_on_machines(Cursor& line, std::string_view statement) {
+    OnMachines on;
+    on.who = nodes(line, words_after_machines(statement));
+    on.fault = parse_machine_fault(line, statement, FaultUse::step);
+    return {std::move(on)};
+}
+
+FaultStep parse_any_fault(Cursor& line, std::string_view statement) {
+    if (read_duration(line.peek().text).value)
+        line.fail_here(fmt::format("'{}' is a fault; to let time pass, write 'wait {}'", statement,
+                                   line.peek().text));
+    const auto effect = value_for<MessageRule::Effect>(statement);
+    if (effect) return parse_message_rule(line, *effect);
+    if (statement == "partition") return {parse_partition(line)};
+    if (statement == "isolate") return {parse_isolate(line)};
+    if (statement == "bridge") return {Bridge{nodes(line, {"for"})}};
+    if (statement == "cut") return {parse_arrow(line, {"for"})};
+    if (statement == "slow") return {parse_slow(line)};
+    if (statement == "heal") return {parse_heal(line)};
+    if (statement == "release") return {parse_release(line)};
+    return parse_on_machines(line, statement);
+}
+
+// Has one overload for each fault that may not have a duration.
+struct DurationCheck {
+    bool operator()(const Release&) const { return false; }
+    bool operator()(const Heal&) const { return false; }
+    bool operator()(const OnMachines& on) const { return std::visit(*this, on.fault); }
+
+    bool operator()(const Crash& crash) const { return !crash.at.has_value(); }
+    bool operator()(const Restart&) const { return false; }
+    bool operator()(const Resume&) const { return false; }
+    bool operator()(const Wipe&) const { return false; }
+    bool operator()(const DiskFails& fails) const {
+        return fails.extent == DiskFails::Extent::every_time;
+    }
+    bool operator()(const DiskRots&) const { return false; }
+    bool operator()(const DiskMends&) const { return false; }
+    bool operator()(const ClockMends&) const { return false; }
+
+    template <class Other>
+    bool operator()(const Other&) const {
+        return true;
+    }
+};
+
+}  // namespace
+
+bool may_have_duration(const FaultStep& step) {
+    return std::visit(DurationCheck{}, step.fault);
+}
+
+FaultStep parse_fault(Cursor& line, std::string_view statement) {
+    FaultStep step = parse_any_fault(line, statement);
+    if (!step.lasting && may_have_duration(step)) step.lasting = parse_optional_for(line);
+    step.is_precaution = parse_precaution(line);
+    return step;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,81 @@
+// The grammar, with one function per kind of line or phrase. Private to the parser.
+//
+// Each function takes tokens from the cursor and returns their meaning. After a mistake,
+// line.failed() is true and the returned value is a default.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+
+#include "scenarios/language/parse/cursor.hpp"
+#include "scenarios/language/scenario.hpp"
+
+namespace whitewater::scenarios {
+
+// Whether a selector may name clients. Only lines about the network allow it.
+enum class Naming { nodes, nodes_and_clients };
+
+// Reads a selector, which extends to the next keyword. `follow` lists the keywords that may come
+// next. They are used only to suggest corrections.
+Selector parse_selector(Cursor& line, Naming naming, Words follow = {});
+// Returns true if the next token can start a selector.
+bool selector_starts(const Cursor& line);
+// Reads "from A to B". `follow` is as above.
+Links parse_links(Cursor& line, Words follow);
+// Reads "from A to B" if "from" comes next.
+std::optional<Links> parse_optional_links(Cursor& line, Words follow);
+// Reads "for 2s" if "for" comes next.
+std::optional<Duration> parse_optional_for(Cursor& line);
+
+// Reads "just in case" if "just" comes next. Returns true if it was there.
+bool parse_precaution(Cursor& line);
+
+// Reads the drift of a clock: a percentage or a range, from -50% to 50%.
+Range<Ratio> parse_drifts(Cursor& line);
+
+// `follow` lists the keywords that may come after the condition.
+Condition parse_condition(Cursor& line, Words follow);
+
+// Returns true if the line belongs to the setup.
+bool is_setup_line(const Cursor& line);
+// The line that wrote each setting. Writing a setting twice is a mistake.
+using WrittenSettings = std::map<Setting, int>;
+// Reads a whole setup line into `setup` and returns the settings that it wrote.
+std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, WrittenSettings& written);
+
+// Reads "log n1 n2 terms 1 1 4" into the setup of `scenario`. Returns the line without its layout.
+SetupLine parse_log(Cursor& line, Scenario& scenario);
+// Reads "terms 1 1 4", up to the next token that is no number.
+std::vector<std::uint64_t> parse_terms(Cursor& line);
+
+// The most steps that all `repeat` blocks of a scenario may execute together. A file without them
+// can have about as many.
+inline constexpr std::uint64_t max_repeated_steps = 100'000;
+
+// Returns true if the next token can start a step.
+bool statement_starts(const Cursor& line);
+// Reads a whole step, or the first line of a chaos block. The line must end after it.
+Action parse_action(Cursor& line);
+// These functions read a step whose first word, `statement`, has already been taken.
+FaultStep parse_fault(Cursor& line, std::string_view statement);
+
+// Where a fault is written. A step has exact amounts, and a chaos clause may have ranges.
+enum class FaultUse { step, chaos };
+Range<Duration> parse_durations(Cursor& line, FaultUse use);
+// Reads what follows the machines in a line that begins with `statement`, such as "drift 2%" in
+// "clock n1 drift 2%".
+MachineFault parse_machine_fault(Cursor& line, std::string_view statement, FaultUse use);
+// Returns the words that may follow the machines.
+Words words_after_machines(std::string_view statement);
+
+Administration parse_administration(Cursor& line, std::string_view statement);
+ClientOperation parse_client_operation(Cursor& line);
+// Reads "-> ok or timeout", the outcomes of an operation. Accepts any outcome if `kind` is unknown.
+std::vector<Outcome> parse_outcomes(Cursor& line, std::optional<OperationKind> kind);
+Load parse_load(Cursor& line);
+Chaos parse_chaos(Cursor& line);
+// Reads one line of a chaos block.
+ChaosClause parse_chaos_clause(Cursor& line);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,328 @@
+// Parses a scenario file line by line and collects its mistakes.
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/parse/grammar.hpp"
+#include "sim/base/utf8.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t max_mistakes = 20;
+constexpr std::size_t max_message = 400;  // bytes
+constexpr std::size_t max_nested_repeats = 8;
+
+// Truncates a message. Messages quote words from the file, which can be as long as the file.
+std::string shortened(std::string message) {
+    if (message.size() <= max_message) return message;
+    return std::string(utf8_prefix(message, max_message)) + "...";
+}
+
+class Parser {
+  public:
+    // `change` overrides the setup.
+    Parser(std::string file, std::vector<std::string> lines, std::function<void(Setup&)> change)
+        : change_(std::move(change)) {
+        scenario_.source.file = std::move(file);
+        scenario_.source.lines = std::move(lines);
+    }
+
+    Result<Scenario> parse() {
+        int number = 0;
+        for (const std::string& text : scenario_.source.lines) {
+            lines_.push_back(lex_line(text, ++number));
+        }
+        for (const LexedLine& line : lines_) collect_names(line, Collect::for_later);
+        for (const LexedLine& line : lines_) read(line);
+        close_block();
+        close_repeats(-1);
+        check_setup();
+        if (writes_known_)
+            for (const UnwrittenValue& value : unwritten_values(scenario_, lines_))
+                report(value.at, value.message);
+        scenario_.source.below = std::move(above_);
+        while (!scenario_.source.below.empty() && scenario_.source.below.back().empty()) {
+            scenario_.source.below.pop_back();
+        }
+        if (mistakes_.empty() && scenario_.steps.empty()) no_steps();
+        if (!mistakes_.empty()) return sorted_mistakes();
+        label(scenario_);
+        return std::move(scenario_);
+    }
+
+  private:
+    enum class Collect { for_later, as_bound };
+
+    static bool is_free_name(const Token& token) {
+        const bool is_free =
+            !is_reserved(token.text) || token.text == "before" || token.text == "after";
+        return token.kind == Token::Kind::word && is_free && read_address(token.text).letter == 0;
+    }
+
+    // Returns true if a line that starts with `token` can end in "as NAME".
+    static bool names_result(const Token& token) {
+        return token.text == "await" || read_address(token.text).letter == 'c';
+    }
+
+    // Collects the names that a line defines, even if the line has mistakes. Messages about other
+    // lines use them.
+    void collect_names(const LexedLine& line, Collect collect) {
+        const auto& tokens = line.tokens;
+        for (std::size_t i = 0; i + 1 < tokens.size(); ++i) {
+            const bool binds = (i == 0 && tokens[i].text == "let") ||
+                               (tokens[i].text == "as" && names_result(tokens[0]));
+            const Token& name = tokens[i + 1];
+            if (!binds || !is_free_name(name)) continue;
+            if (collect == Collect::for_later) scope_.expect_later(name.text, name.at.line);
+            if (collect == Collect::as_bound)
+                scope_.bind(name.text, {name.at.line, Meaning::unknown});
+        }
+    }
+
+    void read(const LexedLine& line) {
+        if (line.is_blank()) return keep_comment(line);
+        Cursor cursor(line, scope_);
+        if (block_ && line.indent > block_->indent) {
+            read_clause(cursor, line);
+        } else {
+            close_block();
+            close_repeats(line.indent);
+            if (is_setup_line(cursor)) {
+                read_setup(cursor, line);
+            } else {
+                read_step(cursor, line);
+            }
+        }
+        if (!cursor.failed()) return;
+        if (may_write(line)) writes_known_ = false;
+        report(cursor.mistake().at, cursor.mistake().message);
+        collect_names(line, Collect::as_bound);
+    }
+
+    // Returns true if the line could be an operation or a load, even a misspelled one.
+    static bool may_write(const LexedLine& line) {
+        const std::string& first = line.tokens[0].text;
+        const auto is_in = [&first](std::span<const std::string_view> words) {
+            return std::find(words.begin(), words.end(), first) != words.end();
+        };
+        return first == "load" || !(is_in(setup_words()) || is_in(step_words()));
+    }
+
+    // Keeps a comment line or a blank line. Several blank lines in a row become one.
+    void keep_comment(const LexedLine& line) {
+        if (line.comment.empty() && (above_.empty() || above_.back().empty())) {
+            if (above_.empty() && has_content_) above_.emplace_back();
+            return;
+        }
+        above_.push_back(line.comment);
+    }
+
+    Layout layout_of(const LexedLine& line) {
+        has_content_ = true;
+        return {std::exchange(above_, {}), line.comment};
+    }
+
+    void read_setup(Cursor& cursor, const LexedLine& line) {
+        Layout layout = layout_of(line);
+        const Spot at = cursor.peek().at;
+        if (first_step_ > 0) {
+            return cursor.fail_here(
+                fmt::format("{} belongs to the setup; move it above the first step, on line {}",
+                            cursor.here(), first_step_));
+        }
+        if (cursor.is("log")) return read_log(cursor, std::move(layout));
+        const bool counts_clients = cursor.is("clients");
+        const bool counts_machines =
+            cursor.is("nodes") || cursor.is("learners") || cursor.is("spares");
+        std::set<Setting> settings = parse_setup_line(cursor, scenario_.setup, written_);
+        if (cursor.failed()) {
+            if (counts_machines) machines_known_ = false;
+            if (counts_clients) clients_known_ = false;
+            return;
+        }
+        scenario_.source.setup.push_back({std::move(settings), {}, std::move(layout), at});
+    }
+
+    void read_log(Cursor& cursor, Layout layout) {
+        SetupLine line = parse_log(cursor, scenario_);
+        if (cursor.failed()) return;
+        line.layout = std::move(layout);
+        scenario_.source.setup.push_back(std::move(line));
+    }
+
+    // Tells the scope how many machines and clients there are. At the first step, the setup is
+    // complete.
+    void open_scope() {
+        if (change_) change_(scenario_.setup);
+        if (machines_known_) scope_.has_machines(scenario_.setup.machines());
+        if (clients_known_) scope_.has_clients(scenario_.setup.clients);
+    }
+
+    void read_step(Cursor& cursor, const LexedLine& line) {
+        // An unknown statement above the steps may be a misspelled "nodes" or "clients".
+        if (first_step_ == 0 && !statement_starts(cursor)) machines_known_ = clients_known_ = false;
+        if (first_step_ == 0) open_scope();
+        const Spot first = cursor.peek().at;
+        const bool is_chaos = cursor.is("chaos");
+        const bool is_repeat = cursor.is("repeat");
+        count_repeated_step();
+        Step step;
+        step.depth = static_cast<std::uint32_t>(repeats_.size());
+        step.layout = layout_of(line);
+        step.action = parse_action(cursor);
+        step.at = cursor.since(first);
+        if (!cursor.failed() && first_step_ == 0) first_step_ = first.line;
+        const auto* chaos = std::get_if<Chaos>(&step.action);
+        const bool opens_block = is_chaos && (cursor.failed() || chaos->profile.empty());
+        const bool is_broken = cursor.failed();
+        if (is_broken) step.action = Wait{};  // it is incomplete
+        if (is_repeat) open_repeat(cursor, line.indent, step);
+        scenario_.steps.push_back(std::move(step));
+        if (opens_block) block_ = Block{line.indent, first, {}, is_broken};
+    }
+
+    void open_repeat(Cursor& cursor, int indent, const Step& step) {
+        if (repeats_.size() == max_nested_repeats)
+            cursor.fail(step.at, "this repeat block is nested too deeply");
+        const auto* repeat = std::get_if<Repeat>(&step.action);
+        const std::uint64_t times = cursor.failed() || repeat == nullptr ? 1 : repeat->times;
+        const std::uint64_t outer = repeats_.empty() ? 1 : repeats_.back().rounds;
+        repeats_.push_back({indent, step.at, std::min(outer * times, max_repeated_steps + 1)});
+    }
+
+    // Closes the repeat blocks that a line with this indentation doesn't belong to.
+    void close_repeats(int indent) {
+        for (; !repeats_.empty() && indent <= repeats_.back().indent; repeats_.pop_back()) {
+            if (repeats_.back().is_empty)
+                report(repeats_.back().at, "this repeat block is empty; indent its steps below it");
+        }
+        if (!repeats_.empty()) repeats_.back().is_empty = false;
+    }
+
+    // Limits how many steps a short file can execute.
+    void count_repeated_step() {
+        if (repeats_.empty() || repeated_steps_ > max_repeated_steps) return;
+        repeated_steps_ += repeats_.back().rounds;
+        if (repeated_steps_ > max_repeated_steps)
+            report(repeats_.back().at,
+                   fmt::format("all rounds together would execute more than {} steps",
+                               max_repeated_steps));
+    }
+
+    void read_clause(Cursor& cursor, const LexedLine& line) {
+        Layout layout = layout_of(line);
+        ChaosClause clause = parse_chaos_clause(cursor);
+        clause.layout = std::move(layout);
+        block_->clauses.push_back(std::move(clause));
+    }
+
+    void close_block() {
+        if (!block_) return;
+        if (block_->clauses.empty() && !block_->is_broken) {
+            report(block_->at,
+                   "this chaos block is empty; indent its clauses below it, or name a profile: "
+                   "calm, rough, or brutal");
+        }
+        if (auto* chaos = std::get_if<Chaos>(&scenario_.steps.back().action)) {
+            chaos->clauses = std::move(block_->clauses);
+        }
+        block_.reset();
+    }
+
+    // Checks settings that depend on each other.
+    void check_setup() {
+        check_logs();
+        const RaftSettings& raft = scenario_.setup.raft;
+        if (raft.reads != ReadMode::lease || raft.check_quorum) return;
+        Spot at;  // stays at line 0 if only `change_` sets this
+        for (const SetupLine& line : scenario_.source.setup)
+            if (line.settings.contains(Setting::raft_reads)) at = line.at;
+        report(at,
+               "'reads lease' needs 'check-quorum on'; without it, a leader that is cut off "
+               "never learns that its lease has expired");
+    }
+
+    // The line "nodes" may follow the logs.
+    void check_logs() {
+        const std::uint32_t machines = scenario_.setup.machines();
+        for (const SetupLine& line : scenario_.source.setup) {
+            const NodeSet missing = line.logs_of - NodeSet::first(machines);
+            if (missing.is_empty() || !machines_known_) continue;
+            report(line.at, fmt::format("there is no {}: the nodes are n1..n{}",
+                                        name_of(missing.lowest()), machines));
+        }
+    }
+
+    void no_steps() {
+        const int last = static_cast<int>(scenario_.source.lines.size());
+        report({last, 0, 1}, "a scenario needs at least one step");
+    }
+
+    void report(const Spot& at, std::string message) {
+        mistakes_.push_back(diagnostic_at(scenario_, at, shortened(std::move(message))));
+    }
+
+    // Sorts the mistakes by line and limits their number.
+    std::vector<Diagnostic> sorted_mistakes() {
+        std::stable_sort(mistakes_.begin(), mistakes_.end(),
+                         [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
+        if (mistakes_.size() <= max_mistakes) return std::move(mistakes_);
+        const std::size_t more = mistakes_.size() - max_mistakes;
+        mistakes_.resize(max_mistakes);
+        mistakes_.push_back(
+            {.place = {.file = scenario_.source.file, .line = 0, .column = 0},
+             .message = fmt::format("and {} more mistake{}", more, more == 1 ? "" : "s"),
+             .source_line = ""});
+        return std::move(mistakes_);
+    }
+
+    // The chaos block that indented lines currently belong to.
+    struct Block {
+        int indent = 0;
+        Spot at;
+        std::vector<ChaosClause> clauses;
+        bool is_broken = false;  // its first line has a mistake
+    };
+
+    // A repeat block that lines deeper than `indent` belong to.
+    struct OpenRepeat {
+        int indent = 0;
+        Spot at;
+        std::uint64_t rounds = 1;  // including those of the blocks around it
+        bool is_empty = true;
+    };
+
+    std::function<void(Setup&)> change_;
+    Scenario scenario_;
+    Scope scope_;
+    std::vector<LexedLine> lines_;
+    std::vector<std::string> above_;  // comments that belong to the next line
+    bool has_content_ = false;        // true after the first setup line or step
+    WrittenSettings written_;
+    bool machines_known_ = true;
+    bool clients_known_ = true;
+    bool writes_known_ = true;  // no line with a mistake could write a value
+    int first_step_ = 0;
+    std::optional<Block> block_;
+    std::vector<OpenRepeat> repeats_;
+    std::uint64_t repeated_steps_ = 0;
+    std::vector<Diagnostic> mistakes_;
+};
+
+}  // namespace
+
+Result<Scenario> parse(std::string_view text, std::string file_name) {
+    return parse(text, std::move(file_name), nullptr);
+}
+
+Result<Scenario> parse(std::string_view text, std::string file_name,
+                       const std::function<void(Setup&)>& change) {
+    auto lines = split_lines(text, file_name);
+    if (!lines) return lines.errors();
+    return Parser(std::move(file_name), std::move(lines.value()), change).parse();
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,248 @@
+// Reads selectors and links.
+#include "scenarios/language/parse/grammar.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns true if the token starts with a letter or '_'. Any other token ends a selector.
+bool looks_like_a_name(const Token& token) {
+    if (token.kind != Token::Kind::word) return false;
+    const char c = token.text[0];
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+}
+
+// Returns true if "one of A" or "2 of A" comes next. Elsewhere, `one` can be a name.
+bool count_starts(const Cursor& line) {
+    const Token& token = line.peek();
+    const bool is_number = token.text[0] >= '0' && token.text[0] <= '9';
+    return token.kind == Token::Kind::word && (is_number || token.text == "one") &&
+           line.is("of", 1);
+}
+
+// Limits "leader among one of leader among ...", so that a file can't exhaust the stack.
+constexpr int max_nesting = 8;
+
+class SelectorParser {
+  public:
+    SelectorParser(Cursor& line, Naming naming, Words follow, int depth = 0)
+        : line_(line), naming_(naming), follow_(follow), depth_(depth) {}
+
+    Selector parse() {
+        const Spot first = line_.peek().at;
+        Selector selector;
+        selector.items = items();
+        if (line_.accept("except")) selector.except = items();
+        if (line_.is("except"))
+            line_.fail_here(
+                "a selector can have only one 'except'; list all nodes to exclude there");
+        selector.at = line_.since(first);
+        return selector;
+    }
+
+  private:
+    std::vector<SelectorItem> items() {
+        std::vector<SelectorItem> items;
+        while (selector_starts(line_)) items.push_back(item());
+        if (items.empty()) {
+            const bool is_word = line_.peek().kind == Token::Kind::word;
+            const std::string guess =
+                is_word ? did_you_mean(line_.peek().text, words_for<Pick>()) : "";
+            line_.fail_here(
+                fmt::format("expected nodes, such as 'n1', 'leader', or a name, but found {}{}",
+                            line_.here(), guess));
+        }
+        return items;
+    }
+
+    SelectorItem item() {
+        if (count_starts(line_)) return some_of();
+        const Token& token = line_.take();
+        SelectorItem item;
+        item.at = token.at;
+        if (const auto pick = value_for<Pick>(token.text)) {
+            item.pick = *pick;
+            argument(item);
+        } else if (read_address(token.text).letter != 0) {
+            item.pick = Pick::node;
+            item.node = node_named(token);
+        } else if (token.text.find("..") != std::string::npos) {
+            range(token, item);
+        } else {
+            item.pick = Pick::name;
+            item.name = bound_name(token);
+        }
+        return item;
+    }
+
+    // Reads "one of A" or "2 of A".
+    SelectorItem some_of() {
+        SelectorItem item;
+        item.pick = Pick::some_of;
+        item.at = line_.peek().at;
+        if (!line_.accept("one")) {
+            const std::uint64_t count = line_.count("the number of nodes", {1, max_nodes});
+            item.count = static_cast<std::uint32_t>(count);
+        }
+        line_.expect("of", "one of n1 n2");
+        item.argument.push_back(inner(item.at, naming_));
+        return item;
+    }
+
+    // Reads "n2..n5" or "c1..c20".
+    void range(const Token& token, SelectorItem& item) {
+        const auto [first, last] = Cursor::ends_of(token);
+        const char letter = read_address(first.text).letter;
+        if (letter == 0 || read_address(last.text).letter != letter) {
+            return line_.fail(
+                token.at, fmt::format("'{}' is not a range of nodes, such as n2..n5", token.text));
+        }
+        item.node = node_named(first);
+        item.last = node_named(last);
+        if (!line_.failed() && item.last < item.node) line_.fail_backwards(token);
+        item.pick = item.node == item.last ? Pick::node : Pick::range;
+        if (item.pick == Pick::node) item.last = nobody;
+    }
+
+    // Reads the optional argument of "leader", "follower", or "minority".
+    void argument(SelectorItem& item) {
+        if (item.pick == Pick::leader && line_.accept("among")) {
+            item.pick = Pick::leader_among;
+            item.argument.push_back(inner(item.at, Naming::nodes));
+        } else if (item.pick == Pick::follower && line_.accept("of")) {
+            item.pick = Pick::follower_of;
+            item.argument.push_back(one_node());
+        } else if (item.pick == Pick::minority && line_.accept("with")) {
+            item.pick = Pick::minority_with;
+            item.argument.push_back(one_node());
+        }
+    }
+
+    // Reads a selector inside of this one. It extends to the next keyword.
+    Selector inner(const Spot& at, Naming naming) {
+        if (depth_ == max_nesting) line_.fail(at, "this selector is nested too deeply");
+        return SelectorParser(line_, naming, follow_, depth_ + 1).parse();
+    }
+
+    // Reads a node, a name, or "leader".
+    Selector one_node() {
+        const Token& token = line_.peek();
+        const bool is_one = line_.is("leader") || !is_reserved(token.text);
+        if (!is_one || !looks_like_a_name(token)) {
+            line_.fail_here(
+                fmt::format("expected one node, such as 'n1', 'leader', or a name, but found {}",
+                            line_.here()));
+            return {};
+        }
+        Selector selector;
+        if (line_.accept("leader")) {
+            SelectorItem leader;
+            leader.pick = Pick::leader;
+            leader.at = token.at;
+            selector.items.push_back(std::move(leader));
+        } else {
+            SelectorParser inner(line_, Naming::nodes, follow_);
+            selector.items.push_back(inner.item());
+        }
+        selector.at = line_.since(token.at);
+        return selector;
+    }
+
+    NodeId node_named(const Token& token) {
+        const Address address = read_address(token.text);
+        if (address.letter == 'c') {
+            if (naming_ == Naming::nodes) {
+                line_.fail(token.at, fmt::format("{} is a client, but only nodes are allowed here",
+                                                 token.text));
+                return nobody;
+            }
+            return known_client(token, address.number);
+        }
+        const std::uint32_t machines = line_.scope().machines();
+        if (address.number == 0 || address.number > machines) {
+            line_.fail(token.at,
+                       fmt::format("there is no {}: the nodes are n1..n{}", token.text, machines));
+            return nobody;
+        }
+        return node(address.number);
+    }
+
+    NodeId known_client(const Token& token, std::uint32_t number) {
+        const Scope& scope = line_.scope();
+        if (number >= 1 && number <= scope.clients()) return client(number);
+        line_.fail(token.at, fmt::format("there is no {}: {}", token.text, scope.known_clients()));
+        return nobody;
+    }
+
+    std::string bound_name(const Token& token) {
+        const Scope& scope = line_.scope();
+        if (line_.is_defined(token, Meaning::nodes)) return token.text;
+        if (const int later = scope.bound_later_on(token.text); later > 0) {
+            line_.fail(token.at, fmt::format("'{}' is used before it is defined on line {}",
+                                             token.text, later));
+            return "";
+        }
+        if (token.text.find(',') != std::string::npos || token.text == "and") {
+            line_.fail(
+                token.at,
+                "separate nodes by spaces, as in 'n1 n2', and write a step for each condition");
+            return "";
+        }
+        const std::vector<std::string> names = scope.node_names();
+        std::vector<std::string_view> candidates(names.begin(), names.end());
+        for (const std::string_view word : words_for<Pick>()) candidates.push_back(word);
+        candidates.push_back("except");
+        candidates.insert(candidates.end(), follow_.begin(), follow_.end());
+        const std::string guess = did_you_mean(token.text, candidates);
+        line_.fail(token.at, fmt::format("no node called '{}' here{} known: {}", token.text,
+                                         guess.empty() ? ";" : guess, scope.known_nodes()));
+        return "";
+    }
+
+    Cursor& line_;
+    Naming naming_;
+    Words follow_;
+    int depth_;
+};
+
+}  // namespace
+
+bool selector_starts(const Cursor& line) {
+    const Token& token = line.peek();
+    if (count_starts(line)) return true;
+    if (!looks_like_a_name(token)) return false;
+    return value_for<Pick>(token.text).has_value() || !is_reserved(token.text);
+}
+
+Selector parse_selector(Cursor& line, Naming naming, Words follow) {
+    return SelectorParser(line, naming, follow).parse();
+}
+
+Links parse_links(Cursor& line, Words follow) {
+    Links links;
+    line.expect("from", "from n1 to n2");
+    links.from = parse_selector(line, Naming::nodes_and_clients, {"to"});
+    line.expect("to", "from n1 to n2");
+    links.to = parse_selector(line, Naming::nodes_and_clients, follow);
+    return links;
+}
+
+std::optional<Links> parse_optional_links(Cursor& line, Words follow) {
+    if (!line.is("from")) return std::nullopt;
+    return parse_links(line, follow);
+}
+
+std::optional<Duration> parse_optional_for(Cursor& line) {
+    if (!line.accept("for")) return std::nullopt;
+    return line.duration();
+}
+
+bool parse_precaution(Cursor& line) {
+    if (!line.accept("just")) return false;
+    line.expect("in", "crash leader just in case");
+    line.expect("case", "crash leader just in case");
+    return true;
+}
+
+}  // namespace whitewater::scenarios

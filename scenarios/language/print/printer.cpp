@@ -1,0 +1,191 @@
+// Prints a whole scenario in canonical form, with aligned columns and all comments.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "scenarios/language/parse/lexer.hpp"
+#include "scenarios/language/print/print.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t body_column = 11;  // leaves two spaces after "partition"
+constexpr std::size_t tail_column = 38;  // of "within", "for", "->", and comments, if the body fits
+constexpr std::size_t block_indent = 4;
+// Longer clauses don't move the columns of the others. One could be as long as the file.
+constexpr std::size_t widest_clause = 100;
+
+std::string padded(std::string text, std::size_t column, std::size_t least_gap) {
+    const auto width = static_cast<std::size_t>(columns_of(text));
+    text.append(width + least_gap > column ? least_gap : column - width, ' ');
+    return text;
+}
+
+std::string aligned(const Phrase& phrase, std::size_t indent) {
+    std::string text = std::string(indent, ' ') + phrase.statement;
+    if (!phrase.body.empty()) text = padded(std::move(text), indent + body_column, 1) + phrase.body;
+    if (!phrase.tail.empty()) text = padded(std::move(text), tail_column, 2) + phrase.tail;
+    return text;
+}
+
+class Printer {
+  public:
+    explicit Printer(const Scenario& scenario) : scenario_(scenario) {}
+
+    std::string print() {
+        print_setup();
+        bool is_first = true;
+        for (const Step& step : scenario_.steps) {
+            const bool starts_blank = !step.layout.above.empty() && step.layout.above[0].empty();
+            if (is_first && !text_.empty() && !starts_blank) text_ += '\n';
+            is_first = false;
+            const std::size_t indent = step.depth * block_indent;
+            line(aligned(phrase_of(step.action), indent), step.layout, indent);
+            if (const auto* chaos = std::get_if<Chaos>(&step.action))
+                clauses(chaos->clauses, indent + block_indent);
+        }
+        above(scenario_.source.below, 0);
+        return std::move(text_);
+    }
+
+  private:
+    void print_setup() {
+        std::set<Setting> written;
+        NodeSet logs_left;
+        for (const auto& log : scenario_.setup.logs) logs_left.insert(log.first);
+        for (const SetupLine& line : scenario_.source.setup) {
+            if (line.settings.contains(Setting::log)) {
+                logs_left = logs_left - logs(line.logs_of & logs_left, line.layout);
+                continue;
+            }
+            written.insert(line.settings.begin(), line.settings.end());
+            setup_line(line.settings, line.layout);
+        }
+        // A program may have changed settings that no line of the source sets. Write one line for
+        // each statement among them.
+        std::vector<std::set<Setting>> added;
+        for (const Setting setting : changed_settings(scenario_.setup)) {
+            if (written.contains(setting)) continue;
+            if (added.empty() || statement_of(*added.back().begin()) != statement_of(setting)) {
+                added.emplace_back();
+            }
+            added.back().insert(setting);
+        }
+        for (const std::set<Setting>& settings : added) setup_line(settings, Layout{});
+        while (!logs_left.is_empty()) logs_left = logs_left - logs(logs_left, Layout{});
+    }
+
+    // Prints the log of the first of these nodes, for all that have the same. Returns them.
+    NodeSet logs(NodeSet owners, const Layout& layout) {
+        if (owners.is_empty()) return {};
+        const auto& terms = scenario_.setup.logs.at(owners.lowest());
+        NodeSet same;
+        for (const NodeId id : owners)
+            if (scenario_.setup.logs.at(id) == terms) same.insert(id);
+        line(aligned(log_phrase(same, terms), 0), layout, 0);
+        return same;
+    }
+
+    void setup_line(const std::set<Setting>& settings, const Layout& layout) {
+        const Phrase phrase = phrase_of(scenario_.setup, settings);
+        if (!phrase.statement.empty()) line(aligned(phrase, 0), layout, 0);
+    }
+
+    // Prints the clauses of a chaos block. Each block has its own columns.
+    void clauses(const std::vector<ChaosClause>& clauses, std::size_t indent) {
+        constexpr std::size_t gap = 3;
+        std::size_t every_column = 0;
+        std::size_t for_column = 0;
+        const auto widen = [](std::size_t& column, std::size_t width) {
+            if (width <= widest_clause) column = std::max(column, width);
+        };
+        const auto body_of = [indent](const ChaosPhrase& phrase) {
+            return padded(std::string(indent, ' ') + phrase.statement, indent + body_column, 1) +
+                   phrase.body;
+        };
+        for (const ChaosClause& clause : clauses) {
+            widen(every_column, body_of(phrase_of(clause)).size() + gap);
+        }
+        for (const ChaosClause& clause : clauses) {
+            widen(for_column, every_column + phrase_of(clause).every.size() + gap);
+        }
+        for (const ChaosClause& clause : clauses) {
+            const ChaosPhrase phrase = phrase_of(clause);
+            std::string text = padded(body_of(phrase), every_column, gap) + phrase.every;
+            if (!phrase.lasting.empty()) {
+                text = padded(std::move(text), for_column, gap) + phrase.lasting;
+            }
+            line(std::move(text), clause.layout, indent);
+        }
+    }
+
+    void line(std::string text, const Layout& layout, std::size_t indent) {
+        above(layout.above, indent);
+        if (!layout.beside.empty()) {
+            text = padded(std::move(text), tail_column, 3) + layout.beside;
+        }
+        text_ += text + "\n";
+    }
+
+    void above(const std::vector<std::string>& lines, std::size_t indent) {
+        for (const std::string& comment : lines) {
+            if (!comment.empty()) text_ += std::string(indent, ' ') + comment;
+            if (!comment.empty() || !text_.empty()) text_ += '\n';
+        }
+    }
+
+    const Scenario& scenario_;
+    std::string text_;
+};
+
+}  // namespace
+
+std::string print(const Scenario& scenario) {
+    return Printer(scenario).print();
+}
+
+namespace {
+
+template <class T>
+std::string without_precaution(T action) {
+    action.is_precaution = false;
+    return print(Action(std::move(action)));
+}
+
+// Returns the step's text without the parts that don't change what happens.
+std::string cause_of(const Step& step) {
+    const auto* fault = std::get_if<FaultStep>(&step.action);
+    if (fault != nullptr && fault->is_precaution) return without_precaution(*fault);
+    const auto* load = std::get_if<Load>(&step.action);
+    if (load != nullptr && load->is_precaution) return without_precaution(*load);
+    const auto* operation = std::get_if<ClientOperation>(&step.action);
+    if (operation == nullptr) return step.text;
+    ClientOperation alone = *operation;
+    alone.outcomes.clear();
+    alone.name.clear();
+    return print(Action(alone));
+}
+
+}  // namespace
+
+void label(Scenario& scenario) {
+    std::map<std::string, std::uint32_t> steps_with;
+    std::map<std::string, std::uint32_t> clauses_with;
+    for (Step& step : scenario.steps) {
+        step.text = print(step.action);
+        step.cause = cause_of(step);
+        step.ordinal = steps_with[step.cause]++;
+        auto* chaos = std::get_if<Chaos>(&step.action);
+        if (chaos == nullptr) continue;
+        for (ChaosClause& clause : chaos->clauses) {
+            ChaosClause alone = clause;
+            alone.is_precaution = false;
+            clause.text = print(alone);
+            clause.ordinal = clauses_with[clause.text]++;
+        }
+    }
+}
+
+}  // namespace whitewater::scenarios

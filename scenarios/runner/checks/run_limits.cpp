@@ -1,0 +1,43 @@
+// Compares a run with its limits.
+#include "scenarios/runner/checks/run_limits.hpp"
+
+#include <fmt/format.h>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// If latency, sync time, and think time are all zero, simulated time never advances. After this
+// many events at one instant, the run is considered stuck.
+constexpr std::uint64_t max_events_per_instant = 1'000'000;
+
+// A healthy run has a few messages in flight per pair of servers. A broken Raft may send messages
+// faster than they arrive, until the machine runs out of memory.
+constexpr std::size_t max_messages_in_flight = 250'000;
+
+}  // namespace
+
+bool RunLimits::is_exceeded(sim::World& world) const {
+    return world.steps() - steps_before_ >= max_events_per_instant ||
+           world.messages_in_flight() >= max_messages_in_flight ||
+           world.recorder().last() >= max_events_;
+}
+
+RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
+    if (world.steps() - steps_before_ >= max_events_per_instant)
+        return Exceeded{
+            "time", fmt::format("{} events at {} without time advancing: set a network latency, a "
+                                "disk sync time, or a think time for the load",
+                                max_events_per_instant, to_text(instant_))};
+    if (world.messages_in_flight() >= max_messages_in_flight)
+        return Exceeded{"flood", fmt::format("{} messages are in flight at {}, which is the limit: "
+                                             "hold or duplicate fewer messages, or let servers and "
+                                             "clients send less",
+                                             max_messages_in_flight, to_text(world.now()))};
+    return Exceeded{"events",
+                    fmt::format("the run reached its limit of {} events at {}: allow more "
+                                "with --max-events, or shorten the scenario",
+                                max_events_, to_text(world.now()))};
+}
+
+}  // namespace whitewater::scenarios

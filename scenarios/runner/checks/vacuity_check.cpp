@@ -1,0 +1,69 @@
+// Finds steps and chaos clauses that never took effect.
+#include "scenarios/runner/checks/vacuity_check.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <string>
+#include <utility>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns one record for each clause. It adds up the rounds of a `repeat` block.
+std::vector<ChaosRun::ClauseRecord> records_of(
+    const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs) {
+    std::vector<ChaosRun::ClauseRecord> records;
+    std::map<std::pair<int, std::string>, std::size_t> index_of;  // by line and text
+    for (const auto& run : chaos_runs)
+        for (const ChaosRun::ClauseRecord& clause : run->record()) {
+            const auto [found, is_new] =
+                index_of.try_emplace({clause.at.line, clause.report.text}, records.size());
+            if (is_new) {
+                records.push_back(clause);
+                continue;
+            }
+            sim::ChaosInjector::ClauseReport& total = records[found->second].report;
+            total.expected += clause.report.expected;
+            total.attempted += clause.report.attempted;
+            total.fired += clause.report.fired;
+        }
+    return records;
+}
+
+}  // namespace
+
+VacuityCheck::VacuityCheck(const FaultCounts& faults,
+                           const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
+                           const std::vector<EmptyStep>& empty_steps) {
+    for (const FaultCounts::Idle& idle : faults.never_fired())
+        add(fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at);
+    for (const EmptyStep& empty : empty_steps) add(empty.problem, empty.reason, empty.at);
+    warnings_ = faults.needless();
+    for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs)) {
+        const sim::ChaosInjector::ClauseReport& report = clause.report;
+        if (report.fired > 0 || clause.is_precaution) continue;
+        const std::string problem =
+            fmt::format("the chaos clause '{}' never took effect", report.text);
+        if (clause.is_too_rare)
+            add(problem, "the chaos ends before its first turn", clause.at);
+        else if (report.expected >= expected_enough)
+            add(problem, fmt::format("it was due {} times", report.attempted), clause.at);
+        else
+            warnings_.push_back(problem);
+    }
+}
+
+// The signature leaves out the reason, which contains times.
+void VacuityCheck::add(const std::string& problem, const std::string& reason, Spot at) {
+    Finding finding;
+    finding.verdict = Verdict::vacuous;
+    finding.name = "vacuity_check";
+    finding.signature = "vacuity_check: " + problem;
+    finding.sentence = problem + ": " + reason;
+    finding.where = at;
+    vacuous_.push_back(std::move(finding));
+}
+
+}  // namespace whitewater::scenarios

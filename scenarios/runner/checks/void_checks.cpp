@@ -1,0 +1,86 @@
+// Finds the lost disks of a run or a trace, and describes them.
+#include "scenarios/runner/checks/void_checks.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <nlohmann/json.hpp>
+
+#include "kv/observe/offline.hpp"
+#include "kv/observe/trace_words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+NodeSet intact_despite(const sim::LostDisks& lost) {
+    return NodeSet::first(max_nodes) - lost.all();
+}
+
+// Returns the servers that are no voters, as far as they and the committed configuration know.
+NodeSet unaware_of_a_promotion(const kv::Membership& members) {
+    NodeSet unaware;
+    for (const NodeId id : members.possible_members() - members.committed().configuration.voters())
+        if (!members.used_by(id).voters().contains(id)) unaware.insert(id);
+    return unaware;
+}
+
+// A learner never stands. If a lost leader has given it the best log, it also refuses its vote to
+// each candidate that counts it as a voter. So a majority that needs it may never elect anybody.
+std::string reason_for(const sim::LostDisks& lost, const kv::Membership& members) {
+    if (lost.all().is_empty()) return {};
+    const NodeSet intact = intact_despite(lost);
+    if (members.is_met_by(intact - unaware_of_a_promotion(members))) return {};
+    std::vector<std::string> causes;
+    if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
+    if (!lost.rotten.is_empty()) causes.push_back("rotten log: " + names_of(lost.rotten));
+    return fmt::format(
+        "no majority has intact disks ({}){}", fmt::join(causes, "; "),
+        members.is_met_by(intact) ? " without a learner that doesn't know of its promotion" : "");
+}
+
+}  // namespace
+
+bool has_intact_majority(const kv::Cluster& cluster) {
+    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
+}
+
+std::string void_reason(const kv::Cluster& cluster) {
+    return reason_for(cluster.world().lost_disks(), cluster.membership());
+}
+
+std::string void_reason(const sim::Trace& trace) {
+    kv::ObservationDecoder decoder(trace);
+    kv::ServerViews views;
+    kv::Membership members(kv::configuration_at(trace, 0));
+    sim::LostDisks lost;
+    for (const sim::Record& event : trace.records) {
+        if (const auto said = decoder.observation(event)) {
+            views.follow(*said);
+            members.follow(*said, views[said->node]);
+            if (said->kind == raft::ObservationKind::replaced) lost.remove(said->node);
+        }
+        if (event.kind != sim::Kind::fault_on) continue;
+        const std::string_view text = trace.text_of(event.seq);
+        const NodeSet nodes = kv::nodes_in(text);
+        for (const MachineFault& fault :
+             {MachineFault(Wipe{}), MachineFault(DiskRots{DiskRots::Area::log}),
+              MachineFault(DiskRots{DiskRots::Area::snapshot})})
+            if (text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
+    }
+    return reason_for(lost, members);
+}
+
+std::string void_line(const std::string& reason) {
+    return reason.empty() ? "" : fmt::format("  void: {}, because {}\n", void_checks, reason);
+}
+
+nlohmann::ordered_json void_json(const std::string& reason) {
+    auto list = nlohmann::ordered_json::array();
+    if (reason.empty()) return list;
+    for (const char* check : {"durability", "recovery"})
+        list.push_back({{"check", check}, {"reason", reason}});
+    return list;
+}
+
+}  // namespace whitewater::scenarios

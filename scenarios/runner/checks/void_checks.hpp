@@ -1,0 +1,28 @@
+// The checks that mean nothing once too many servers have lost their disks.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "kv/cluster/cluster.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+// Without a majority of intact disks, Raft promises neither to recover nor to keep acknowledged
+// writes. All other properties still hold, because no server starts with a lost disk.
+inline constexpr const char* void_checks = "durability and recovery";
+
+// Returns true if a liveness phase makes sense. Its checks can still turn out to be void.
+bool has_intact_majority(const kv::Cluster& cluster);
+
+// Return why these checks are void, or "" if they aren't. A run and its trace give the same text.
+std::string void_reason(const kv::Cluster& cluster);
+std::string void_reason(const sim::Trace& trace);
+
+// Returns an indented line for a report, or "" if `reason` is empty.
+std::string void_line(const std::string& reason);
+// Returns the void checks as a JSON list of {"check", "reason"}.
+nlohmann::ordered_json void_json(const std::string& reason);
+
+}  // namespace whitewater::scenarios

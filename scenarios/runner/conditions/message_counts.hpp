@@ -1,0 +1,45 @@
+// Counts the messages sent since a time that a condition names.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/language/scenario.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns the values of raft::MessageKind that a word of the language stands for.
+std::vector<std::uint8_t> kinds_of(MessageKind kind);
+
+// Saves the message counts at each TIME in a condition `messages ... since TIME`.
+class MessageCounts : public sim::Actor {
+  public:
+    // `cluster` must outlive this object.
+    MessageCounts(const Scenario& scenario, kv::Cluster& cluster);
+    ~MessageCounts() override;
+    MessageCounts(const MessageCounts&) = delete;
+
+    // Saves the counts now if a condition counts messages since the time called `name`.
+    void remember(const std::string& name);
+
+    // Returns the number of messages that `test` counts. REQUIRES: the scenario contains `test`.
+    std::uint64_t sent(const MessageCount& test, NodeSet from, NodeSet to) const;
+
+    void act(std::uint64_t microseconds) override;
+
+  private:
+    using Counts = std::vector<std::uint64_t>;  // by kind, sender, receiver
+
+    void watch(const Condition& condition);
+    Counts counts() const;
+    std::uint64_t now(std::uint8_t kind, NodeId from, NodeId to) const;
+
+    kv::Cluster& cluster_;
+    std::map<std::int64_t, Counts> at_;       // by time in microseconds; empty until then
+    std::map<std::string, Counts> at_named_;  // by the name of the time
+};
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,232 @@
+// Turns requests into inputs for leaders, and decides when they are done.
+#include "scenarios/runner/faults/administrator.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/language/print/print.hpp"
+#include "sim/chaos/choose_nodes.hpp"
+
+namespace whitewater::scenarios {
+
+using Kind = Administration::Kind;
+using raft::Configuration;
+
+namespace {
+
+constexpr std::uint64_t timer = 1;  // the cluster calls with 0
+constexpr const char* no_leader = "there was no leader to ask";
+
+Configuration target_of(const Request& request, const Configuration& current) {
+    const NodeSet who = request.who;
+    const NodeSet voters = current.new_voters();
+    const NodeSet learners = current.learners();
+    if (request.kind == Kind::members) return Configuration(who, learners);
+    if (request.kind == Kind::remove) return Configuration(voters - who, learners - who);
+    if (request.kind == Kind::add_learner) return Configuration(voters - who, learners | who);
+    return Configuration(voters | who, learners);
+}
+
+// Large clusters tend to shrink, and small ones to grow.
+Request change_of_one(const kv::Cluster& cluster, Key key) {
+    const NodeSet who = sim::choose_nodes(cluster.servers(), 1, key.with("who"));
+    const bool is_unusual = chance(key.with("how"), Ratio::percent(25));
+    if (cluster.configuration().voters().contains(who.lowest()))
+        return {is_unusual ? Kind::add_learner : Kind::remove, who};
+    if (cluster.configuration().learners().contains(who.lowest()))
+        return {is_unusual ? Kind::remove : Kind::promote, who};
+    return {is_unusual ? Kind::add_learner : Kind::add, who};
+}
+
+Request random_request(ChaosRequest::Kind kind, const kv::Cluster& cluster, Key key) {
+    if (kind == ChaosRequest::Kind::one_member) return change_of_one(cluster, key);
+    if (kind == ChaosRequest::Kind::any_members) {
+        const std::uint64_t count = uniform(key.with("how many"), 1, cluster.servers().size());
+        return {Kind::members, sim::choose_nodes(cluster.servers(), count, key.with("who"))};
+    }
+    const NodeSet leader = NodeSet::of(cluster.leader(cluster.servers()).value_or(nobody));
+    const NodeSet others = cluster.configuration().new_voters() - leader;
+    return {Kind::transfer, sim::choose_nodes(others, 1, key.with("who"))};
+}
+
+// A leader uses a configuration before it is committed (§4.1), so its voters count, too.
+NodeSet possible_successors(const kv::Cluster& cluster) {
+    const NodeSet committed = cluster.configuration().new_voters();
+    const std::optional<NodeId> leader = cluster.leader(cluster.servers());
+    return leader ? committed | cluster.membership().used_by(*leader).new_voters() : committed;
+}
+
+EmptyStep without_effect(const Step& step, std::string reason) {
+    return {fmt::format("'{}' never took effect", step.text), std::move(reason), step.at};
+}
+
+}  // namespace
+
+Administrator::~Administrator() {
+    cluster_.notify(nullptr);
+    cluster_.world().cancel_calls(*this);
+}
+
+void Administrator::submit(const Request& request) {
+    Job job{request};
+    job.event = cluster_.emitter().emit_request(
+        print_request(request.kind, names_of(request.who), request.lasting));
+    if (request.lasting) job.ends = cluster_.world().now() + *request.lasting;
+    jobs_.push_back(job);
+    work();
+}
+
+bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key key) {
+    Request request = random_request(kind, cluster_, key);
+    request.lasting = lasting;
+    if (request.who.is_empty() || is_fulfilled(request) || !obstacle(request).empty()) return false;
+    const bool has_leader = cluster_.leader_count() > 0;
+    submit(request);
+    return has_leader;
+}
+
+const char* Administrator::take_snapshot(NodeId id) {
+    if (!cluster_.view(id).is_up) return "is down";
+    if (cluster_.world().is_paused(id)) return "is paused";
+    if (cluster_.view(id).applied == raft::Index{}) return "has applied nothing";
+    cluster_.emitter().emit_request(print_request(Kind::snapshot, name_of(id), {}));
+    cluster_.take_snapshot(id);
+    return nullptr;
+}
+
+void Administrator::act(std::uint64_t what) {
+    if (what == timer) is_timer_set_ = false;
+    work();
+}
+
+void Administrator::work() {
+    sim::World& world = cluster_.world();
+    const sim::Seq cause = world.current_cause();
+    bool is_queue_busy = false;
+    for (auto job = jobs_.begin(); job != jobs_.end();) {
+        world.set_cause(job->event);
+        const bool is_over = (job->lasting || !is_queue_busy) && advance(*job);
+        is_queue_busy = is_queue_busy || (!is_over && !job->lasting);
+        job = is_over ? jobs_.erase(job) : job + 1;
+    }
+    world.set_cause(cause);
+    cluster_.notify(jobs_.empty() ? nullptr : this);
+    if (jobs_.empty() || std::exchange(is_timer_set_, true)) return;
+    world.call_at(world.now() + cluster_.settings().raft.heartbeat, *this, timer);
+}
+
+// Returns true if the job is over.
+bool Administrator::advance(Job& job) {
+    const bool has_begun = std::exchange(job.has_begun, true);
+    if (is_fulfilled(job)) {
+        if (has_begun || job.kind == Kind::transfer) note_effect(job);
+        return end(job, "there was nothing to change");
+    }
+    if (cluster_.world().now() > job.ends) return end(job, no_leader);
+    if (std::string why = obstacle(job); !why.empty()) return end(job, std::move(why));
+    if (job.kind != Kind::remove)
+        for (const NodeId id : (job.who & cluster_.world().lost_disks().all()))
+            cluster_.replace(id);
+    if (cluster_.world().now() >= job.next_try) ask_leaders(job);
+    return false;
+}
+
+void Administrator::ask_leaders(Job& job) {
+    const sim::World& world = cluster_.world();
+    const NodeSet lost = world.lost_disks().all();
+    for (const NodeId id : cluster_.servers()) {
+        if (!cluster_.is_leader(id) || world.is_paused(id)) continue;
+        if (job.lasting) note_effect(job);
+        if (job.kind == Kind::transfer) {
+            // A leader takes no commands while it tries, so clients need a pause between the tries.
+            job.next_try = world.now() + cluster_.settings().raft.election_max * 3;
+            cluster_.ask(id, raft::TransferLeadership{job.who.lowest()});
+            continue;
+        }
+        const Configuration current = cluster_.membership().used_by(id);
+        const Configuration target = target_of(job, current);
+        if (!((target.members() - current.members()) & lost).is_empty()) continue;  // see replace()
+        if (!target.is_met_by(cluster_.servers() - lost)) continue;
+        using enum raft::ChangeMembers::Method;
+        cluster_.ask(
+            id, raft::ChangeMembers{target, job.kind == Kind::members ? joint : single_server});
+    }
+}
+
+bool Administrator::is_fulfilled(const Request& request) const {
+    if (request.kind == Kind::transfer)
+        return cluster_.leader(cluster_.servers()) == request.who.lowest();
+    return target_of(request, cluster_.configuration()) == cluster_.configuration();
+}
+
+std::string Administrator::obstacle(const Request& request) const {
+    const Configuration& current = cluster_.configuration();
+    const NodeSet lost = cluster_.world().lost_disks().all() & current.members();
+    const auto about = [](NodeSet nodes, const char* what) {
+        return name_of(nodes.lowest()) + what;
+    };
+    if (request.kind == Kind::transfer && !(request.who - possible_successors(cluster_)).is_empty())
+        return about(request.who, " was not a voter");
+    if (request.kind == Kind::promote && !(request.who - current.members()).is_empty())
+        return about(request.who - current.members(), " was not a learner; write 'add'");
+    const Configuration target = target_of(request, current);
+    const NodeSet needed =
+        request.kind == Kind::transfer ? request.who : target.voters() - current.voters();
+    if (!(needed & lost).is_empty())
+        return about(needed & lost, " had lost its disk; remove it, and add it again");
+    const NodeSet reused =
+        (target.members() - current.members()) & cluster_.world().lost_disks().all();
+    if (!reused.is_empty() && !cluster_.settings().can_replace)
+        return about(reused, " had lost its disk, and this Raft needs a spare for that");
+    if (target.voters().is_empty()) return "no voter would be left";
+    return target.is_met_by(cluster_.servers() - lost) ? "" : "no majority would have intact disks";
+}
+
+// In a `repeat` block, one round is enough.
+void Administrator::note_effect(const Job& job) {
+    if (job.step != nullptr) effective_lines_.insert(job.step->at.line);
+}
+
+// Returns true. The reason counts only if the step never has an effect.
+bool Administrator::end(const Job& job, std::string reason) {
+    if (job.step != nullptr) empty_.push_back(without_effect(*job.step, std::move(reason)));
+    return true;
+}
+
+bool Administrator::has_timed_requests() const {
+    return std::any_of(jobs_.begin(), jobs_.end(), [](const Job& job) { return job.lasting; });
+}
+
+const Step* Administrator::unfinished() const {
+    for (const Job& job : jobs_)
+        if (!job.lasting && !is_fulfilled(job)) return job.step;
+    return nullptr;
+}
+
+NodeSet Administrator::newcomers() const {
+    NodeSet needed;
+    for (const Job& job : jobs_)
+        if (job.kind != Kind::remove) needed = needed | job.who;
+    return needed;
+}
+
+void Administrator::give_up() {
+    empty_ = empty_steps();
+    jobs_.clear();
+}
+
+std::vector<EmptyStep> Administrator::empty_steps() const {
+    std::vector<EmptyStep> steps = empty_;
+    for (const Job& job : jobs_)
+        if (job.lasting && job.step != nullptr)
+            steps.push_back(without_effect(*job.step, no_leader));
+    std::erase_if(
+        steps, [this](const EmptyStep& step) { return effective_lines_.contains(step.at.line); });
+    if (const Step* step = unfinished())
+        steps.push_back(without_effect(*step, "the steps ended before it was complete"));
+    return steps;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,72 @@
+// Asks the leaders of a cluster for membership changes and transfers, until these take effect.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/step_inputs.hpp"
+
+namespace whitewater::scenarios {
+
+struct Request {
+    Administration::Kind kind{};
+    NodeSet who;
+    std::optional<Duration> lasting{};
+    const Step* step = nullptr;  // null: chaos has drawn it
+};
+
+// Calls each server that believes that it leads, as a person at its console would. So a request can
+// reach a deposed leader, and a new one in the moment of its election.
+class Administrator : public sim::Actor {
+  public:
+    // `cluster` must outlive this object.
+    explicit Administrator(kv::Cluster& cluster) : cluster_(cluster) {}
+    ~Administrator() override;
+    Administrator(const Administrator&) = delete;
+
+    // Requests without a duration wait for each other. The others begin at once.
+    void submit(const Request& request);
+    // Draws a request that makes sense now, and submits it. Returns true if a leader got one.
+    bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key);
+    // Takes a snapshot and returns null, or says why that is impossible: "is down".
+    const char* take_snapshot(NodeId id);
+
+    bool has_timed_requests() const;
+    // Returns the step of the first request that must still take effect; null if there is none.
+    const Step* unfinished() const;
+    std::size_t open_requests() const { return jobs_.size(); }
+    NodeSet newcomers() const;  // that open requests need
+    void give_up();
+    // Returns the steps whose requests were needless or impossible, or are still open.
+    std::vector<EmptyStep> empty_steps() const;
+
+    void act(std::uint64_t what) override;
+
+  private:
+    struct Job : Request {
+        sim::Seq event = 0;
+        Time ends = Time::never();
+        Time next_try{};
+        bool has_begun = false;
+    };
+
+    void work();
+    bool advance(Job& job);
+    void ask_leaders(Job& job);
+    bool is_fulfilled(const Request& request) const;
+    std::string obstacle(const Request& request) const;
+    void note_effect(const Job& job);
+    bool end(const Job& job, std::string reason);
+
+    kv::Cluster& cluster_;
+    std::vector<Job> jobs_;
+    std::vector<EmptyStep> empty_;
+    std::set<int> effective_lines_;
+    bool is_timer_set_ = false;
+};
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,55 @@
+// Runs a chaos block in the simulator.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/faults/administrator.hpp"
+#include "scenarios/runner/faults/counts.hpp"
+#include "scenarios/runner/faults/injector.hpp"
+#include "sim/chaos/injector.hpp"
+
+namespace whitewater::scenarios {
+
+// Translates the clauses for the simulator. Their selectors are resolved again at each firing.
+class ChaosRun {
+  public:
+    struct Targets {
+        kv::Cluster& cluster;
+        const Injector& injector;
+        Administrator& administrator;
+    };
+    // Starts the chaos of `step` immediately. The arguments must outlive the run. Clauses whose
+    // kind of fault is inert in `injector` have no effect.
+    ChaosRun(const Step& step, const Targets& on, std::uint64_t seed);
+
+    bool is_over() const { return injector_->is_over(); }
+    // Ends the chaos now and undoes its faults.
+    void stop() { injector_->stop(); }
+
+    // How often a clause fired and had an effect.
+    struct ClauseRecord {
+        Spot at;
+        std::optional<FaultKind> kind;
+        bool is_precaution = false;
+        bool is_too_rare = false;  // the chaos ends before the clause can fire
+        sim::ChaosInjector::ClauseReport report;
+    };
+    std::vector<ClauseRecord> record() const;
+
+    // Returns every injected fault, which is enough to replay the chaos as single steps.
+    const std::vector<sim::ChaosInjector::Drawn>& drawn() const { return injector_->drawn(); }
+
+  private:
+    bool has_no_turn() const;
+
+    const Chaos& chaos_;
+    std::vector<ChaosClause> clauses_;         // the resolvers refer to their selectors
+    std::vector<const ChaosClause*> sources_;  // by index of the simulator's clause
+    std::unique_ptr<sim::ChaosInjector> injector_;
+};
+
+}  // namespace whitewater::scenarios

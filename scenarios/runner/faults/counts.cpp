@@ -1,0 +1,45 @@
+// Counting the faults that had an effect.
+#include "scenarios/runner/faults/counts.hpp"
+
+#include <set>
+#include <utility>
+
+#include "scenarios/language/vocabulary.hpp"
+
+namespace whitewater::scenarios {
+
+std::optional<FaultKind> fault_kind(std::string_view text) {
+    const std::string_view word = text.substr(0, text.find(' '));
+    if (word == "resume") return FaultKind::pause;
+    return value_for<FaultKind>(word);
+}
+
+void FaultCounts::withheld(FaultKind kind, const std::string& step, Spot at) {
+    steps_.push_back({kind, 0, step, at, "faults of this kind are switched off", false});
+}
+
+std::uint64_t FaultCounts::fired(FaultKind kind) const {
+    std::uint64_t total = 0;
+    for (const Injected& fault : steps_)
+        if (fault.kind == kind && fault.ordinal != 0)
+            total += cluster_.world().fired(fault.ordinal);
+    return total;
+}
+
+// A step may inject several faults, such as one for each kind of message or for each round of a
+// `repeat` block. It fired if any of them did.
+std::vector<FaultCounts::Idle> FaultCounts::never_fired() const {
+    const auto step_of = [](const Injected& fault) {
+        return std::pair(fault.at.line, std::string_view(fault.step));
+    };
+    std::set<std::pair<int, std::string_view>> done;
+    for (const Injected& fault : steps_)
+        if (has_fired(fault)) done.insert(step_of(fault));
+    std::vector<Idle> idle;
+    for (const Injected& fault : steps_)
+        if (!fault.is_precaution && done.insert(step_of(fault)).second)
+            idle.push_back({fault.step, fault.at, fault.reason});
+    return idle;
+}
+
+}  // namespace whitewater::scenarios

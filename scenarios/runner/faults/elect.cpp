@@ -1,0 +1,226 @@
+// How a campaign holds the other nodes back, and why a candidate can't win.
+#include "scenarios/runner/faults/elect.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/configuration.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Sets the cause of the events that follow, until it is destroyed.
+class CausedBy {
+  public:
+    CausedBy(sim::World& world, sim::Seq cause) : world_(world), before_(world.current_cause()) {
+        world.set_cause(cause);
+    }
+    ~CausedBy() { world_.set_cause(before_); }
+    CausedBy(const CausedBy&) = delete;
+
+  private:
+    sim::World& world_;
+    sim::Seq before_;
+};
+
+raft::EntryId last_entry(const kv::ServerView& view) {
+    return {view.term_at(view.last), view.last};
+}
+
+// Returns how long an election takes: two rounds of messages, and a write on both sides.
+Duration round_of(const Setup& setup) {
+    return longest_latency(setup) * 4 + setup.disk.sync.max * 2 + milliseconds(1);
+}
+
+}  // namespace
+
+Duration campaign_bound(const Setup& setup) {
+    return recovery_bound(setup) / 4;
+}
+
+Campaign::Campaign(kv::Cluster& cluster, const Setup& setup, NodeId candidate, Duration within)
+    : cluster_(cluster),
+      setup_(setup),
+      candidate_(candidate),
+      deadline_(cluster.world().now() + within),
+      cause_(cluster.world().current_cause()),
+      can_catch_up_(!is_behind() || knows_leader(reachable())),
+      pause_(round_of(setup)) {}
+
+bool Campaign::advance() {
+    const kv::ServerView& view = cluster_.view(candidate_);
+    if (view.role != role_ || view.term != term_) {
+        role_ = view.role;
+        term_ = view.term;
+        since_ = cluster_.world().now();
+        end(clock_steps_);
+    }
+    if (leads()) {
+        end();
+        return true;
+    }
+    if (can_catch_up_ && is_behind()) {
+        end();
+    } else {
+        if (faults_.empty()) begin();
+        if (cluster_.world().now() >= next_try_) expire_election_timeout();
+    }
+    return false;
+}
+
+Time Campaign::wakes_at() const {
+    return std::min(next_try_, deadline_);
+}
+
+// A node in a later term would depose the candidate as soon as the two can talk. If the others have
+// elected a later leader, the candidate leads nobody.
+bool Campaign::leads() const {
+    if (cluster_.leader(cluster_.servers()) != candidate_) return false;
+    const raft::Term term = cluster_.view(candidate_).term;
+    for (const NodeId id : reachable())
+        if (cluster_.view(id).term > term) return false;
+    return true;
+}
+
+// Returns the running nodes that can exchange messages with the candidate, and the candidate.
+NodeSet Campaign::reachable() const {
+    const sim::World& world = cluster_.world();
+    NodeSet reached = NodeSet::of(candidate_);
+    for (const NodeId id : (others() & cluster_.membership().used_by(candidate_).members())) {
+        const bool runs = cluster_.view(id).is_up && !world.is_paused(id);
+        if (runs && world.is_connected(candidate_, id) && world.is_connected(id, candidate_))
+            reached.insert(id);
+    }
+    return reached;
+}
+
+// Returns those whose logs are more up to date than the candidate's, so they don't vote for it.
+NodeSet Campaign::ahead_among(NodeSet voters) const {
+    NodeSet ahead;
+    const raft::EntryId own = last_entry(cluster_.view(candidate_));
+    for (const NodeId id : voters)
+        if (!raft::is_up_to_date(own, last_entry(cluster_.view(id)))) ahead.insert(id);
+    return ahead;
+}
+
+// Returns true if a majority can be reached, but too many of its members have better logs.
+bool Campaign::is_behind() const {
+    const NodeSet voters = reachable();
+    const raft::Configuration& cluster = cluster_.membership().used_by(candidate_);
+    return cluster.is_met_by(voters) && !cluster.is_met_by(voters - ahead_among(voters));
+}
+
+bool Campaign::knows_leader(NodeSet voters) const {
+    for (const NodeId id : voters)
+        if (id != candidate_ && cluster_.view(id).leader != nobody) return true;
+    return false;
+}
+
+void Campaign::begin() {
+    sim::World& world = cluster_.world();
+    const CausedBy step(world, cause_);
+    const auto drop = [&](NodeSet to, std::uint8_t kind) {
+        faults_.push_back(
+            world.inject(sim::OnLinks{others(), to, MessageRule{}, Direction::one_way, kind}));
+    };
+    drop(others(), sim::any_kind);
+    for (const raft::MessageKind kind :
+         {raft::MessageKind::request_vote, raft::MessageKind::pre_vote,
+          raft::MessageKind::append_entries})
+        drop(NodeSet::of(candidate_), static_cast<std::uint8_t>(kind));
+    next_try_ = world.now();
+    if (!knows_leader(reachable())) return;
+    // The leader's last messages are still on their way. Then voters may refuse their votes for a
+    // while, because they have just heard from it.
+    next_try_ = next_try_ + longest_latency(setup_);
+    if (setup_.raft.pre_vote || setup_.raft.check_quorum)
+        next_try_ = next_try_ + setup_.raft.election.min;
+}
+
+void Campaign::end() {
+    end(clock_steps_);
+    end(faults_);
+    next_try_ = Time::never();
+    pause_ = round_of(setup_);
+}
+
+void Campaign::end(std::vector<std::uint64_t>& faults) {
+    sim::World& world = cluster_.world();
+    const CausedBy latest(world, world.recorder().last());
+    for (const std::uint64_t fault : std::exchange(faults, {})) world.undo(fault);
+}
+
+// Sets the candidate's clock forward until it reacts. A Raft that counts ticks may not react before
+// its timeout expires by itself. If the election fails, the next try comes after a longer pause, in
+// case messages take longer than the setup says. An election in progress gets the time that it
+// needs: another timeout would start a new term.
+void Campaign::expire_election_timeout() {
+    sim::World& world = cluster_.world();
+    const bool stands = role_ == raft::Role::pre_candidate || role_ == raft::Role::candidate;
+    if (stands && world.now() < since_ + pause_) {
+        next_try_ = since_ + pause_;
+        return;
+    }
+    next_try_ = world.now() + pause_;
+    pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(setup_);
+    if (setup_.raft.reads == ReadMode::lease) return;  // a lease may rely on this clock
+    if (!world.is_up(candidate_) || world.is_paused(candidate_) || cluster_.is_leader(candidate_))
+        return;
+    const CausedBy step(world, cause_);
+    clock_steps_.push_back(world.inject(
+        sim::OnMachines{NodeSet::of(candidate_), ClockStep{setup_.raft.election.max * 2}}));
+}
+
+std::string Campaign::obstacle() const {
+    if (!cluster_.view(candidate_).is_up) return "it is down";
+    if (cluster_.world().is_paused(candidate_)) return "it is paused";
+    const NodeSet voters = reachable();
+    const raft::Configuration& cluster = cluster_.membership().used_by(candidate_);
+    if (!cluster.voters().contains(candidate_)) return "it is not a voter";
+    if (!cluster.is_met_by(voters))
+        return fmt::format("it can reach {}, but a majority is {} of {} nodes",
+                           voters.size() == 1 ? "no other node"
+                                              : "only " + list_of(voters - NodeSet::of(candidate_)),
+                           raft::majority_of(cluster.voters()), cluster.voters().size());
+    const NodeSet ahead = ahead_among(voters);
+    if (!cluster.is_met_by(voters - ahead)) return log_ends(ahead);
+    // A leader ignores pre-votes, and without CheckQuorum it never steps down by itself (§9.6).
+    const std::optional<NodeId> leader = cluster_.leader(voters - NodeSet::of(candidate_));
+    const bool stays = leader && setup_.raft.pre_vote && !setup_.raft.check_quorum;
+    if (stays && !cluster.is_met_by(voters - ahead - NodeSet::of(*leader)))
+        return fmt::format(
+            "it needs the vote of {}, which leads and only steps down with 'check-quorum on'",
+            name_of(*leader));
+    return "";
+}
+
+// Returns "its log ends at entry 3 (term 1), n1's and n2's at entry 5 (term 1)".
+std::string Campaign::log_ends(NodeSet ahead) const {
+    const auto place = [](raft::EntryId last) {
+        return fmt::format("at entry {} (term {})", last.index.value, last.term.value);
+    };
+    const raft::EntryId own = last_entry(cluster_.view(candidate_));
+    std::string text =
+        own.index == raft::Index{} ? "its log is empty" : "its log ends " + place(own);
+    while (!ahead.is_empty()) {
+        const raft::EntryId last = last_entry(cluster_.view(ahead.lowest()));
+        NodeSet same;
+        for (const NodeId id : ahead)
+            if (last_entry(cluster_.view(id)) == last) same.insert(id);
+        ahead = ahead - same;
+        std::string owners;
+        for (const NodeId id : same) {
+            const bool is_last = (same - NodeSet::first(id.value)).is_empty();
+            owners += (owners.empty() ? "" : is_last ? " and " : ", ") + name_of(id) + "'s";
+        }
+        text += fmt::format(", {}{} {}", owners, own.index == raft::Index{} ? " ends" : "",
+                            place(last));
+    }
+    return text;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,185 @@
+// Turns fault steps into faults of the simulator and injects them.
+#include "scenarios/runner/faults/injector.hpp"
+
+#include <fmt/format.h>
+
+#include <variant>
+
+#include "scenarios/runner/conditions/message_counts.hpp"
+#include "sim/base/check.hpp"
+#include "sim/chaos/choose_nodes.hpp"
+#include "sim/fault.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+using Plan = std::variant<std::vector<sim::Fault>, Unmatched>;
+
+// Returns what is wrong if the fault makes no sense for this node now, or null.
+const char* objection(const MachineFault& fault, const sim::World& world, NodeId id) {
+    if (std::holds_alternative<Crash>(fault) && !world.is_up(id)) return "is down already";
+    if (std::holds_alternative<Restart>(fault) && world.is_up(id)) return "is not down";
+    if (std::holds_alternative<Restart>(fault) && world.lost_disks().wiped.contains(id))
+        return "was wiped, so it can't restart";
+    if (std::holds_alternative<Resume>(fault) && !world.is_paused(id)) return "is not paused";
+    return nullptr;
+}
+
+// Says why a fault of disks can have no effect. Returns null for other faults.
+const char* reason_if_disk_is_idle(const MachineFault& fault) {
+    if (const auto* fails = std::get_if<DiskFails>(&fault))
+        return fails->operation == DiskFails::Operation::sync ? "it met no sync"
+                                                              : "it met no write";
+    if (const auto* slow = std::get_if<DiskSlow>(&fault))
+        return slow->by.max == Duration{} ? "it changes nothing" : "it met no sync";
+    if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot}))
+        return "no durable snapshot had replaced a part of the log";
+    if (const auto* rot = std::get_if<DiskRots>(&fault))
+        return rot->area == DiskRots::Area::log
+                   ? "the log had no record that a later one calls durable"
+                   : "the disk didn't have two copies of the term and vote";
+    if (std::holds_alternative<DiskFull>(fault)) return "no file had to grow";
+    if (std::holds_alternative<DiskMends>(fault)) return "there was nothing to mend";
+    return nullptr;
+}
+
+// Says why a fault has no effect, in case it turns out to have none. Call it before the injection.
+std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
+    if (const auto* on = std::get_if<sim::OnMachines>(&fault)) {
+        if ((on->nodes - world.lost_disks().wiped).is_empty())
+            return fmt::format("{} had been wiped", list_of(on->nodes));
+        if (const char* reason = reason_if_disk_is_idle(on->fault)) return reason;
+        if (std::holds_alternative<Crash>(on->fault))
+            return fmt::format("{} didn't get that far", names_of(on->nodes));
+        if (std::holds_alternative<ClockStep>(on->fault)) return "it changes nothing";
+        std::string states;
+        for (const NodeId id : on->nodes)
+            states += fmt::format("{}{} was {}", states.empty() ? "" : ", ", name_of(id),
+                                  world.is_up(id) ? "paused already" : "down");
+        return fmt::format("{} at {}", states, to_text(world.now()));
+    }
+    const auto* on = std::get_if<sim::OnLinks>(&fault);
+    const auto* rule = on != nullptr ? std::get_if<MessageRule>(&on->fault) : nullptr;
+    if (rule == nullptr) return "it changes nothing";
+    const bool is_random = rule->share != Range<Ratio>(Ratio::percent(100));
+    return fmt::format("it met no matching message{}", is_random ? ", or chance spared them" : "");
+}
+
+}  // namespace
+
+// Turns one fault step into faults of the simulator.
+struct Injector::Planner {
+    const kv::Cluster& cluster;
+    const FaultStep& step;
+    const std::vector<NodeSet>& sets;  // the nodes of each selector in the step
+    Key key;
+
+    static Plan one(sim::Fault fault) { return std::vector<sim::Fault>{std::move(fault)}; }
+
+    Plan operator()(const OnMachines& on) const {
+        const sim::World& world = cluster.world();
+        NodeSet nodes = sets[0];
+        for (const NodeId id : sets[0]) {
+            const char* problem = objection(on.fault, world, id);
+            if (problem == nullptr) continue;
+            nodes.erase(id);
+            if (!step.is_precaution || nodes.is_empty())
+                return Unmatched{on.who.at, fmt::format("{} {} at {}", name_of(id), problem,
+                                                        to_text(world.now()))};
+        }
+        const auto* crash = std::get_if<Crash>(&on.fault);
+        if (crash == nullptr || !crash->at) return one(sim::OnMachines{nodes, on.fault});
+        // Each node reaches its moment by itself, so each gets a fault of its own.
+        std::vector<sim::Fault> crashes;
+        for (const NodeId id : nodes)
+            crashes.emplace_back(sim::OnMachines{NodeSet::of(id), on.fault});
+        return crashes;
+    }
+
+    Plan operator()(const OnLinks& on) const {
+        sim::OnLinks links{sets[0], sets[1], on.fault, on.direction};
+        if (std::holds_alternative<Slow>(on.fault) && on.direction == Direction::both_ways) {
+            // Each direction is counted as a fault.
+            links.direction = Direction::one_way;
+            return std::vector<sim::Fault>{links, sim::OnLinks{sets[1], sets[0], on.fault}};
+        }
+        std::vector<sim::Fault> faults;
+        for (const std::uint8_t kind : numbers_of(on.message_kind)) {
+            links.message_kind = kind;
+            faults.emplace_back(links);
+        }
+        return faults;
+    }
+
+    Plan operator()(const Partition&) const {
+        std::vector<NodeSet> groups = sets;
+        NodeSet rest = cluster.servers();
+        for (const NodeSet group : sets) rest = rest - group;
+        for (const NodeId id : rest) groups.push_back(NodeSet::of(id));
+        return one(sim::Partition{std::move(groups)});
+    }
+
+    Plan operator()(const Isolate&) const {
+        // The network recognizes an isolated node by its place at both ends.
+        const NodeSet from = sets.size() > 1 ? sets[1] : cluster.servers() | sets[0];
+        return one(sim::OnLinks{sets[0], from, Cut{}, Direction::both_ways});
+    }
+
+    Plan operator()(const Bridge&) const {
+        const NodeSet others = cluster.servers() - sets[0];
+        const NodeSet half = sim::choose_nodes(others, others.size() / 2, key.with("halves"));
+        return one(sim::Partition{{half | sets[0], (others - half) | sets[0]}});
+    }
+
+    Plan operator()(const Release& release) const {
+        if (!release.links) return one(sim::Release{});
+        std::vector<sim::Fault> releases;
+        for (const std::uint8_t kind : numbers_of(release.kind))
+            releases.emplace_back(sim::Release{kind, sets[0], sets[1]});
+        return releases;
+    }
+
+    Plan operator()(const Heal& heal) const {
+        return one(heal.who ? sim::Heal{sets[0]} : sim::Heal{});
+    }
+};
+
+std::vector<std::uint8_t> numbers_of(MessageKind kind) {
+    if (kind == MessageKind::any) return {sim::any_kind};
+    return kinds_of(kind);
+}
+
+std::optional<Unmatched> Injector::perform(const FaultStep& fault,
+                                           const std::vector<NodeSet>& nodes, const Step& step,
+                                           Key key) {
+    const bool is_precaution = fault.is_precaution;
+    const Plan plan = std::visit(Planner{cluster_, fault, nodes, key}, fault.fault);
+    if (const auto* unmatched = std::get_if<Unmatched>(&plan)) {
+        if (is_precaution) return std::nullopt;
+        return *unmatched;
+    }
+    const std::optional<FaultKind> kind = fault_kind(step.text);
+    if (kind && is_inert(*kind)) {
+        if (!is_precaution) counts_.withheld(*kind, step.text, step.at);
+        return std::nullopt;
+    }
+    sim::World& world = cluster_.world();
+    bool is_needless = !kind;  // only `heal` and `release` have no kind
+    for (const sim::Fault& planned : std::get<0>(plan)) {
+        std::string reason = reason_if_idle(planned, world);
+        const std::uint64_t ordinal = world.inject(planned, fault.lasting);
+        if (kind)
+            counts_.injected(
+                {*kind, ordinal, step.text, step.at, std::move(reason), is_precaution});
+        is_needless = is_needless && world.fired(ordinal) == 0;
+    }
+    if (is_needless && !is_precaution)
+        counts_.needless(fmt::format(
+            "'{}' had no effect at {}: no fault {}", step.text, to_text(world.now()),
+            std::holds_alternative<Release>(fault.fault) ? "was holding these messages"
+                                                         : "of the network was there to end"));
+    return std::nullopt;
+}
+
+}  // namespace whitewater::scenarios

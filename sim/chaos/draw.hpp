@@ -1,0 +1,34 @@
+// The random draws for one firing of a chaos clause.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/chaos/injector.hpp"
+
+namespace whitewater::sim {
+
+std::uint32_t draw(Key key, Range<std::uint32_t> range);
+Duration draw(Key key, Range<Duration> range);
+Ratio draw(Key key, Range<Ratio> range);
+
+struct ChaosDraw {
+    const World& world;
+    NodeSet targets;
+    Key key;                                  // of this firing
+    std::function<bool(NodeSet)> can_lose{};  // as in ChaosProfile
+
+    // Returns the faults to inject, or none if there is nobody to hit now.
+    std::vector<Fault> faults(const ChaosAction& action) const;
+    NodeSet draw_nodes(const Victims& victims) const;
+
+  private:
+    std::vector<Fault> draw_faults(const ChaosOnMachines& chaos) const;
+    std::vector<Fault> draw_faults(const ChaosOnLinks& chaos) const;
+    std::vector<Fault> draw_faults(const ChaosPartition& chaos) const;
+    std::vector<Fault> draw_faults(const ChaosCall&) const { return {}; }
+
+    NodeSet expendable(const OnMachines& on) const;
+};
+
+}  // namespace whitewater::sim

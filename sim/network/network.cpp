@@ -1,0 +1,151 @@
+// Decides the fate of one message.
+#include "sim/network/network.hpp"
+
+#include <algorithm>
+
+#include "sim/network/faults.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+// Separates the random draws for one message. Its latency uses the message key directly.
+enum class Draw : std::uint64_t { loss = 1, reorder, duplicate, copy_latency, damage };
+
+Key for_draw(Key message, Draw draw) {
+    return message.with(static_cast<std::uint64_t>(draw));
+}
+
+// Skips the draw if the probability is zero, which is common.
+bool happens(Key message, Draw draw, Ratio share) {
+    return share.ppm > 0 && chance(for_draw(message, draw), share);
+}
+
+}  // namespace
+
+Network::Network(std::uint64_t seed, const NetworkSettings& settings,
+                 const std::vector<std::string>& message_kinds)
+    : key_(Key(seed).with("network")),
+      settings_(settings),
+      message_kinds_(message_kinds),
+      link_numbers_(std::size_t{max_addresses} * max_addresses, 0) {}
+
+Network::~Network() = default;
+
+Network::Link& Network::link(NodeId from, NodeId to) {
+    std::uint16_t& number = link_numbers_[std::size_t{from.value} * max_addresses + to.value];
+    if (number == 0) {
+        number = static_cast<std::uint16_t>(links_.size() + 1);
+        links_.push_back(std::make_unique<Link>());
+        links_.back()->number = number;
+        links_.back()->key = key_.with(from.value).with(to.value);
+    }
+    return *links_[number - 1U];
+}
+
+std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to) const {
+    const auto number = link_numbers_[std::size_t{from.value} * max_addresses + to.value];
+    if (number == 0) return 0;
+    const std::vector<Traffic>& kinds = links_[number - 1U]->kinds;
+    if (kind != any_kind) return kind < kinds.size() ? kinds[kind].sent : 0;
+    std::uint64_t sum = 0;
+    for (const Traffic& traffic : kinds) sum += traffic.sent;
+    return sum;
+}
+
+Key Network::key_of(Link& link, const MessageLabel& label) {
+    if (label.kind >= link.kinds.size()) link.kinds.resize(std::size_t{label.kind} + 1);
+    Traffic& traffic = link.kinds[label.kind];
+    ++traffic.sent;
+    const RepeatCounter::Key used{label.term, label.index};
+    const std::uint64_t nth =
+        label.is_numbered ? traffic.uses.count_unique(used) : traffic.uses.count(used);
+    // The count stays below 2^56, so kind and count fit into one word.
+    const std::uint64_t kind_and_nth = (std::uint64_t{label.kind} << 56) | nth;
+    return link.key.with(label.term).with(label.index).with(kind_and_nth);
+}
+
+Duration Network::latency(Key key) const {
+    const Duration spread = settings_.latency_max - settings_.latency_min;
+    if (settings_.distribution == Distribution::uniform)
+        return uniform(key, settings_.latency_min, settings_.latency_max);
+    return settings_.latency_min + exponential(key, spread / 2, spread * 10);
+}
+
+const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Time now) {
+    Link& on = link(from, to);
+    MessageInTransit message{.from = from,
+                             .to = to,
+                             .kind = label.kind,
+                             .now = now,
+                             .link = on,
+                             .key = key_of(on, label)};
+    fate_.outcome = Fate::Outcome::delivered;
+    fate_.copies = 0;
+    fate_.damage.reset();
+    if (!is_connected(from, to)) return drop(DropCause::cut);
+    if (acts_on_messages_) apply_faults(message);
+    if (fate_.outcome != Fate::Outcome::delivered) return fate_;
+    if (happens(message.key, Draw::loss, settings_.loss)) return drop(DropCause::loss);
+    arrange_arrivals(message);
+    return fate_;
+}
+
+const Fate& Network::drop(DropCause cause) {
+    fate_.outcome = Fate::Outcome::dropped;
+    fate_.cause = cause;
+    return fate_;
+}
+
+void Network::apply_faults(MessageInTransit& message) {
+    for (const auto& active : active_faults_) {
+        const auto* on = std::get_if<OnLinks>(&active->fault);
+        if (on == nullptr || std::holds_alternative<Cut>(on->fault)) continue;
+        if (!active->acts_on(*on, message)) continue;
+        if (const auto* slow = std::get_if<Slow>(&on->fault)) {
+            message.delay = message.delay + slow->by.value();
+            continue;
+        }
+        ++active->matched;
+        const auto& rule = std::get<MessageRule>(on->fault);
+        switch (rule.effect) {
+            case MessageRule::Effect::drop:
+                drop(DropCause::rule);
+                return;
+            case MessageRule::Effect::hold:
+                fate_.outcome = Fate::Outcome::held;
+                fate_.holder = active->ordinal;
+                return;
+            case MessageRule::Effect::delay:
+                message.delay = message.delay + rule.by.value();
+                break;
+            case MessageRule::Effect::damage:
+                fate_.damage = for_draw(message.key, Draw::damage);
+                break;
+            case MessageRule::Effect::duplicate:
+                ++message.copies;
+                break;
+        }
+    }
+}
+
+// Links are FIFO, so a message arrives no earlier than the one before it. Reordered messages are
+// the exception: they wait for no other message, and no other waits for them. A copy arrives after
+// the original, with a latency of its own.
+void Network::arrange_arrivals(MessageInTransit& message) {
+    Time arrival = message.now + latency(message.key) + message.delay;
+    fate_.is_delayed = message.delay > Duration{};
+    if (!happens(message.key, Draw::reorder, settings_.reorder)) {
+        arrival = std::max(arrival, message.link.last_arrival);
+        message.link.last_arrival = arrival;
+    }
+    if (happens(message.key, Draw::duplicate, settings_.duplicate)) ++message.copies;
+    fate_.copies = std::min(message.copies, Fate::max_copies);
+    fate_.arrivals[0] = arrival;
+    for (std::size_t copy = 1; copy < fate_.copies; ++copy) {
+        const Key key = for_draw(message.key, Draw::copy_latency).with(copy);
+        fate_.arrivals[copy] = arrival + latency(key);
+    }
+}
+
+}  // namespace whitewater::sim

@@ -1,0 +1,134 @@
+// The network: decides which messages arrive, and when.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/ids.hpp"
+#include "sim/base/prng.hpp"
+#include "sim/base/time.hpp"
+#include "sim/fault.hpp"
+#include "sim/network/repeat_counter.hpp"
+#include "sim/process.hpp"
+#include "sim/trace.hpp"
+#include "sim/world.hpp"
+
+namespace whitewater::sim {
+
+// The fate of one message.
+struct Fate {
+    enum class Outcome : std::uint8_t { delivered, dropped, held };
+    static constexpr std::size_t max_copies = 8;
+
+    Outcome outcome{};
+    DropCause cause{};                      // dropped only
+    std::uint64_t holder = 0;               // held only: the ordinal of the fault that holds it
+    std::size_t copies = 0;                 // delivered only: the original and its duplicates
+    std::array<Time, max_copies> arrivals;  // when each copy arrives, the original first
+    bool is_delayed = false;                // delivered only: a fault added to its latency
+    std::optional<Key> damage;              // chooses a bit that flips in all copies
+};
+
+// Decides the fate of messages but doesn't carry them. A fate depends only on the active faults and
+// on a key: the seed, the link, the message's kind, term, and index, and the number of earlier
+// messages in which all of these were the same. Other traffic affects it only on a FIFO link, where
+// a message waits for earlier ones.
+class Network {
+  public:
+    Network(std::uint64_t seed, const NetworkSettings& settings,
+            const std::vector<std::string>& message_kinds);
+    ~Network();
+    Network(const Network&) = delete;
+
+    // Decides the fate of a message. The result is valid until the next call.
+    const Fate& send(NodeId from, NodeId to, const MessageLabel& label, Time now);
+
+    // Returns false if a partition or cut blocks the link. The world also asks when a message
+    // arrives.
+    bool is_connected(NodeId from, NodeId to) const { return !blocked_[from.value].contains(to); }
+
+    // Returns the number of messages of this kind that were sent on the link. any_kind: of all
+    // kinds.
+    std::uint64_t sent(std::uint8_t kind, NodeId from, NodeId to) const;
+
+    // -- Faults -----------------------------------------------------------------------------------
+
+    // A fault that has ended.
+    struct Ended {
+        std::uint64_t ordinal = 0;
+        std::uint64_t matched = 0;  // MessageRule only: the number of messages it acted on
+    };
+    // The consequences of a change of the active faults.
+    struct Change {
+        std::vector<Ended> ended;
+        std::vector<std::uint32_t> freed;  // held packets to deliver now, oldest first
+        bool had_effect = false;           // release() and heal() only: a fault acts on fewer links
+    };
+
+    // Starts a fault that lasts until it is ended. A partition ends the one before it.
+    // REQUIRES: `fault` is a Partition or OnLinks.
+    Change impose(const Fault& fault, std::uint64_t ordinal);
+    Change end(std::uint64_t ordinal);
+    Change release(const Release& release);
+    Change heal(const Heal& heal);
+    Change end_everything();
+
+    // A message that waits until the fault `holder` releases it.
+    struct Held {
+        std::uint32_t packet = 0;
+        std::uint64_t holder = 0;
+        std::uint8_t kind = 0;
+        NodeId from;
+        NodeId to;
+    };
+    void hold(const Held& message) { held_.push_back(message); }
+    // Returns how many messages an active fault acted on, or nullopt if the fault isn't active.
+    std::optional<std::uint64_t> matched(std::uint64_t ordinal) const;
+
+  private:
+    struct Traffic {  // the messages of one kind on one link
+        std::uint64_t sent = 0;
+        RepeatCounter uses;
+    };
+    struct Link {
+        std::uint32_t number = 0;
+        Key key{0};  // made from the seed, the sender, and the receiver
+        Time last_arrival;
+        std::vector<Traffic> kinds;
+    };
+    struct ActiveFault;
+    struct MessageInTransit;
+
+    Link& link(NodeId from, NodeId to);
+    Key key_of(Link& link, const MessageLabel& label);
+    Duration latency(Key key) const;
+    const Fate& drop(DropCause cause);
+    void apply_faults(MessageInTransit& message);
+    void arrange_arrivals(MessageInTransit& message);
+
+    ActiveFault* find(std::uint64_t ordinal) const;
+    template <class Condition>
+    void free_held(Condition condition, Change& change);
+    template <class Condition>
+    void end_where(Condition condition, Change& change);
+    void update_blocked();
+
+    Key key_;
+    NetworkSettings settings_;
+    std::vector<std::string> message_kinds_;
+
+    std::vector<std::uint16_t> link_numbers_;  // by sender and receiver; 0: unused link
+    std::vector<std::unique_ptr<Link>> links_;
+
+    std::array<NodeSet, max_addresses> blocked_{};  // by sender: the unreachable receivers
+    std::vector<std::unique_ptr<ActiveFault>> active_faults_;  // by increasing ordinal
+    bool acts_on_messages_ = false;                            // a Slow or a MessageRule is active
+    Fate fate_;                                                // of the last message
+    std::vector<Held> held_;                                   // oldest first
+};
+
+}  // namespace whitewater::sim
