@@ -1,5 +1,5 @@
 # The command line: a library, so that tests can call what it prints, and its main.
-file(GLOB sources CONFIGURE_DEPENDS whitewater/*.cpp whitewater/*/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS whitewater/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|huge_pages)\\.cpp$")
 add_library(whitewater_tools STATIC ${sources})
 add_library(whitewater::tools ALIAS whitewater_tools)
@@ -15,7 +15,7 @@ if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than t
   endforeach()
 endif()
 whitewater_unite(whitewater_tools)
-# whitewater/workers/failed_assertion.cpp replaces this function of the C library, also for shared
+# failed_assertion.cpp of the workers replaces this function of the C library, also for shared
 # objects that are loaded later.
 target_link_options(whitewater_tools INTERFACE
   LINKER:-u,__assert_fail LINKER:--export-dynamic-symbol=__assert_fail)
@@ -54,7 +54,7 @@ add_custom_command(OUTPUT ${output} DEPENDS ${hashed} ${list} ${script}
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
 target_sources(whitewater_tools PRIVATE ${output})
 
-add_library(whitewater_main OBJECT whitewater/main.cpp whitewater/huge_pages.cpp)
+add_library(whitewater_main OBJECT whitewater/main.cpp whitewater/support/huge_pages.cpp)
 target_link_libraries(whitewater_main PRIVATE whitewater::tools whitewater::warnings)
 add_executable(whitewater)
 add_executable(whitewater::whitewater ALIAS whitewater)

@@ -8,7 +8,7 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 set(histories ${PROJECT_SOURCE_DIR}/tests/linearizability)
 add_executable(benchmarks EXCLUDE_FROM_ALL ${sources} ../support/project_file.cpp
-  ${PROJECT_SOURCE_DIR}/tools/whitewater/huge_pages.cpp ${histories}/long_history.cpp
+  ${PROJECT_SOURCE_DIR}/tools/whitewater/support/huge_pages.cpp ${histories}/long_history.cpp
   ${histories}/random_history.cpp ${histories}/known_logs.cpp ${histories}/generated_logs.cpp)
 target_compile_definitions(benchmarks PRIVATE WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(benchmarks PRIVATE

@@ -9,7 +9,7 @@
 #include "kv/trace_schema.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
-#include "tools/whitewater/workers/keep_memory.hpp"
+#include "tools/whitewater/campaign/workers/keep_memory.hpp"
 
 namespace whitewater {
 namespace {

@@ -9,7 +9,7 @@
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/linearizability/brute_force.hpp"
 #include "tests/linearizability/random_history.hpp"
-#include "tools/whitewater/check/timeline_html.hpp"
+#include "tools/whitewater/histories/timeline_html.hpp"
 
 namespace whitewater::fuzz {
 namespace {

@@ -76,7 +76,7 @@ TEST(DependencyRule, KeepsTheCheckMacroOutOfInstalledHeaders) {
     EXPECT_NE(found(broken_dependencies, "kv/linearizability/models/queue.hpp", include), "");
     EXPECT_EQ(found(broken_dependencies, "sim/base/result.cpp", include), "");
     EXPECT_NE(found(broken_dependencies, "raft/log.hpp", include), "");
-    EXPECT_EQ(found(broken_dependencies, "tools/whitewater/show/show.hpp", include), "");
+    EXPECT_EQ(found(broken_dependencies, "tools/whitewater/traces/show/show.hpp", include), "");
 }
 
 TEST(BannedWords, FindsEachInCode) {
@@ -124,7 +124,8 @@ TEST(BannedWords, DependOnTheLayer) {
     EXPECT_NE(found(banned_words, "scenarios/language/parse/parser.cpp", "double x;"), "");
     EXPECT_NE(found(banned_words, "scenarios/runner/explore.cpp", "std::jthread t;"), "");
     EXPECT_NE(found(banned_words, "tools/whitewater/main.cpp", "fmt::print(text);"), "");
-    EXPECT_EQ(found(banned_words, "tools/whitewater/output/print.cpp", "std::fwrite(text);"), "");
+    EXPECT_EQ(
+        found(banned_words, "tools/whitewater/support/output/print.cpp", "std::fwrite(text);"), "");
 }
 
 TEST(VagueNames, AreFoundInTypesFunctionsAndFiles) {

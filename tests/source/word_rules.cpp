@@ -23,7 +23,8 @@ constexpr std::string_view inexact = "rounds differently between machines; use i
 constexpr std::string_view outside = "a run must not depend on the clock or the environment";
 constexpr std::string_view threads = "a run uses one thread";
 constexpr std::string_view address = "addresses differ from run to run";
-constexpr std::string_view unsafe = "use tools/whitewater/output/print.hpp, which escapes text";
+constexpr std::string_view unsafe =
+    "use tools/whitewater/support/output/print.hpp, which escapes text";
 constexpr std::string_view unsupported = "isn't supported by all our compilers";
 
 // Banned in sim, raft, kv, and scenarios/language.
@@ -113,7 +114,7 @@ bool must_be_deterministic(std::string_view path) {
 // The program is about to end after a failed assertion, so that file may print by itself.
 bool must_print_safely(std::string_view path) {
     return path.starts_with("tools/whitewater/") &&
-           !path.starts_with("tools/whitewater/output/print.") &&
+           !path.starts_with("tools/whitewater/support/output/print.") &&
            !path.ends_with("/failed_assertion.cpp");
 }
 

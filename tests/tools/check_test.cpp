@@ -8,7 +8,7 @@
 #include "sim/trace/binary.hpp"
 #include "sim/trace/json.hpp"
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 namespace {

@@ -1,5 +1,5 @@
 // Explanations as text, and the verdict in the header of a trace.
-#include "tools/whitewater/explanation_text.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,8 +12,8 @@
 #include "sim/base/utf8.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/check/judge.hpp"
-#include "tools/whitewater/load.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools {
 namespace {

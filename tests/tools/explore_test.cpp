@@ -2,9 +2,9 @@
 #include <filesystem>
 
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/explore/records.hpp"
-#include "tools/whitewater/files.hpp"
-#include "tools/whitewater/output/file_calls.hpp"
+#include "tools/whitewater/campaign/records.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/file_calls.hpp"
 
 namespace whitewater::tools {
 namespace {

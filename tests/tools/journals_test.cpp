@@ -3,7 +3,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "kv/transactions/transaction.hpp"
-#include "tools/whitewater/journals/merge.hpp"
+#include "tools/whitewater/traces/journals/merge.hpp"
 
 namespace whitewater::tools {
 namespace {

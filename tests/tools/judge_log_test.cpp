@@ -1,12 +1,12 @@
 // Checks of recorded histories: the model, the verdict, and errors.
-#include "tools/whitewater/check/judge_log.hpp"
+#include "tools/whitewater/histories/judge_log.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "tools/whitewater/check/history.hpp"
-#include "tools/whitewater/check/initial_value.hpp"
+#include "tools/whitewater/histories/history.hpp"
+#include "tools/whitewater/histories/initial_value.hpp"
 
 namespace whitewater::tools {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "tests/tools/support.hpp"
 #include "tests/tools/trace_builder.hpp"
-#include "tools/whitewater/export/export.hpp"
+#include "tools/whitewater/traces/export/export.hpp"
 
 namespace whitewater::tools {
 namespace {

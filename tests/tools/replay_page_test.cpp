@@ -1,5 +1,5 @@
 // The replay page contains the trace and the report, and treats both as data.
-#include "tools/whitewater/replay_page.hpp"
+#include "tools/whitewater/report/replay_page.hpp"
 
 #include <gtest/gtest.h>
 

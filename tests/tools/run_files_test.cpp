@@ -3,7 +3,7 @@
 
 #include "sim/trace/file.hpp"
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/server_logs/judge.hpp"
+#include "tools/whitewater/traces/server_logs/judge.hpp"
 
 namespace whitewater::tools {
 namespace {

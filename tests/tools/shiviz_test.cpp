@@ -9,8 +9,8 @@
 
 #include "tests/tools/support.hpp"
 #include "tests/tools/trace_builder.hpp"
-#include "tools/whitewater/export/export.hpp"
-#include "tools/whitewater/show/event_formatter.hpp"
+#include "tools/whitewater/traces/export/export.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 namespace {

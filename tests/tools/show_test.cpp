@@ -1,5 +1,5 @@
 // Runs as text: the levels of detail, the filter, and the layout.
-#include "tools/whitewater/show/show.hpp"
+#include "tools/whitewater/traces/show/show.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,9 +8,9 @@
 #include "kv/trace_schema.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/trace_builder.hpp"
-#include "tools/whitewater/show/columns.hpp"
-#include "tools/whitewater/show/event_formatter.hpp"
-#include "tools/whitewater/show/text_lines.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/show/columns.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 namespace {

@@ -9,8 +9,8 @@
 #include "sim/base/bytes.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/commands.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 

@@ -19,9 +19,7 @@ function(whitewater_group_of path group)
     set(folder ${CMAKE_MATCH_1})
   elseif(folder MATCHES "^(kv/[a-z]+|scenarios/(language|runner)|tools/server)/")
     set(folder ${CMAKE_MATCH_1})
-  elseif(path MATCHES "^tools/whitewater/check/(judge|trace)\\.cpp$")  # they include the runner
-    set(folder tools/whitewater)
-  elseif(folder MATCHES "^tools/whitewater/(check|diff|export|server_logs|show)$")
+  elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # these don't include the runner
     set(folder tools/whitewater/traces)
   elseif(folder MATCHES "^tools/whitewater/")
     set(folder tools/whitewater)

@@ -13,8 +13,8 @@
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/trace/binary.hpp"
-#include "tools/whitewater/check/judge.hpp"
-#include "tools/whitewater/replay_report.hpp"
+#include "tools/whitewater/report/replay_report.hpp"
+#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::live {
 

@@ -13,7 +13,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

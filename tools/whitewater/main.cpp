@@ -10,8 +10,8 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
-#include "tools/whitewater/commands.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 

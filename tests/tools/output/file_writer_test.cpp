@@ -1,5 +1,5 @@
 // A full disk, a crash, or a signal never damages the file that a command replaces.
-#include "tools/whitewater/output/file_writer.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
 
 #include <sys/wait.h>
 #include <unistd.h>
@@ -8,7 +8,7 @@
 
 #include "tests/tools/output/failing_calls.hpp"
 #include "tests/tools/output/replaced_files.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 namespace {

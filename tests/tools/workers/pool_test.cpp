@@ -1,5 +1,5 @@
 // Tests that each seed gets exactly one outcome, whatever happens to the workers.
-#include "tools/whitewater/workers/pool.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "tools/whitewater/workers/death_finding.hpp"
+#include "tools/whitewater/campaign/workers/death_finding.hpp"
 
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 

@@ -1,5 +1,5 @@
 // Runs scenarios in workers with a consensus that crashes, hangs, or keeps state.
-#include "tools/whitewater/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -9,7 +9,7 @@
 
 #include "sim/trace/file.hpp"
 #include "tests/scenarios/play.hpp"
-#include "tools/whitewater/workers/confirm.hpp"
+#include "tools/whitewater/campaign/workers/confirm.hpp"
 
 namespace whitewater::tools {
 namespace {

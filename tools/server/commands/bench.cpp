@@ -4,9 +4,9 @@
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/server/commands/load.hpp"
-#include "tools/whitewater/files.hpp"
-#include "tools/whitewater/output/print.hpp"
-#include "tools/whitewater/run/outputs.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::server {
 

@@ -6,8 +6,8 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/server/commands/local_cluster.hpp"
 #include "tools/server/disk/data_directory.hpp"
-#include "tools/whitewater/files.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 

@@ -3,7 +3,7 @@
 
 #include "tools/server/config.hpp"
 #include "tools/server/grpc/channel.hpp"
-#include "tools/whitewater/options.hpp"
+#include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::server {
 

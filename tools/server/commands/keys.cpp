@@ -7,8 +7,8 @@
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/errors.hpp"
 #include "tools/server/etcd/methods.hpp"
-#include "tools/whitewater/files.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 

@@ -13,7 +13,7 @@
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/methods.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

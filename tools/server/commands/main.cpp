@@ -4,8 +4,8 @@
 
 #include "scenarios/runner/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
-#include "tools/whitewater/files.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 

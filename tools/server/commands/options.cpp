@@ -3,7 +3,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

@@ -7,7 +7,7 @@
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/report/log.hpp"
 #include "tools/server/server.hpp"
-#include "tools/whitewater/files.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

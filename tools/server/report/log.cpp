@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/server/net/event_loop.hpp"
-#include "tools/whitewater/output/print.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 

@@ -19,7 +19,7 @@ export interface TourStep {
   events: Seq[];
 }
 
-// tools/whitewater/replay_page.hpp describes its JSON form.
+// tools/whitewater/report/replay_page.hpp describes its JSON form.
 export interface Report {
   verdict: string;
   exit: number;

@@ -1,0 +1,143 @@
+// Reads traces and scenarios, and tries their seeds.
+#include "tools/whitewater/campaign/failure/to_shrink.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Verdict;
+
+namespace {
+
+// The number of seeds that are tried at a time.
+constexpr std::uint64_t seeds_at_once = 64;
+
+// A trace holds its scenario and its seed.
+Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
+                                    const std::optional<Seeds>& seeds) {
+    const Result<sim::Trace> trace = sim::read_trace(bytes, file);
+    if (!trace) return trace.errors();
+    if (seeds) return about("--seed", "a trace has its own seed; name the scenario file instead");
+    Result<Scenario> scenario =
+        scenarios::parse(trace.value().scenario, trace.value().scenario_file);
+    if (!scenario) return scenario.errors();
+    const std::uint64_t seed = trace.value().seed;
+    const std::vector<std::string>& known = trace.value().known;
+    FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
+    failure.scenario.setup.seed = seed;
+    failure.saved.raft = trace.value().raft;
+    failure.saved.options.known = {known.begin(), known.end()};
+    return failure;
+}
+
+Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
+                                     const std::optional<Seeds>& seeds) {
+    if (!folder.has(failure_files::verdict))
+        return about(folder.path(),
+                     "this is no failure's folder; a campaign has them in failures/");
+    const Result<SavedVerdict> saved = folder.read_verdict();
+    if (!saved) return saved.errors();
+    Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
+    if (!failure) return failure;
+    failure.value().saved = saved.value();
+    if (folder.has(failure_files::trace))
+        failure.value().trace_file = folder.file(failure_files::trace);
+    return failure;
+}
+
+Seeds seeds_of(const Scenario& scenario) {
+    if (scenario.setup.must) return {1, scenario.setup.must->seeds};
+    return {scenario.setup.seed, scenario.setup.seed};
+}
+
+// Returns whether the run shows a failure that can be shrunk.
+bool has_failed(const Scenario& scenario, const RunResult& result) {
+    if (scenario.setup.must) return judge_must(scenario, result) == scenarios::MustResult::expected;
+    return result.verdict != Verdict::passed && result.verdict != Verdict::vacuous &&
+           result.verdict != Verdict::undecided;
+}
+
+}  // namespace
+
+Result<FailureFile> read_failure(const std::string& word, const Words& setup,
+                                 const std::optional<Seeds>& seeds) {
+    if (std::error_code none; std::filesystem::is_directory(word, none))
+        return read_from_folder(FailureFolder(word), setup, seeds);
+    const Result<std::vector<ScenarioFile>> files = find_scenarios({word});
+    if (!files) return files.errors();
+    if (files.value().size() != 1) return about(word, "name one scenario at a time");
+    const ScenarioFile& file = files.value().front();
+    const Result<Bytes> bytes = read_file(file.path);
+    if (!bytes) return bytes.errors();
+    const bool is_trace =
+        sim::is_binary_trace(bytes.value()) || as_text(bytes.value()).starts_with(R"({"format":)");
+    Result<FailureFile> failure = FailureFile{};
+    if (is_trace) {
+        failure = read_from_trace(bytes.value(), file.name, seeds);
+    } else if (Result<Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name)) {
+        failure.value().scenario = std::move(parsed.value());
+    } else {
+        return parsed.errors();
+    }
+    if (!failure) return failure;
+    Scenario& scenario = failure.value().scenario;
+    if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
+    if (auto missing = missing_features(scenario); !missing.empty()) return missing;
+    if (!is_trace) failure.value().seeds = seeds.value_or(seeds_of(scenario));
+    return failure;
+}
+
+std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options) {
+    if (!file.saved.raft.empty() && options.guest == nullptr)
+        return unnamed_raft(file.scenario.source.file, file.saved.raft);
+    const VerdictOptions& saved = file.saved.options;
+    options.known.insert(saved.known.begin(), saved.known.end());
+    options.strict |= saved.strict;
+    if (!options.max_events) options.max_events = saved.max_events;
+    return options.add_settings(saved.settings);
+}
+
+std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Executor& executor) {
+    std::optional<Scenario> found;
+    std::optional<RunResult> last;
+    for (std::uint64_t first = file.seeds.first; !found; first += seeds_at_once) {
+        const std::uint64_t count = std::min(file.seeds.last - first, seeds_at_once - 1) + 1;
+        std::vector<Scenario> runs(count, file.scenario);
+        for (std::uint64_t i = 0; i < count; ++i) runs[i].setup.seed = first + i;
+        std::size_t i = 0;
+        executor.run(runs, {}, [&](const RunResult& result) {
+            last = result;
+            if (has_failed(file.scenario, result)) found = runs[i];
+            ++i;
+            return !found;
+        });
+        if (file.seeds.last - first < seeds_at_once || executor.is_interrupted()) break;
+    }
+    if (found || executor.is_interrupted()) return found;
+    const std::string& name = file.scenario.source.file;
+    if (file.seeds.first != file.seeds.last)
+        print_err("{}: no run of {} fails, so there is nothing to shrink\n", name,
+                  tools::to_text(file.seeds));
+    else if (last && last->verdict != Verdict::passed)
+        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, tools::to_text(file.seeds),
+                  name_of(last->verdict), last->findings.front().sentence);
+    else
+        print_err("{}: {} passes, so there is nothing to shrink\n", name,
+                  tools::to_text(file.seeds));
+    return std::nullopt;
+}
+
+}  // namespace whitewater::tools

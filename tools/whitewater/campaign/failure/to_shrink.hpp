@@ -1,0 +1,36 @@
+// Finds the run that `whitewater shrink` and `whitewater replay` start from.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/run.hpp"
+#include "scenarios/shrink/shrinker.hpp"
+#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/seeds.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
+
+namespace whitewater::tools {
+
+// The file that the user named: a scenario with the seeds to try, or the trace or folder of a
+// failed run.
+struct FailureFile {
+    scenarios::Scenario scenario;
+    Seeds seeds;
+    SavedVerdict saved;      // as far as it is known
+    std::string trace_file;  // empty if there is none
+};
+
+// `seeds` are those of the command line, if any.
+Result<FailureFile> read_failure(const std::string& word, const Words& setup,
+                                 const std::optional<Seeds>& seeds);
+
+// Adds the options with which the run failed. Returns an error if its Raft is missing.
+std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options);
+
+// Returns the scenario with the first seed that fails, or prints why there is nothing to shrink.
+std::optional<scenarios::Scenario> first_failure(const FailureFile& file,
+                                                 scenarios::Executor& executor);
+
+}  // namespace whitewater::tools

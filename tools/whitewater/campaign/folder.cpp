@@ -1,0 +1,141 @@
+// Reads and extends the files of a campaign.
+#include "tools/whitewater/campaign/folder.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+#include "tools/whitewater/campaign/records.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/file_calls.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* plan_name = "campaign.json";
+constexpr const char* log_name = "results.jsonl";
+
+}  // namespace
+
+void ShardProgress::add(const RunRecord& record, const Plan& plan) {
+    ++runs;
+    elapsed = record.elapsed.value_or(elapsed);
+    if (record.has_failed() && !plan.is_planned_failure(record.run)) has_failed = true;
+}
+
+bool ShardProgress::is_complete(const Plan& plan) const {
+    return runs == plan.size() || (plan.lasting && elapsed >= *plan.lasting) ||
+           (plan.ends_at_failure && has_failed);
+}
+
+CampaignFolder::~CampaignFolder() {
+    if (log_ >= 0) ::fsync(log_);
+    for (const int descriptor : {log_, lock_})
+        if (descriptor >= 0) ::close(descriptor);
+}
+
+std::string CampaignFolder::create_numbered() {
+    for (int number = 1;; ++number) {
+        std::string path = fmt::format("whitewater-out/{}", number);
+        std::error_code problem;  // lock() will report it
+        if (fs::create_directories(path, problem) || problem) return path;
+    }
+}
+
+std::string CampaignFolder::file(const char* name) const {
+    return fs::path(path_) / name;
+}
+
+Words CampaignFolder::own_files() const {
+    return {file(plan_name), file(log_name), report_file()};
+}
+
+// The name is the first word of the signature, and a hash of all of it.
+FailureFolder CampaignFolder::failure(const std::string& signature) const {
+    const std::string word =
+        signature.substr(0, signature.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
+    return FailureFolder(
+        fmt::format("{}/{}-{:06x}", file("failures"), word, hash_text(signature) >> 40));
+}
+
+bool CampaignFolder::has_plan() const {
+    std::error_code none;
+    return fs::exists(file(plan_name), none);
+}
+
+Result<Plan> CampaignFolder::read_plan() const {
+    if (!has_plan())
+        return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name));
+    const Result<Bytes> bytes = read_file(file(plan_name));
+    if (!bytes) return bytes.errors();
+    return parse_plan(as_text(bytes.value()), {file(plan_name), 1, 1});
+}
+
+Result<ShardProgress> CampaignFolder::read_results(
+    const Plan& plan, const std::function<void(const RunRecord&)>& next) {
+    ShardProgress progress;
+    Place place{file(log_name), 1, 1};
+    std::ifstream log(place.file, std::ios::binary);
+    if (!log && errno == ENOENT) return progress;
+    if (!has_plan()) return about(place.file, "this file is in the way; name another folder");
+    log_size_ = 0;
+    for (std::string line; std::getline(log, line) && !log.eof(); ++place.line) {
+        const Result<RunRecord> record = parse_record(line, place);
+        if (!record) return record.errors();
+        if (progress.runs == plan.size() || record.value().run != plan.at(progress.runs))
+            return Diagnostic{place, "the file is damaged: this is not the next run of the plan",
+                              ""};
+        progress.add(record.value(), plan);
+        log_size_ += line.size() + 1;
+        next(record.value());
+    }
+    if (!log.eof()) return about(place.file, fmt::format("cannot read: {}", std::strerror(errno)));
+    return progress;
+}
+
+// Workers don't inherit this kind of lock, so it ends with the main process.
+std::optional<Diagnostic> CampaignFolder::lock() {
+    std::error_code problem;
+    fs::create_directories(path_, problem);
+    if (problem) return about(path_, "cannot create this folder: " + problem.message());
+    lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+    if (lock_ < 0) return about(path_, fmt::format("cannot write: {}", std::strerror(errno)));
+    // Some network file systems have no locks. That must not stop a campaign.
+    if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
+        return about(path_, "another campaign is running in this folder");
+    return std::nullopt;
+}
+
+bool CampaignFolder::begin(const Plan& plan) {
+    if (!write_file(file(plan_name), to_json(plan))) return false;
+    log_ = ::open(file(log_name).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+    if (log_ >= 0 && ::ftruncate(log_, static_cast<off_t>(log_size_)) == 0) return true;
+    return report_unwritten_log();
+}
+
+bool CampaignFolder::append(const RunRecord& record) {
+    const std::string line = to_json(record);
+    for (std::string_view rest = line; !rest.empty();) {
+        const ssize_t written = file_calls().write(log_, rest.data(), rest.size());
+        if (written < 0 && errno == EINTR) continue;
+        if (written <= 0) return report_unwritten_log();
+        rest.remove_prefix(static_cast<std::size_t>(written));
+    }
+    return true;
+}
+
+bool CampaignFolder::report_unwritten_log() const {
+    const char* reason = std::strerror(errno);
+    print_unwritten(fmt::format("cannot write {}: {}", file(log_name), reason));
+    return false;
+}
+
+}  // namespace whitewater::tools

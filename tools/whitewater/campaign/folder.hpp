@@ -1,0 +1,70 @@
+// The folder of a campaign, or of one of its shards.
+//
+//     campaign.json   the plan
+//     results.jsonl   one line per run, in the order of the plan
+//     report.txt      the summary
+//     failures/       one folder per signature (failure/folder.hpp)
+//
+// The report follows from the first two alone. So a campaign that was killed can go on behind the
+// last complete line, and ends in the same report.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/runs.hpp"
+
+namespace whitewater::tools {
+
+// How far a shard has come.
+struct ShardProgress {
+    std::uint64_t runs = 0;
+    Duration elapsed;
+    bool has_failed = false;  // apart from the planned failure
+
+    void add(const RunRecord& record, const Plan& plan);
+    bool is_complete(const Plan& plan) const;
+};
+
+class CampaignFolder {
+  public:
+    explicit CampaignFolder(std::string path) : path_(std::move(path)) {}
+    ~CampaignFolder();
+    CampaignFolder(const CampaignFolder&) = delete;
+    CampaignFolder& operator=(const CampaignFolder&) = delete;
+
+    // Creates whitewater-out/1, or the first folder after it that is free, and returns its path.
+    static std::string create_numbered();
+
+    const std::string& path() const { return path_; }
+    std::string report_file() const { return file("report.txt"); }
+    // Returns the files that no other output may replace.
+    Words own_files() const;
+    FailureFolder failure(const std::string& signature) const;
+
+    bool has_plan() const;
+    Result<Plan> read_plan() const;
+    // Passes on each result. Ignores an incomplete last line.
+    Result<ShardProgress> read_results(const Plan& plan,
+                                       const std::function<void(const RunRecord&)>& next);
+
+    // Creates the folder if necessary, and keeps other campaigns out until this process ends.
+    std::optional<Diagnostic> lock();
+    // Saves the plan and opens the result log. REQUIRES: lock() and read_results() have succeeded.
+    // This and append() say on standard error why they return false.
+    bool begin(const Plan& plan);
+    bool append(const RunRecord& record);
+
+  private:
+    std::string file(const char* name) const;
+    bool report_unwritten_log() const;
+
+    std::string path_;
+    int lock_ = -1;
+    int log_ = -1;
+    std::size_t log_size_ = 0;  // of its complete lines, when they were read
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,75 @@
+// Numbers the runs of a shard, and compares plans.
+#include "tools/whitewater/campaign/plan.hpp"
+
+#include <algorithm>
+
+#include "scenarios/language/quantity.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// No shard gets this far, and products with it don't overflow.
+constexpr std::uint64_t most_seeds = std::uint64_t{1} << 40;
+
+Seeds seeds_of(const Plan& plan) {
+    return plan.seeds.value_or(Seeds{1, ~std::uint64_t{0}});
+}
+
+std::uint64_t planned_failures(const Plan& plan) {
+    return plan.has_planned_failure && plan.shard.number == 1 ? 1 : 0;
+}
+
+// Returns "0.2.0 with the sources 5c1e07a2b9f4".
+std::string maker_of(const Plan& plan) {
+    return plan.sources.empty() ? plan.version : plan.version + " with the sources " + plan.sources;
+}
+
+}  // namespace
+
+Result<Shard> parse_shard(const std::string& text) {
+    const std::size_t slash = text.find('/');
+    const auto number = scenarios::read_count(text.substr(0, slash)).value;
+    const auto count = scenarios::read_count(text.substr(slash + 1)).value;
+    if (slash == std::string::npos || !number || !count)
+        return about("--shard", fmt::format("'{}' is not a shard; write 3/64", text));
+    if (*count == 0 || *count > max_shards)
+        return about("--shard", fmt::format("there can be 1 to {} shards", max_shards));
+    if (*number == 0 || *number > *count)
+        return about("--shard", fmt::format("the shards are 1/{0} to {0}/{0}", *count));
+    return Shard{*number, *count};
+}
+
+std::uint64_t Plan::size() const {
+    const Seeds all = seeds_of(*this);
+    const std::uint64_t skipped = shard.number - 1;
+    if (all.last - all.first < skipped) return 0;
+    const std::uint64_t further = (all.last - all.first - skipped) / shard.count;
+    return (std::min(further, most_seeds) + 1) * scenarios.size() + planned_failures(*this);
+}
+
+RunId Plan::at(std::uint64_t position) const {
+    const std::uint64_t first = seeds_of(*this).first + shard.number - 1;
+    if (position < planned_failures(*this)) return {first, scenarios.size()};
+    position -= planned_failures(*this);
+    return {first + position / scenarios.size() * shard.count, position % scenarios.size()};
+}
+
+std::string Plan::name_of_scenario(const RunId& run) const {
+    return is_planned_failure(run) ? "the planned failure" : scenarios[run.scenario].name;
+}
+
+std::string difference(const Plan& a, const Plan& b) {
+    if (a.version != b.version || a.sources != b.sources)
+        return fmt::format("another version of Whitewater ({}, not {})", maker_of(b), maker_of(a));
+    if (a.raft != b.raft) return "another Raft";
+    if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
+    if (a.seeds != b.seeds) return "other seeds";
+    if (a.shard.count != b.shard.count) return "another number of shards";
+    if (a.options != b.options || a.has_planned_failure != b.has_planned_failure)
+        return "other options";
+    return {};
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,68 @@
+// The plan of a campaign: which runs it consists of, and in which order.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/whitewater/campaign/seeds.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/source_hash.hpp"
+
+namespace whitewater::tools {
+
+// Shard 2/3 has the second, the fifth, the eighth seed, and so on.
+struct Shard {
+    std::uint64_t number = 1;
+    std::uint64_t count = 1;
+    friend bool operator==(const Shard&, const Shard&) = default;
+};
+inline constexpr std::uint64_t max_shards = 100'000;
+
+// Reads "2/3".
+Result<Shard> parse_shard(const std::string& text);
+
+struct ScenarioText {
+    std::string name;
+    std::string text;  // empty: the swarm draws everything
+    friend bool operator==(const ScenarioText&, const ScenarioText&) = default;
+};
+
+// One run. Runs are ordered by their seeds.
+struct RunId {
+    std::uint64_t seed = 0;
+    std::size_t scenario = 0;  // the index in the plan; one past the last for the planned failure
+    friend auto operator<=>(const RunId&, const RunId&) = default;
+};
+
+// All scenarios run with the first seed, then all with the next one, and so on. So the runs that
+// are done can always be described by their number.
+struct Plan {
+    std::string version = WHITEWATER_VERSION;
+    std::string sources{hash_of_sources()};  // empty in a plan of version 0.1.0
+    std::string raft;                        // its title and hash; empty: ours
+    std::vector<ScenarioText> scenarios;
+    VerdictOptions options;
+    bool is_swarm = false;
+    bool has_planned_failure = false;  // it is the first run of the first shard
+    std::optional<Seeds> seeds;        // nullopt: from 1 on
+    Shard shard;
+
+    // These can end the campaign before its last seed. They may change when it is resumed.
+    std::optional<Duration> lasting;  // real time
+    bool ends_at_failure = false;
+
+    // Returns the number of runs in this shard.
+    std::uint64_t size() const;
+    // Returns a run of this shard. REQUIRES: position < size().
+    RunId at(std::uint64_t position) const;
+    bool is_planned_failure(const RunId& run) const { return run.scenario == scenarios.size(); }
+    std::string name_of_scenario(const RunId& run) const;
+};
+
+// Returns why the plans can't be shards of one campaign, such as "other seeds". Returns an empty
+// string if they can.
+std::string difference(const Plan& a, const Plan& b);
+
+}  // namespace whitewater::tools

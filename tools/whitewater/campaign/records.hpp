@@ -1,0 +1,20 @@
+// The plan of a campaign and the results of its runs, as JSON.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "tools/whitewater/campaign/plan.hpp"
+#include "tools/whitewater/campaign/runs.hpp"
+
+namespace whitewater::tools {
+
+// Return one line, with its line break.
+std::string to_json(const Plan& plan);
+std::string to_json(const RunRecord& record);
+
+// Read what these wrote. They accept any bytes. `place` is where the text begins.
+Result<Plan> parse_plan(std::string_view text, const Place& place);
+Result<RunRecord> parse_record(std::string_view text, const Place& place);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,61 @@
+// Quotes the words of a command for a shell.
+#include "tools/whitewater/campaign/reproduction.hpp"
+
+#include <fmt/format.h>
+
+#include <string_view>
+
+#include "sim/base/printable.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Quotes a word with control characters, which only the quotes $'...' of newer shells can express.
+std::string escaped_word(const std::string& word) {
+    std::string quoted = "$'";
+    for (const char c : word) {
+        if (c == '\'' || c == '\\') quoted += '\\';
+        quoted += printable(std::string_view(&c, 1));
+    }
+    return quoted + "'";
+}
+
+}  // namespace
+
+std::string shell_word(const std::string& word) {
+    constexpr std::string_view plain =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=%:,+@";
+    if (!word.empty() && word.find_first_not_of(plain) == std::string::npos) return word;
+    if (printable(word) != word) return escaped_word(word);
+    std::string quoted = "'";
+    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return quoted + "'";
+}
+
+std::string command_to_run(const RunCommandOptions& options, const std::string& file,
+                           const Seeds& seeds) {
+    std::string command = fmt::format("whitewater run {} --seed", shell_word(file));
+    command += seeds.first == seeds.last ? fmt::format(" {}", seeds.first)
+                                         : fmt::format("s {}..{}", seeds.first, seeds.last);
+    for (const std::string& setting : options.settings)
+        command += fmt::format(" --set {}", shell_word(setting));
+    for (const std::string& signature : options.known)
+        command += fmt::format(" --known {}", shell_word(signature));
+    if (options.max_events) command += fmt::format(" --max-events {}", *options.max_events);
+    if (options.twice) command += " --twice";
+    if (options.strict) command += " --strict";
+    if (options.guest != nullptr)
+        command += fmt::format(" {}   # {}", options.guest->option(),
+                               printable(options.guest->title_and_hash()));
+    return command;
+}
+
+std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
+                                 std::uint64_t seed) {
+    RunCommandOptions run;
+    static_cast<SimulationOptions&>(run) = without_setup(options);
+    return command_to_run(run, file, {seed, seed});
+}
+
+}  // namespace whitewater::tools

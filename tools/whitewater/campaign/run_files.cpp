@@ -1,0 +1,97 @@
+// Writes the trace and the replay page of a run.
+#include "tools/whitewater/campaign/run_files.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "sim/trace/json.hpp"
+#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+
+namespace {
+
+void write(const std::string& name, std::string_view contents, const std::string& remark) {
+    if (write_file(name, contents)) print_err("wrote {} ({})\n", name, remark);
+}
+
+std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles::Rank rank) {
+    const std::string run = fmt::format("seed {} of {}", result.seed, scenario.source.file);
+    switch (rank) {
+        case RunFiles::Rank::the_only_one:
+            return {};
+        case RunFiles::Rank::shows_the_bug:
+            return fmt::format("{}, the first run that shows the bug; ", run);
+        case RunFiles::Rank::failed:
+            break;
+    }
+    return fmt::format("{}, the first run that failed; ", run);
+}
+
+}  // namespace
+
+bool RunFiles::should_write(Rank rank) const {
+    return are_wanted() && (!written_.has_value() || *written_ < rank);
+}
+
+void RunFiles::write(std::size_t scenario, const RunResult& result, const std::string& reproduction,
+                     Rank rank) {
+    written_ = rank;
+    const std::string run = run_text(options_.scenarios[scenario], result, rank);
+    const Bytes& binary = recordings_.binary(scenario, result.seed);
+    if (binary.empty()) {
+        print_err("cannot record seed {}, because its first event ended the process\n",
+                  result.seed);
+        return;
+    }
+    if (!options_.trace_file.empty())
+        write_trace(binary, fmt::format("{}{} events", run, result.figures.records));
+    if (!options_.html_file.empty())
+        tools::write(options_.html_file, page_of_run(binary, result, reproduction),
+                     run + "open it in a browser");
+}
+
+void RunFiles::write_trace(const Bytes& binary, const std::string& remark) const {
+    const std::string& file = options_.trace_file;
+    if (!file.ends_with(".jsonl")) return tools::write(file, as_text(ByteView(binary)), remark);
+    // The text repeats each value that was read, so it may be far larger than the trace.
+    FileWriter writer(file);
+    sim::write_jsonl(trace_in(binary), [&writer](std::string_view text) { writer.write(text); });
+    if (const std::string problem = writer.commit(); !problem.empty())
+        return print_unwritten(problem);
+    print_err("wrote {} ({})\n", file, remark);
+}
+
+std::string RunFiles::unwritten() const {
+    if (written_.has_value() || !are_wanted()) return {};
+    const bool has_both = !options_.trace_file.empty() && !options_.html_file.empty();
+    return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
+}
+
+std::string page_of_run(const Bytes& binary, const RunResult& result,
+                        const std::string& reproduction) {
+    ReplayReport report;
+    report.verdict = result.verdict;
+    report.findings = result.findings;
+    report.explanation = explanation_of(trace_in(binary)).sentences;
+    report.reproduction = reproduction;
+    return replay_page(binary, report);
+}
+
+kv::Explanation explanation_of(const sim::Trace& trace) {
+    Result<Judgement> judged = judge(trace, trace.scenario_file, ExplainMode::with_explanation);
+    if (!judged) return {};
+    report_refuted_steps(judged.value().explanation);
+    return std::move(judged.value().explanation);
+}
+
+}  // namespace whitewater::tools

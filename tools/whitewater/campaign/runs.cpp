@@ -1,0 +1,159 @@
+// Draws and executes the runs of a campaign in workers.
+#include "tools/whitewater/campaign/runs.hpp"
+
+#include "scenarios/budgets/cost_meter.hpp"
+#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Swarm;
+using scenarios::Verdict;
+
+namespace {
+
+// Fails with every Raft.
+constexpr const char* planned_failure = R"(nodes 1
+wait 10ms
+let planned_failure = n1
+expect planned_failure is down
+)";
+
+// Measuring the costs slows a run down, and a sample is enough for the budgets.
+bool is_measured(const RunId& run) {
+    return mix(run.seed) % 3 == 0;
+}
+
+// The settings that the file or the command line names stay as they are.
+Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& options) {
+    Result<Scenario> base = scenarios::parse(file.text.empty() ? "wait 1s" : file.text, file.name);
+    if (!base) return base.errors();
+    Swarm swarm;
+    swarm.base = std::move(base.value());
+    std::vector<Diagnostic> errors = override_setup(swarm.base, options.setup, &swarm.fixed);
+    if (errors.empty()) errors = missing_features(swarm.base);
+    if (!errors.empty()) return errors;
+    for (const scenarios::SetupLine& line : swarm.base.source.setup)
+        swarm.fixed.insert(line.settings.begin(), line.settings.end());
+    if (file.text.empty()) swarm.base.steps.clear();
+    swarm.base.setup.must.reset();
+    if (options.guest == nullptr) return swarm;
+
+    const scenarios::GuestRaft& raft = options.guest->raft();
+    if (const std::string obstacle = raft.obstacle(swarm.base); !obstacle.empty())
+        return about(file.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
+    raft.adapt(swarm.base);
+    swarm.fixed.merge(raft.fixed_settings());
+    swarm.missing = raft.unsupported_features();
+    // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
+    // timeouts.
+    swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));
+    return swarm;
+}
+
+// Returns whether the run ended because one of its steps did not get what it expects.
+bool has_failed_step(const RunResult& result) {
+    if (result.verdict != Verdict::expectation && result.verdict != Verdict::liveness) return false;
+    return result.findings.front().name != "recovery";
+}
+
+}  // namespace
+
+Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
+    Runs runs(plan, options);
+    for (const ScenarioText& file : plan.scenarios) {
+        Result<Swarm> swarm = swarm_of(file, options);
+        if (!swarm) return swarm.errors();
+        runs.swarms_.push_back(std::move(swarm.value()));
+    }
+    return runs;
+}
+
+// Only the runs that leave a file as it is can judge what its steps expect.
+bool Runs::is_drawn(const RunId& run) const {
+    if (!plan_.is_swarm || plan_.is_planned_failure(run)) return false;
+    return swarms_[run.scenario].base.steps.empty() || run.seed % 5 != 1;
+}
+
+Scenario Runs::scenario(const RunId& run) const {
+    Scenario scenario;
+    if (plan_.is_planned_failure(run))
+        scenario = scenarios::parse(planned_failure, "").value();
+    else if (is_drawn(run))
+        scenario = random_scenario(run.seed, swarms_[run.scenario]);
+    else
+        scenario = swarms_[run.scenario].base;
+    scenario.setup.seed = run.seed;
+    scenario.source.file = plan_.name_of_scenario(run);
+    return scenario;
+}
+
+Task Runs::task() const {
+    return [this](const Assignment& assignment) {
+        const RunId run = plan_.at(assignment.seed);
+        std::vector<Scenario> only;
+        only.push_back(scenario(run));
+        scenarios::Setup promised = only.front().setup;
+        if (options_.guest &&
+            options_.guest->raft().fixed_settings().contains(scenarios::Setting::raft_check_quorum))
+            promised.raft.check_quorum = false;
+        scenarios::CostMeter meter(promised);
+        ScenarioTask task{run_options(options_)};
+        if (is_measured(run)) task.options.recording = &meter;
+        Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
+        Writer writer(answer);  // the costs take the place of a trace
+        for (const scenarios::Cost& cost : meter.costs()) {
+            writer.u64(cost.needless);
+            writer.u64(cost.all);
+        }
+        return answer;
+    };
+}
+
+MeasuredResult Runs::result_of(const Outcome& outcome) const {
+    ScenarioAnswer answer = answer_of(outcome);
+    MeasuredResult measured{std::move(answer.result)};
+    measured.result.seed = plan_.at(outcome.seed).seed;
+    measured.result.raft = plan_.raft;
+    ignore_known(measured.result, options_.known);  // also if the worker died
+    // After a violation, a cluster may do anything.
+    if (measured.result.verdict != Verdict::passed || !measured.result.known.empty())
+        return measured;
+    Reader reader(answer.trace);
+    for (scenarios::Cost& cost : measured.costs) {
+        cost.needless = reader.u64();
+        cost.all = reader.u64();
+    }
+    return measured;
+}
+
+RunRecord Runs::record_of(const RunId& run, const MeasuredResult& measured) const {
+    const RunResult& result = measured.result;
+    RunRecord record;
+    record.run = run;
+    record.verdict = result.verdict;
+    if (!result.findings.empty()) {
+        record.signature = result.findings.front().signature;
+        record.sentence = result.findings.front().sentence;
+    }
+    // The author of a step didn't know the faults and timeouts that the swarm adds.
+    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
+        record.verdict = Verdict::vacuous;
+    record.has_known_finding = !result.known.empty();
+    record.simulated = result.figures.ended - Time{};
+    record.answered = result.figures.answered;
+    for (const std::string& fault : result.figures.faults)
+        record.faults.push_back(fault.substr(0, fault.find(' ')));
+    record.warnings = result.warnings;
+    if (!result.void_reason.empty())
+        record.warnings.emplace_back(
+            "durability and recovery are void, because too many disks were lost");
+    record.costs = measured.costs;
+    return record;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,64 @@
+// The runs of a plan: the scenario of each, and what the campaign keeps of its result.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/budgets/budgets.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tools/whitewater/campaign/plan.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
+
+namespace whitewater::tools {
+
+// One line of the result log.
+struct RunRecord {
+    RunId run;
+    scenarios::Verdict verdict{};
+    std::string signature;  // these two are empty if the run passed
+    std::string sentence;
+    bool has_known_finding = false;
+    Duration simulated;
+    std::uint64_t answered = 0;  // operations
+    Words faults;                // the kinds that took effect
+    Words warnings;
+    scenarios::Costs costs{};
+    std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
+
+    // A vacuous run is no failure, as long as other runs of its scenario test something.
+    bool has_failed() const {
+        return verdict != scenarios::Verdict::passed && verdict != scenarios::Verdict::vacuous;
+    }
+};
+
+struct MeasuredResult {
+    scenarios::RunResult result;
+    scenarios::Costs costs{};
+};
+
+class Runs {
+  public:
+    // Returns the mistakes in the plan's scenarios and settings, if there are any. Both arguments
+    // must outlive the result.
+    static Result<Runs> of(const Plan& plan, const SimulationOptions& options);
+
+    // Returns the scenario with the run's seed.
+    scenarios::Scenario scenario(const RunId& run) const;
+
+    // Returns the task for a pool that counts positions in the plan instead of seeds.
+    Task task() const;
+    MeasuredResult result_of(const Outcome& outcome) const;
+    RunRecord record_of(const RunId& run, const MeasuredResult& measured) const;
+
+  private:
+    Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
+    bool is_drawn(const RunId& run) const;
+
+    const Plan& plan_;
+    const SimulationOptions& options_;
+    std::vector<scenarios::Swarm>
+        swarms_;  // for each scenario; without --swarm, only `base` counts
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,81 @@
+// Parses seeds and inert faults.
+#include "tools/whitewater/campaign/seeds.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "scenarios/language/vocabulary.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+std::optional<std::uint64_t> number(std::string_view text) {
+    std::uint64_t value = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+    return value;
+}
+
+}  // namespace
+
+void add_seed_options(po::options_description& options) {
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    options.add_options()("seed", text("N"), "run with this seed (default: the scenario's)")(
+        "seeds", text("A..B"), "run with every seed in this range: 1..1000");
+}
+
+std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Diagnostic>& errors) {
+    const bool is_range = given.count("seeds") != 0;
+    if (!is_range && given.count("seed") == 0) return std::nullopt;
+    if (is_range && given.count("seed") != 0) {
+        errors.push_back(about("--seed", "cannot be combined with --seeds"));
+        return std::nullopt;
+    }
+    const std::string name = is_range ? "seeds" : "seed";
+    const Result<Seeds> seeds = parse_seeds("--" + name, given[name].as<std::string>());
+    if (seeds) return seeds.value();
+    errors.insert(errors.end(), seeds.errors().begin(), seeds.errors().end());
+    return std::nullopt;
+}
+
+Result<Seeds> parse_seeds(const std::string& option, const std::string& text) {
+    const std::size_t dots = text.find("..");
+    const auto first = number(std::string_view(text).substr(0, dots));
+    const auto last =
+        dots == std::string::npos ? first : number(std::string_view(text).substr(dots + 2));
+    if (!first.has_value() || !last.has_value())
+        return about(option, fmt::format("'{}' is not a seed; write 7 or 1..1000", text));
+    if (*first > *last)
+        return about(option, fmt::format("'{}' is backwards; write {}..{}", text, *last, *first));
+    return Seeds{*first, *last};
+}
+
+std::string to_text(const Seeds& seeds) {
+    if (seeds.first == seeds.last) return fmt::format("seed {}", seeds.first);
+    return fmt::format("seeds {}..{}", seeds.first, seeds.last);
+}
+
+std::optional<Diagnostic> extract_inert_faults(Words& settings,
+                                               std::set<scenarios::FaultKind>& inert) {
+    constexpr std::string_view prefix = "inert=";
+    std::optional<Diagnostic> wrong;
+    const auto takes = [&](const std::string& setting) {
+        if (setting.rfind(prefix, 0) != 0) return false;
+        const std::string name = setting.substr(prefix.size());
+        if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
+            inert.insert(*kind);
+        else
+            wrong = about("--set", fmt::format("there is no fault called '{}'", name));
+        return true;
+    };
+    settings.erase(std::remove_if(settings.begin(), settings.end(), takes), settings.end());
+    return wrong;
+}
+
+}  // namespace whitewater::tools

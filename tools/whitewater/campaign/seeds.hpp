@@ -1,0 +1,38 @@
+// Parses the seeds for a run and the faults that --set turns off.
+#pragma once
+
+#include <boost/program_options.hpp>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/language/condition.hpp"
+#include "sim/base/result.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+
+namespace whitewater::tools {
+
+// A range of seeds, both ends inclusive.
+struct Seeds {
+    std::uint64_t first = 1;
+    std::uint64_t last = 1;
+    friend bool operator==(const Seeds&, const Seeds&) = default;
+};
+
+// Add --seed and --seeds, and return what was given. Both at once are a mistake.
+void add_seed_options(boost::program_options::options_description& options);
+std::optional<Seeds> seeds_given(const boost::program_options::variables_map& given,
+                                 std::vector<Diagnostic>& errors);
+
+// Parses "7" or "1..1000", the value of `option`.
+Result<Seeds> parse_seeds(const std::string& option, const std::string& text);
+// Returns "seed 7" or "seeds 1..1000".
+std::string to_text(const Seeds& seeds);
+
+// Moves every "inert=FAULT" from the settings to `inert`. Returns an error if a fault is unknown.
+std::optional<Diagnostic> extract_inert_faults(Words& settings,
+                                               std::set<scenarios::FaultKind>& inert);
+
+}  // namespace whitewater::tools

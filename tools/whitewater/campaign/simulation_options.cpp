@@ -1,0 +1,126 @@
+// Reads the options of a simulation from the command line.
+#include "tools/whitewater/campaign/simulation_options.hpp"
+
+#include <fmt/format.h>
+
+#include "tools/whitewater/campaign/seeds.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+using scenarios::Verdict;
+
+namespace {
+
+constexpr std::uint64_t max_jobs = 1'000;
+
+// Reads the options whose values are counts.
+void read_counts(const Parsed& parsed, SimulationOptions& options,
+                 std::vector<Diagnostic>& errors) {
+    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
+    const auto reject = [&errors](const char* name, const std::string& rule) {
+        errors.push_back({{std::string("--") + name, 0, 0, 1}, "must be " + rule, ""});
+    };
+    options.jobs = available_cores();
+    if (is_given("jobs"))
+        if (const auto jobs = count_of(parsed, "jobs", errors)) {
+            if (*jobs == 0 || *jobs > max_jobs) reject("jobs", fmt::format("1 to {}", max_jobs));
+            options.jobs = static_cast<unsigned>(*jobs);
+        }
+    if (is_given("max-events")) {
+        options.max_events = count_of(parsed, "max-events", errors);
+        if (options.max_events == 0) reject("max-events", "at least 1");
+    }
+}
+
+}  // namespace
+
+std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
+    settings.insert(settings.end(), more.begin(), more.end());
+    setup = settings;
+    return extract_inert_faults(setup, inert);
+}
+
+SimulationOptions without_setup(SimulationOptions options) {
+    std::erase_if(options.settings, [](const std::string& s) { return !s.starts_with("inert="); });
+    options.setup.clear();
+    return options;
+}
+
+void add_simulation_options(po::options_description& options) {
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    options.add_options()("jobs,j", text("N"),
+                          "run up to N seeds at the same time (default: the number of cores)")(
+        "set", po::value<Words>()->composing()->value_name("SETTING"),
+        "override a setting of the scenario: nodes=7 or 'network loss=5%'; inert=FAULT turns off "
+        "a kind of fault")(
+        "max-events", text("N"),
+        "end a run as undecided after N events (default: 100000000, which take a few minutes)")(
+        "raft", text("FILE"),
+        "test another Raft instead of ours: a shared object with an adapter for whitewater.h")(
+        "raft-command", text("CMD"),
+        "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
+        "standard input and output")(
+        "beyond-needs",
+        "also do what this Raft doesn't promise to survive, such as reordering messages")(
+        "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
+        "ignore this finding, which you already know, so that it can't hide others")(
+        "strict", "also fail if the store broke real-time order without any client noticing");
+}
+
+std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
+    const po::variables_map& given = parsed.options;
+    std::vector<Diagnostic> errors;
+    if (given.count("set") != 0)
+        if (const auto error = options.add_settings(given["set"].as<Words>()))
+            errors.push_back(*error);
+    read_counts(parsed, options, errors);
+    if (given.count("known") != 0) {
+        const Words known = given["known"].as<Words>();
+        options.known = {known.begin(), known.end()};
+    }
+    if (given.count("raft") != 0 && given.count("raft-command") != 0)
+        errors.push_back({{"--raft", 0, 0, 1}, "cannot be combined with --raft-command", ""});
+    options.strict = given.count("strict") != 0;
+    options.is_interrupted = is_interrupted;
+    return errors;
+}
+
+std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios) {
+    const po::variables_map& given = parsed.options;
+    const bool is_library = given.count("raft") != 0;
+    if (!is_library && given.count("raft-command") == 0) return std::nullopt;
+    const Needs needs = given.count("beyond-needs") != 0 ? Needs::ignored : Needs::provided;
+    Result<std::shared_ptr<Guest>> guest =
+        is_library ? Guest::open(given["raft"].as<std::string>(), needs)
+                   : Guest::start(given["raft-command"].as<std::string>(), needs);
+    if (!guest) return report_errors(guest.errors());
+    options.guest = std::move(guest.value());
+    if (scenarios.empty()) return std::nullopt;
+    scenarios = options.guest->runnable(std::move(scenarios));
+    if (scenarios.empty()) return exit_code(Verdict::vacuous);
+    return std::nullopt;
+}
+
+Diagnostic unnamed_raft(const std::string& file, const std::string& raft) {
+    return about(file, fmt::format("this tested {}: name it with --raft or --raft-command", raft));
+}
+
+scenarios::RunOptions run_options(const SimulationOptions& options) {
+    scenarios::RunOptions run;
+    run.inert = options.inert;
+    run.max_events = options.max_events.value_or(scenarios::default_max_events);
+    run.strict = options.strict;
+    run.known = options.known;
+    if (options.guest != nullptr) {
+        run.consensus = options.guest->factory();
+        run.raft = options.guest->title_and_hash();
+    }
+    return run;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,64 @@
+// The options of every command that runs scenarios: how to run them, and the Raft to test.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/run.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/guest/guest.hpp"
+#include "tools/whitewater/support/options.hpp"
+
+namespace whitewater::tools {
+
+// The options that can change a run or its verdict, apart from the Raft. Results are saved with
+// them.
+struct VerdictOptions {
+    Words settings;  // from --set, for the command that reproduces a failure
+    Words setup;     // the same without `inert`
+    std::set<scenarios::FaultKind> inert;
+    std::optional<std::uint64_t> max_events;  // per run; nullopt: the default
+    std::set<std::string> known;              // signatures of findings to ignore
+    bool strict = false;
+
+    // Adds values of --set. Returns an error if one of them names an unknown fault.
+    std::optional<Diagnostic> add_settings(const Words& more);
+    friend bool operator==(const VerdictOptions&, const VerdictOptions&) = default;
+};
+
+struct SimulationOptions : VerdictOptions {
+    std::shared_ptr<Guest> guest;          // the Raft to test; null: ours
+    unsigned jobs = 1;                     // the number of runs at the same time
+    std::function<bool()> is_interrupted;  // called a few times per second
+
+    // Returns the title and hash of the Raft to test; empty for ours.
+    std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
+};
+
+// Returns the options for a scenario whose text already has the settings.
+SimulationOptions without_setup(SimulationOptions options);
+
+void add_simulation_options(boost::program_options::options_description& options);
+
+// Reads the values of these options, except for the Raft to test. Returns the mistakes.
+std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
+
+// Opens the Raft to test, and leaves out the scenarios that it can't run. Returns the exit code if
+// that fails or if it leaves out all of them.
+std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios);
+
+// Returns the error for a file that tested another Raft, if the command line names none. A file
+// never decides by itself which code is loaded.
+Diagnostic unnamed_raft(const std::string& file, const std::string& raft);
+
+// Returns how to run each seed.
+scenarios::RunOptions run_options(const SimulationOptions& options);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,157 @@
+// Distributes seeds to worker processes.
+#include "tools/whitewater/campaign/workers/pool.hpp"
+
+#include <poll.h>
+#include <sched.h>
+
+#include <algorithm>
+#include <system_error>
+#include <utility>
+
+namespace whitewater::tools {
+
+namespace {
+
+// A new process costs about a millisecond. Larger batches would hardly be faster, and smaller ones
+// keep all workers busy until the end.
+constexpr std::uint64_t largest_batch = 16;
+constexpr std::uint64_t fewest_batches = 32;
+
+// If one seed takes long, the workers run this many batches ahead, per worker.
+constexpr std::size_t batches_ahead = 16;
+
+constexpr int poll_ms = 100;
+
+// After Ctrl-C, workers get this long to end the current event. Then they may judge the run.
+constexpr std::chrono::milliseconds time_to_stop = std::chrono::seconds(1);
+
+}  // namespace
+
+unsigned available_cores() {
+    cpu_set_t cores;
+    if (::sched_getaffinity(0, sizeof cores, &cores) != 0) return 1;
+    return static_cast<unsigned>(std::max(CPU_COUNT(&cores), 1));
+}
+
+Outcome outcome_alone(const Task& task, const Assignment& assignment) {
+    Pool pool({{assignment.scenario, assignment.seed, assignment.seed}}, task,
+              {.is_interrupted = assignment.should_stop});
+    return *pool.next();
+}
+
+Pool::Pool(std::vector<SeedRange> work, Task task, PoolOptions options)
+    : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {}
+
+std::optional<Outcome> Pool::next() {
+    while (true) {
+        stop_if_interrupted();
+        while (!batches_.empty() && batches_.front().outcomes.empty() &&
+               batches_.front().is_complete)
+            batches_.pop_front();
+        start_batches();
+        if (batches_.empty()) return std::nullopt;
+        std::deque<Outcome>& outcomes = batches_.front().outcomes;
+        if (!outcomes.empty()) {
+            Outcome next = std::move(outcomes.front());
+            outcomes.pop_front();
+            return next;
+        }
+        wait();
+    }
+}
+
+void Pool::skip(std::size_t scenario) {
+    while (!batches_.empty() && batches_.front().rest.scenario == scenario) batches_.pop_front();
+    if (!work_.empty() && work_.front().scenario == scenario) {
+        work_.pop_front();
+        batch_size_ = 0;
+    }
+}
+
+std::size_t Pool::running() const {
+    return static_cast<std::size_t>(std::count_if(
+        batches_.begin(), batches_.end(), [](const Batch& batch) { return !batch.is_complete; }));
+}
+
+void Pool::start_batches() {
+    const std::size_t jobs = std::max(options_.jobs, 1U);
+    while (!work_.empty() && running() < jobs && batches_.size() < jobs * batches_ahead) {
+        batches_.emplace_back();
+        batches_.back().rest = take_batch();
+        start_worker(batches_.back());
+    }
+}
+
+// Removes the next batch from the work that isn't started yet.
+SeedRange Pool::take_batch() {
+    SeedRange& range = work_.front();
+    if (batch_size_ == 0) batch_size_ = options_.batch;
+    if (batch_size_ == 0)
+        batch_size_ = std::clamp<std::uint64_t>((range.last - range.first) / fewest_batches, 1,
+                                                largest_batch);
+    SeedRange batch = range;
+    if (range.last - range.first < batch_size_) {
+        work_.pop_front();
+        batch_size_ = 0;
+    } else {
+        range.first += batch_size_;
+        batch.last = range.first - 1;
+    }
+    return batch;
+}
+
+void Pool::start_worker(Batch& batch) {
+    batch.worker = std::make_unique<Worker>(batch.rest, task_);
+    batch.is_alone = true;
+    if (interrupted_.has_value()) batch.worker->request_stop();
+}
+
+// Waits until a worker has news, but not for long.
+void Pool::wait() {
+    std::vector<pollfd> pipes;
+    for (const Batch& batch : batches_)
+        if (!batch.is_complete) pipes.push_back({batch.worker->pipe(), POLLIN, 0});
+    const int news = ::poll(pipes.data(), pipes.size(), poll_ms);
+    if (news == 0 && options_.report && batches_.front().worker != nullptr)
+        options_.report(batches_.front().worker->activity());
+    for (Batch& batch : batches_)
+        if (!batch.is_complete) collect(batch);
+}
+
+void Pool::stop_if_interrupted() {
+    const auto now = std::chrono::steady_clock::now();
+    if (!interrupted_.has_value()) {
+        if (!options_.is_interrupted || !options_.is_interrupted()) return;
+        interrupted_ = now;
+        for (const Batch& batch : batches_)
+            if (!batch.is_complete) batch.worker->request_stop();
+    }
+    if (now - *interrupted_ < time_to_stop) return;
+    for (const Batch& batch : batches_)
+        if (!batch.is_complete && batch.worker->activity().is_simulating)
+            batch.worker->kill(Death::Cause::stopped);
+}
+
+// Adds the outcomes that have arrived. If the worker died too early, starts another one.
+void Pool::collect(Batch& batch) {
+    const std::optional<Death> death = batch.worker->death();  // before the last answers are read
+    for (Bytes& answer : batch.worker->receive()) add_outcome(batch, std::move(answer), {});
+    if (!death.has_value()) {
+        if (!batch.is_complete && batch.worker->is_hanging(options_.limits))
+            batch.worker->kill(Death::Cause::hang);
+    } else if (!batch.is_complete) {
+        add_outcome(batch, {}, death);
+        if (!batch.is_complete) start_worker(batch);
+    }
+    if (batch.is_complete) batch.worker.reset();
+}
+
+void Pool::add_outcome(Batch& batch, Bytes answer, std::optional<Death> death) {
+    batch.outcomes.push_back({batch.rest.scenario, batch.rest.first, std::move(answer),
+                              std::move(death), batch.is_alone});
+    batch.is_alone = false;
+    batch.is_complete = batch.rest.first == batch.rest.last;
+    if (!batch.is_complete) ++batch.rest.first;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,84 @@
+// Runs a task for many seeds in several worker processes, and returns the outcomes in order.
+//
+//     Pool pool({{0, 1, 1000}}, task, {.jobs = 4});  // seeds 1 to 1000 of scenario 0
+//     while (const std::optional<Outcome> outcome = pool.next()) ...
+//
+// Each worker runs a batch of seeds, in a process of its own. The batches depend only on the seeds,
+// so even a task that keeps state from one seed to the next gives the same answers for any number
+// of workers. If a worker dies, its current seed gets a Death as its outcome, and a new worker
+// continues with the next seed. So every seed has exactly one outcome.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "tools/whitewater/campaign/workers/worker.hpp"
+
+namespace whitewater::tools {
+
+// How the task ended for one seed.
+struct Outcome {
+    std::size_t scenario = 0;
+    std::uint64_t seed = 0;
+    Bytes answer;                // what the task returned
+    std::optional<Death> death;  // set if the worker died instead
+    bool is_alone = false;       // no other seed ran in this process before
+};
+
+struct PoolOptions {
+    unsigned jobs = 1;        // the number of workers at a time, at least 1
+    std::uint64_t batch = 0;  // the number of seeds per process; 0: the pool chooses
+    HangLimits limits = {};
+
+    // These callbacks may be empty. next() calls them while it waits, a few times per second.
+    std::function<bool()> is_interrupted = {};         // if true, all workers are asked to stop
+    std::function<void(const Activity&)> report = {};  // gets the activity of the next seed
+};
+
+// Returns the number of cores that this process may use.
+unsigned available_cores();
+
+// Runs the task for one seed in a new process.
+Outcome outcome_alone(const Task& task, const Assignment& assignment);
+
+class Pool {
+  public:
+    // The outcomes come in the order of `work`. REQUIRES: no two neighbors have the same scenario.
+    Pool(std::vector<SeedRange> work, Task task, PoolOptions options);
+
+    // Waits for the next seed and returns its outcome, or nullopt if there are no more seeds.
+    std::optional<Outcome> next();
+    // Leaves out all remaining seeds of this scenario.
+    void skip(std::size_t scenario);
+
+  private:
+    // Seeds that one process runs, unless it dies.
+    struct Batch {
+        SeedRange rest;  // without an outcome; meaningless once is_complete
+        std::unique_ptr<Worker> worker;
+        std::deque<Outcome> outcomes;  // which next() hasn't returned yet
+        bool is_alone = true;          // the worker has not answered yet
+        bool is_complete = false;
+    };
+
+    void start_batches();
+    SeedRange take_batch();
+    void start_worker(Batch& batch);
+    void wait();
+    void stop_if_interrupted();
+    void collect(Batch& batch);
+    static void add_outcome(Batch& batch, Bytes answer, std::optional<Death> death);
+    std::size_t running() const;
+
+    std::deque<SeedRange> work_;  // not started yet
+    Task task_;
+    PoolOptions options_;
+    std::uint64_t batch_size_ = 0;  // of the first range in work_; 0: not computed yet
+    std::deque<Batch> batches_;     // started, in order
+    std::optional<std::chrono::steady_clock::time_point> interrupted_;
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,35 @@
+// Runs the shrinker's scenarios in worker processes, so a crash of the code under test is just
+// another way to fail.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "scenarios/shrink/shrinker.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
+
+namespace whitewater::tools {
+
+// Run the scenario with its own seed in a new process. The binary trace is empty if the first event
+// ends the process.
+scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
+                                  const SimulationOptions& options);
+Bytes trace_alone(const scenarios::Scenario& scenario, const SimulationOptions& options);
+
+class PoolExecutor : public scenarios::Executor {
+  public:
+    // `report` is called from time to time while scenarios run. Both must outlive this object.
+    PoolExecutor(const SimulationOptions& options, std::function<void()> report)
+        : options_(options), report_(std::move(report)) {}
+
+    void run(const std::vector<scenarios::Scenario>& scenarios, const Bounds& bounds,
+             const std::function<bool(const scenarios::RunResult&)>& next) override;
+    sim::Trace record(const scenarios::Scenario& scenario) override;
+    bool is_interrupted() override { return options_.is_interrupted(); }
+
+  private:
+    const SimulationOptions& options_;
+    std::function<void()> report_;
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,135 @@
+// Executes runs in a worker, and decodes their results in the main process.
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+
+#include <fmt/format.h>
+
+#include <exception>
+#include <optional>
+
+#include "sim/base/check_failure.hpp"
+#include "sim/trace/binary.hpp"
+#include "tools/whitewater/campaign/workers/death_finding.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunOptions;
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Verdict;
+
+namespace {
+
+// Returns the result of a run that an exception ended.
+RunResult result_of(const std::exception& failure, std::uint64_t seed) {
+    const auto* check = dynamic_cast<const CheckFailure*>(&failure);
+    scenarios::Finding finding;
+    finding.verdict = Verdict::internal_error;
+    finding.name = check == nullptr ? "exception" : "check:" + check->file();
+    finding.signature = finding.name;
+    finding.sentence = failure.what();
+    finding.at = activity().now;
+    finding.event = activity().event;
+    RunResult result;
+    result.seed = seed;
+    result.verdict = finding.verdict;
+    result.findings.push_back(finding);
+    return result;
+}
+
+RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
+                       const ScenarioTask& task) {
+    try {
+        return task.is_twice ? run_twice(scenario, options) : run(scenario, options);
+    } catch (const std::exception& failure) {
+        return result_of(failure, options.seed);
+    }
+}
+
+// Ends a run before the event that killed another worker.
+struct EndOfRecording {};
+
+// Returns the task of recording a run up to this number of events.
+Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions& options,
+                       const Death& death) {
+    return [&scenarios, options, death](const Assignment& assignment) {
+        sim::Trace trace;
+        sim::BinaryRecording recording;
+        RunOptions recorded = options;
+        recorded.seed = assignment.seed;
+        recorded.trace = &trace;
+        recorded.recording = &recording;
+        recorded.watch = [&death](const kv::Cluster& cluster) {
+            if (cluster.world().steps() >= death.activity.steps) throw EndOfRecording{};
+        };
+        try {
+            run(scenarios[assignment.scenario], recorded);
+        } catch (const EndOfRecording&) {
+            const scenarios::Finding finding = finding_of(death);
+            trace.verdict =
+                fmt::format("{}: {}: {}", name_of(finding.verdict), finding.name, finding.sentence);
+        }
+        trace.version = WHITEWATER_VERSION;
+        return recording.file(trace);
+    };
+}
+
+}  // namespace
+
+Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
+    return [&scenarios, task](const Assignment& assignment) {
+        sim::Trace trace;
+        std::optional<sim::BinaryRecording> recording;
+        RunOptions options = task.options;
+        options.seed = assignment.seed;
+        options.is_interrupted = assignment.should_stop;
+        if (task.is_recorded) options.trace = &trace;
+        // Two runs are compared event by event, so their events stay in memory.
+        if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
+        const RunResult result = run_scenario(scenarios[assignment.scenario], options, task);
+        Bytes answer;
+        Writer writer(answer);
+        write_result(result, writer);
+        if (task.is_recorded) {
+            trace.version = WHITEWATER_VERSION;
+            writer.raw(recording.has_value() ? recording->file(trace) : to_binary(trace));
+        }
+        return answer;
+    };
+}
+
+ScenarioAnswer answer_of(const Outcome& outcome) {
+    ScenarioAnswer answer;
+    if (!outcome.death.has_value()) {
+        Reader reader(outcome.answer);
+        answer.result = read_result(reader);
+        const ByteView trace = reader.raw(reader.remaining());
+        answer.trace.assign(trace.begin(), trace.end());
+        return answer;
+    }
+    const Activity& activity = outcome.death->activity;
+    RunResult& result = answer.result;
+    result.seed = outcome.seed;
+    result.findings.push_back(finding_of(*outcome.death));
+    result.verdict = result.findings.front().verdict;
+    result.figures.ended = activity.now;
+    result.figures.steps = activity.steps;
+    result.figures.records = activity.event;
+    return answer;
+}
+
+ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioTask& task,
+                         const Assignment& assignment) {
+    return answer_of(outcome_alone(task_of(scenarios, task), assignment));
+}
+
+Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,
+               const Assignment& assignment) {
+    const Task whole = task_of(scenarios, {.options = options, .is_recorded = true});
+    const Outcome outcome = outcome_alone(whole, assignment);
+    if (!outcome.death.has_value()) return answer_of(outcome).trace;
+    if (outcome.death->activity.steps == 0) return {};
+    return outcome_alone(partial_recording(scenarios, options, *outcome.death), assignment).answer;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,40 @@
+// Runs scenarios in workers, and turns the death of a worker into the result of its seed.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/run.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
+
+namespace whitewater::tools {
+
+// How to run each seed.
+struct ScenarioTask {
+    scenarios::RunOptions options;  // without seed, trace, and callbacks
+    bool is_twice = false;          // run each seed twice and compare the runs
+    bool is_recorded = false;       // return the trace, too
+};
+
+struct ScenarioAnswer {
+    scenarios::RunResult result;
+    Bytes trace;  // a binary trace file; empty if the task isn't recorded or the worker died
+};
+
+// Returns the task for a pool. SeedRange::scenario is an index into `scenarios`, which must outlive
+// the task.
+Task task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
+
+// Returns the answer of that task. If the worker died, the result has a finding that says how.
+ScenarioAnswer answer_of(const Outcome& outcome);
+
+// Runs one seed alone in a new process.
+ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
+                         const ScenarioTask& task, const Assignment& assignment);
+
+// Returns the trace of one seed. If the run kills its worker, the trace ends before that event. If
+// that was the first event, the trace is empty.
+Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
+               const scenarios::RunOptions& options, const Assignment& assignment);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,199 @@
+// Starts, watches, and kills worker processes.
+#include "tools/whitewater/campaign/workers/worker.hpp"
+
+#include <fcntl.h>
+#include <stdio_ext.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <ctime>
+#include <new>
+#include <system_error>
+
+#include "tools/whitewater/campaign/workers/keep_memory.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// An answer in the pipe begins with its size, in this many bytes.
+constexpr std::size_t size_bytes = 8;
+
+[[noreturn]] void fail(const char* what) {
+    throw std::system_error(errno, std::generic_category(), what);
+}
+
+// Writes everything, or ends the process if the main process is gone.
+void write_all(int to, ByteView bytes) {
+    while (!bytes.empty()) {
+        const ssize_t written = ::write(to, bytes.data(), bytes.size());
+        if (written < 0 && errno == EINTR) continue;
+        if (written <= 0) ::_exit(1);
+        bytes = bytes.subspan(static_cast<std::size_t>(written));
+    }
+}
+
+// An exception must not unwind the copy of the main process's stack, which would kill other
+// workers.
+Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
+    return task(assignment);
+}
+
+}  // namespace
+
+// The memory that both processes see.
+struct Worker::Page {
+    Activity activity;
+    std::atomic<bool> should_stop = false;
+};
+
+Worker::Worker(const SeedRange& seeds, const Task& task) {
+    std::array<int, 2> ends{};
+    if (::pipe2(ends.data(), O_CLOEXEC) != 0) fail("cannot create a pipe for a worker");
+    void* memory =
+        ::mmap(nullptr, sizeof(Page), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    const pid_t parent = ::getpid();
+    if (memory != MAP_FAILED) {
+        page_ = new (memory) Page;
+        flush_output();  // or the worker would have the same text in its buffer
+        process_ = ::fork();
+    }
+    if (process_ == 0) {
+        // The worker ends with the main process, even if that is killed.
+        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+        if (::getppid() != parent) ::_exit(1);
+        work(seeds, task, ends[1]);
+    }
+    const int problem = errno;
+    ::close(ends[1]);
+    if (process_ < 0) {
+        ::close(ends[0]);
+        if (memory != MAP_FAILED) ::munmap(memory, sizeof(Page));
+        errno = problem;
+        fail("cannot start a worker");
+    }
+    pipe_ = ends[0];
+    ::fcntl(pipe_, F_SETFL, O_NONBLOCK);
+}
+
+Worker::~Worker() {
+    if (!death().has_value()) {
+        ::kill(process_, SIGKILL);
+        while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
+        }
+    }
+    ::close(pipe_);
+    ::munmap(page_, sizeof(Page));
+}
+
+void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
+    // These may reach all processes at once, for example from a terminal or from timeout(1). Only
+    // the main process decides what to do.
+    std::signal(SIGINT, SIG_IGN);
+    std::signal(SIGTERM, SIG_IGN);
+    // Standard output belongs to the main process. The code under test may print, too. If the
+    // output is full, its buffer still holds text of the main process.
+    ::__fpurge(stdout);
+    ::dup2(STDERR_FILENO, STDOUT_FILENO);
+    keep_memory_between_runs();
+    share_activity(page_->activity);
+    Assignment assignment{seeds.scenario, seeds.first,
+                          [this] { return page_->should_stop.load(); }};
+    for (;; ++assignment.seed) {
+        const Bytes answer = answer_or_abort(task, assignment);
+        std::array<std::uint8_t, size_bytes> size{};
+        store_le<std::uint64_t>(answer.size(), size.data());
+        write_all(answers, size);
+        write_all(answers, answer);
+        if (assignment.seed == seeds.last) break;
+    }
+    std::fflush(nullptr);
+    ::_exit(0);
+}
+
+std::vector<Bytes> Worker::receive() {
+    std::array<std::uint8_t, 65'536> part;
+    ssize_t size = 0;
+    while ((size = ::read(pipe_, part.data(), part.size())) > 0 || (size < 0 && errno == EINTR))
+        if (size > 0) received_.insert(received_.end(), part.begin(), part.begin() + size);
+
+    std::vector<Bytes> answers;
+    std::size_t at = 0;
+    while (received_.size() - at >= size_bytes) {
+        const std::uint64_t length = load_le64(received_.data() + at);
+        if (received_.size() - at - size_bytes < length) break;
+        const auto begin = received_.begin() + static_cast<std::ptrdiff_t>(at + size_bytes);
+        answers.emplace_back(begin, begin + static_cast<std::ptrdiff_t>(length));
+        at += size_bytes + length;
+    }
+    received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(at));
+    return answers;
+}
+
+std::optional<Death> Worker::death() {
+    int status = 0;
+    if (death_.has_value() || ::waitpid(process_, &status, WNOHANG) != process_) return death_;
+    death_.emplace();
+    death_->activity = page_->activity;
+    death_->cause = WIFSIGNALED(status) ? Death::Cause::signal : Death::Cause::exit;
+    death_->code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
+    if (killed_for_.has_value() && WIFSIGNALED(status)) death_->cause = *killed_for_;
+    return death_;
+}
+
+void Worker::request_stop() {
+    page_->should_stop = true;
+}
+
+void Worker::kill(Death::Cause cause) {
+    if (death().has_value()) return;
+    killed_for_ = cause;
+    ::kill(process_, SIGKILL);
+}
+
+const Activity& Worker::activity() const {
+    return page_->activity;
+}
+
+std::chrono::nanoseconds Worker::cpu_time() const {
+    clockid_t clock{};
+    timespec used{};
+    if (::clock_getcpuclockid(process_, &clock) != 0 || ::clock_gettime(clock, &used) != 0)
+        return last_cpu_;  // it has just ended
+    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
+
+bool Worker::is_hanging(const HangLimits& limits) {
+    using std::chrono::milliseconds;
+    // If this process was stopped for a while, the worker probably was, too.
+    constexpr milliseconds longest_look = std::chrono::seconds(1);
+    const Clock::time_point now = Clock::now();
+    const auto looked = std::chrono::duration_cast<milliseconds>(now - last_look_);
+    if (looked < milliseconds(20)) return false;
+    last_look_ = now;
+
+    // The worker changes these while we read them.
+    const volatile Activity& activity = page_->activity;
+    const Position position{activity.seed, activity.steps};
+    const std::chrono::nanoseconds cpu = cpu_time();
+    const bool is_advancing = position != position_ || !activity.is_simulating;
+    position_ = position;
+    if (is_advancing) cpu_at_step_ = cpu;
+    if (is_advancing || cpu != last_cpu_)
+        idle_ = {};
+    else
+        idle_ += std::min(looked, longest_look);
+    last_cpu_ = cpu;
+    return cpu - cpu_at_step_ >= limits.busy || idle_ >= limits.idle;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,70 @@
+// whitewater diff: compares two traces.
+#include <fmt/format.h>
+
+#include "scenarios/runner/verdict.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+constexpr int differ_code = 1;
+
+Result<sim::Trace> load(const std::string& file) {
+    const Result<Bytes> bytes = read_file(file);
+    if (!bytes) return bytes.errors();
+    return sim::read_trace(bytes.value(), file);
+}
+
+}  // namespace
+
+int diff_command(const Words& words) {
+    po::options_description descriptions("options");
+    add_limit_option(descriptions, DiffOptions().most,
+                     "print at most this many differences per list");
+    add_width_option(descriptions);
+    descriptions.add_options()("quiet,q",
+                               "print nothing; the exit code says whether the runs differ");
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater diff [OPTION]... TRACE_A TRACE_B",
+        "Compares two runs, for example with and without a fault, or before and after a change to "
+        "the code. Prints the first difference field by field, then its consequences, then other "
+        "differences. Events are matched by what they are (which message, operation, or log "
+        "entry), not by their numbers.\n"
+        "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
+    if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
+    if (parsed.files.size() != 2) {
+        print_err("whitewater: diff needs two traces, not {}\n{}\n", parsed.files.size(),
+                  help.usage);
+        return exit_code(scenarios::Verdict::usage);
+    }
+    DiffOptions options;
+    std::vector<Diagnostic> errors;
+    options.most = limit_of(parsed, errors);
+    options.width = count_of(parsed, "width", errors).value_or(0);
+    if (!errors.empty()) return report_errors(errors);
+    const Result<sim::Trace> a = load(parsed.files[0]);
+    const Result<sim::Trace> b = load(parsed.files[1]);
+    if (!a) report_errors(a.errors());
+    if (!b) return report_errors(b.errors());
+    if (!a) return exit_code(scenarios::Verdict::usage);
+    const Comparison comparison = compare(a.value(), b.value());
+    const int code = comparison.differences.empty() ? 0 : differ_code;
+    if (parsed.options.count("quiet") != 0) return code;
+    if (options.width == 0) options.wrap = terminal_width();
+    options.name_a = parsed.files[0];
+    options.name_b = parsed.files[1];
+    print_lines(format_comparison(a.value(), b.value(), comparison, options));
+    return code;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,184 @@
+// whitewater explore: searches many runs for failures, and shrinks the first of each kind.
+#include <fmt/ranges.h>
+
+#include "scenarios/language/quantity.hpp"
+#include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+using scenarios::Scenario;
+
+namespace {
+
+po::options_description explore_options() {
+    po::options_description options("options");
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    auto add = options.add_options();
+    add("swarm",
+        "draw a cluster, settings, faults, and a load for each seed; the steps and settings of a "
+        "FILE stay");
+    add("seeds", text("A..B"), "run these seeds (default: from 1 on)");
+    add("for", text("TIME"),
+        "stop after this much real time: 30s, 10m, 2h (default without --seeds: 60s)");
+    add("fail-fast", "stop after the first failure");
+    add("out", text("DIR"), "write the results to this folder (default: whitewater-out/N)");
+    add("resume", text("DIR"),
+        "go on with the campaign in this folder; with FILE or --swarm, start it there if "
+        "necessary");
+    add("shard", text("I/N"), "run only every N-th seed, beginning with the I-th");
+    add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
+    add("planned-failure", "add one run that fails, to prove that failures reach you");
+    add("no-shrink", "save failures without shrinking them");
+    add("print", "only print the scenario of the first run");
+    add_simulation_options(options);
+    return options;
+}
+
+bool is_given(const Parsed& parsed, const char* option) {
+    return parsed.options.count(option) != 0;
+}
+
+// Reads a duration of the scenario language, or minutes or hours.
+std::optional<Duration> real_time(std::string text) {
+    const int factor = text.ends_with('h') ? 3'600 : text.ends_with('m') ? 60 : 1;
+    if (factor > 1) text.back() = 's';
+    const std::optional<Duration> time = scenarios::read_duration(text).value;
+    if (!time || time->us <= 0 || *time * factor > scenarios::longest_duration) return std::nullopt;
+    return *time * factor;
+}
+
+// Reads everything except the scenarios and the Raft. Returns the mistakes.
+std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
+    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    options.junit_file = text_of(parsed, "junit");
+    options.shrinks = !is_given(parsed, "no-shrink");
+    plan.options = options;
+    plan.is_swarm = is_given(parsed, "swarm");
+    plan.has_planned_failure = is_given(parsed, "planned-failure");
+    plan.ends_at_failure = is_given(parsed, "fail-fast");
+    plan.seeds = seeds_given(parsed.options, errors);
+    if (is_given(parsed, "for")) {
+        plan.lasting = real_time(text_of(parsed, "for"));
+        if (!plan.lasting)
+            errors.push_back(about("--for", "write a time of up to 277h, such as 30s, 10m, or 2h"));
+    }
+    if (is_given(parsed, "shard")) {
+        const Result<Shard> shard = parse_shard(text_of(parsed, "shard"));
+        if (shard) plan.shard = shard.value();
+        if (!shard) errors.push_back(shard.errors().front());
+    }
+    if (is_given(parsed, "out") && is_given(parsed, "resume") &&
+        text_of(parsed, "out") != text_of(parsed, "resume"))
+        errors.push_back(about("--out", "a campaign stays in the folder that --resume names"));
+    if (parsed.files.empty() && !plan.is_swarm && !is_given(parsed, "resume"))
+        errors.push_back(about("whitewater explore", "name scenarios, or add --swarm"));
+    return errors;
+}
+
+// Adds the scenarios and the Raft to the plan. Returns the exit code if that fails.
+std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
+    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
+    if (!files) return report_errors(files.errors());
+    Result<std::vector<Scenario>> loaded = load_scenarios(files.value(), options.setup);
+    if (!loaded) return report_errors(loaded.errors());
+    if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
+    plan.raft = options.raft();
+    for (const Scenario& scenario : loaded.value())
+        plan.scenarios.push_back({printable(scenario.source.file),
+                                  fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
+    if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
+    return std::nullopt;
+}
+
+// Takes from the saved plan whatever the command line leaves out. The rest must agree with it.
+std::vector<Diagnostic> adopt_saved_plan(const CampaignFolder& folder, Plan& plan) {
+    const Result<Plan> read = folder.read_plan();
+    if (!read) return read.errors();
+    const Plan& saved = read.value();
+    if (plan.scenarios.empty()) {
+        plan.scenarios = saved.scenarios;
+        plan.is_swarm = saved.is_swarm;
+    }
+    if (plan.options == VerdictOptions()) plan.options = saved.options;
+    if (plan.shard == Shard()) plan.shard = saved.shard;
+    if (!plan.seeds) plan.seeds = saved.seeds;
+    if (!plan.lasting) plan.lasting = saved.lasting;
+    plan.has_planned_failure |= saved.has_planned_failure;
+    plan.ends_at_failure |= saved.ends_at_failure;
+    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft(folder.path(), saved.raft)};
+    const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
+    if (other.empty()) return {};
+    return {about(folder.path(), fmt::format("this campaign has {}; start a new one", other))};
+}
+
+// Returns the mistakes if the plan doesn't fit what the folder already holds.
+std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
+    if (is_given(parsed, "resume")) {
+        const CampaignFolder folder(text_of(parsed, "resume"));
+        if (folder.has_plan() || plan.scenarios.empty()) return adopt_saved_plan(folder, plan);
+    } else if (is_given(parsed, "out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
+        return {about(text_of(parsed, "out"),
+                      "this folder has a campaign; go on with --resume, or name another folder")};
+    }
+    if (!plan.seeds && !plan.lasting) plan.lasting = seconds(60);
+    return {};
+}
+
+std::string folder_for(const Parsed& parsed) {
+    for (const char* option : {"resume", "out"})
+        if (is_given(parsed, option)) return text_of(parsed, option);
+    return CampaignFolder::create_numbered();
+}
+
+// Creates and locks the folder. Returns the mistakes in the names of all outputs.
+std::vector<Diagnostic> prepare_outputs(const Parsed& parsed, CampaignFolder& folder) {
+    if (const auto error = folder.lock()) return {*error};
+    if (!is_given(parsed, "junit")) return {};
+    Words inputs = paths_of(find_scenarios(parsed.files).value());
+    for (const std::string& file : folder.own_files()) inputs.push_back(file);
+    return output_errors(inputs, {{"--junit", text_of(parsed, "junit")}});
+}
+
+}  // namespace
+
+int explore_command(const Words& words) {
+    Parsed parsed;
+    const Help help{
+        .usage = "usage: whitewater explore [OPTION]... [FILE|DIR]...",
+        .about =
+            "Runs scenarios with many seeds on all cores, and groups the failures by their "
+            "signatures. The first of each group is shrunk and leaves a folder. "
+            "'whitewater explore --swarm' needs no scenario.\n" +
+            std::string(about_names),
+        .needs_file = false};
+    if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;
+
+    ExploreOptions options;
+    Plan plan;
+    if (const auto errors = read_options(parsed, options, plan); !errors.empty())
+        return report_errors(errors);
+    if (const auto code = read_scenarios(parsed, options, plan)) return *code;
+    if (const auto errors = fit_to_folder(parsed, plan); !errors.empty())
+        return report_errors(errors);
+    if (plan.seeds && plan.seeds->last - plan.seeds->first < plan.shard.count - 1)
+        return report_errors({about("--shard", "there are more shards than seeds")});
+    static_cast<VerdictOptions&>(options) = plan.options;
+    const Result<Runs> runs = Runs::of(plan, options);
+    if (!runs) return report_errors(runs.errors());
+    if (is_given(parsed, "print")) {
+        print_lines(print(runs.value().scenario({plan.at(0).seed, 0})));
+        return 0;
+    }
+    catch_interrupts();
+    CampaignFolder folder(folder_for(parsed));
+    if (const auto errors = prepare_outputs(parsed, folder); !errors.empty())
+        return report_errors(errors);
+    return Explorer(plan, runs.value(), folder, options).run();
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,77 @@
+// whitewater format: prints scenario files in canonical form.
+#include <fmt/format.h>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/verdict.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// The canonical form of a file, and whether the file already had it.
+struct Formatted {
+    std::string text;
+    bool is_unchanged = false;
+};
+
+Result<Formatted> formatted(const ScenarioFile& file) {
+    const Result<Bytes> bytes = read_file(file.path);
+    if (!bytes) return bytes.errors();
+    const Result<scenarios::Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name);
+    if (!parsed) return parsed.errors();
+    Formatted result;
+    result.text = scenarios::print(parsed.value());
+    result.is_unchanged = result.text == as_text(bytes.value());
+    // The canonical form can be longer, for example because of "at 9.000s".
+    if (!result.is_unchanged && !scenarios::parse(result.text, file.name))
+        return Diagnostic{{file.name, 0, 0, 1},
+                          "in canonical form, this file would be too large for a scenario, so it "
+                          "stays as it is",
+                          ""};
+    return result;
+}
+
+}  // namespace
+
+int format_command(const Words& words) {
+    po::options_description options("options");
+    options.add_options()("in-place,i", "rewrite the files instead of printing them")(
+        "check", "list the files that are not in canonical form, and exit with 5 if there are any");
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater format [OPTION]... FILE...",
+        "Prints scenario files in canonical form. Comments stay.\n" + std::string(about_names)};
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+
+    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
+    if (!files) return report_errors(files.errors());
+    std::vector<Diagnostic> errors;
+    bool all_canonical = true;
+    for (const ScenarioFile& file : files.value()) {
+        const Result<Formatted> result = formatted(file);
+        if (!result) {
+            errors.insert(errors.end(), result.errors().begin(), result.errors().end());
+            continue;
+        }
+        all_canonical = all_canonical && result.value().is_unchanged;
+        if (parsed.options.count("check") != 0) {
+            if (!result.value().is_unchanged) print_out("{}\n", file.name);
+        } else if (parsed.options.count("in-place") == 0) {
+            print_lines(result.value().text);
+        } else if (!result.value().is_unchanged) {
+            write_file(file.path, result.value().text);
+        }
+    }
+    if (!errors.empty()) return report_errors(errors);
+    const bool is_check = parsed.options.count("check") != 0;
+    return is_check && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
+}
+
+}  // namespace whitewater::tools

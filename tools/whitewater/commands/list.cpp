@@ -1,0 +1,52 @@
+// whitewater list: prints the names of scenarios and what they are about.
+#include <fmt/format.h>
+
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Returns the first sentence of the comment that the scenario starts with.
+std::string first_sentence(const scenarios::Scenario& scenario) {
+    std::string comment;
+    for (const std::string& line : scenario.source.lines) {
+        if (!line.starts_with("# ")) break;
+        comment += line.substr(comment.empty() ? 2 : 1);
+    }
+    const std::size_t end = comment.find(". ");
+    return end == std::string::npos ? comment : comment.substr(0, end + 1);
+}
+
+}  // namespace
+
+int list_command(const Words& words) {
+    Parsed parsed;
+    const Help help{"usage: whitewater list [FILE]...",
+                    "Prints one line per scenario. Without FILE, lists the whole library.\n" +
+                        std::string(about_names)};
+    const Words all = {"@all"};
+    const boost::program_options::options_description options;
+    if (const auto code = parse_words(words.empty() ? all : words, options, help, parsed))
+        return *code;
+
+    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
+    if (!files) return report_errors(files.errors());
+    std::vector<Diagnostic> errors;
+    for (const ScenarioFile& file : files.value()) {
+        const Result<scenarios::Scenario> scenario = load_scenario(file);
+        if (!scenario) {
+            errors.insert(errors.end(), scenario.errors().begin(), scenario.errors().end());
+            continue;
+        }
+        print_out("{:<42}  {}\n", file.name, first_sentence(scenario.value()));
+    }
+    return errors.empty() ? 0 : report_errors(errors);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,87 @@
+// whitewater run: runs scenarios and checks the results.
+#include "tools/whitewater/campaign/run_scenarios.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+po::options_description run_options() {
+    po::options_description options("options");
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    add_seed_options(options);
+    options.add_options()(
+        "trace", text("FILE"),
+        "write the trace of the run (JSON Lines if FILE ends in .jsonl); of many runs, trace the "
+        "first that failed, or else the first with the violation that its scenario expects")(
+        "html", text("FILE"),
+        "write a web page that replays the run; of many runs, the same one as --trace")(
+        "twice", "run each seed twice and compare the runs event by event")(
+        "junit", text("FILE"), "write the results for a CI server, as JUnit XML")(
+        "explain",
+        "explain step by step how a failure happened or, if the run passed, what happened to the "
+        "unconfirmed writes; with --json, add this to the run's line")(
+        "json", "print one line of JSON per run on standard output")(
+        "quiet,q", "print only one line for each scenario that passes");
+    add_simulation_options(options);
+    return options;
+}
+
+// Reads the options that only this command has. Returns the mistakes.
+std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& options) {
+    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    const po::variables_map& given = parsed.options;
+    options.seeds = seeds_given(given, errors);
+    options.trace_file = text_of(parsed, "trace");
+    options.html_file = text_of(parsed, "html");
+    options.junit_file = text_of(parsed, "junit");
+    options.json = given.count("json") != 0;
+    options.explain = given.count("explain") != 0;
+    options.twice = given.count("twice") != 0;
+    options.quiet = given.count("quiet") != 0;
+    return errors;
+}
+
+// Returns the errors of output files that would overwrite something.
+std::vector<Diagnostic> clashes(const po::variables_map& given,
+                                const std::vector<ScenarioFile>& files) {
+    std::vector<OutputFile> outputs;
+    for (const char* name : {"trace", "html", "junit"})
+        if (given.count(name) != 0)
+            outputs.push_back({std::string("--") + name, given[name].as<std::string>()});
+    return output_errors(paths_of(files), outputs);
+}
+
+}  // namespace
+
+int run_command(const Words& words) {
+    Parsed parsed;
+    const Help help{"usage: whitewater run [OPTION]... FILE...",
+                    "Runs scenarios, checks safety, liveness, and linearizability, and prints the "
+                    "verdicts.\nThe exit code is that of the worst verdict.\n" +
+                        std::string(about_names)};
+    if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
+
+    RunCommandOptions options;
+    if (const auto errors = read_options(parsed, options); !errors.empty())
+        return report_errors(errors);
+    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
+    if (!files) return report_errors(files.errors());
+    if (const auto errors = clashes(parsed.options, files.value()); !errors.empty())
+        return report_errors(errors);
+    Result<std::vector<scenarios::Scenario>> loaded = load_scenarios(files.value(), options.setup);
+    if (!loaded) return report_errors(loaded.errors());
+    options.scenarios = std::move(loaded.value());
+    if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
+    catch_interrupts();
+    return run_scenarios(options);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,65 @@
+// whitewater show: prints a trace as text.
+#include "tools/whitewater/traces/show/show.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+po::options_description show_options() {
+    po::options_description options("options");
+    add_filter_options(options);
+    options.add_options()("to", po::value<std::string>()->value_name("TIME"), "same as --until");
+    add_width_option(options);
+    return options;
+}
+
+std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
+    const Result<Bytes> bytes = read_file(file);
+    if (!bytes) return bytes.errors();
+    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    if (!trace) return trace.errors();
+    if (auto errors = filter_errors(trace.value(), options, file); !errors.empty()) return errors;
+    write_events(trace.value(), options, print_lines);
+    return {};
+}
+
+}  // namespace
+
+int show_command(const Words& words) {
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater show [OPTION]... TRACE...",
+        "Prints a run, one event per line: time, event number, one column per node, and what "
+        "happened. Timers, disk traffic, and repeated heartbeats are left out.\n\n"
+        "A column shows the node's role and term: L leader, c candidate, p pre-candidate, "
+        ". follower, o learner, z paused, x down. [Brackets] mark the node where the event "
+        "happened.\n\n"
+        "--why also prints what each event changed, which event had set the old value, and why a "
+        "message was lost.\n"};
+    if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
+    ShowOptions options;
+    // --to is an older name of --until.
+    if (const auto to = parsed.options.find("to"); to != parsed.options.end())
+        parsed.options.insert({"until", to->second});
+    std::vector<Diagnostic> errors = read_filter_options(parsed.options, options);
+    options.width = count_of(parsed, "width", errors).value_or(0);
+    if (!errors.empty()) return report_errors(errors);
+    if (options.width == 0) options.wrap = terminal_width();
+    int code = 0;
+    for (const std::string& file : parsed.files) {
+        const std::vector<Diagnostic> problems = show_one(file, options);
+        if (!problems.empty()) code = report_errors(problems);
+    }
+    return code;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,217 @@
+// whitewater trace: converts a trace for other programs.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <array>
+#include <optional>
+
+#include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/verdict.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/export/export.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+enum class Format : std::uint8_t { jsonl, binary, shiviz, perfetto, history, mermaid };
+
+struct FormatRow {
+    std::string_view name;
+    Format format;
+    bool takes_filter;  // the others always contain the whole run
+};
+constexpr std::array formats = {
+    FormatRow{"jsonl", Format::jsonl, false},     FormatRow{"binary", Format::binary, false},
+    FormatRow{"shiviz", Format::shiviz, true},    FormatRow{"perfetto", Format::perfetto, true},
+    FormatRow{"history", Format::history, false}, FormatRow{"mermaid", Format::mermaid, true},
+};
+
+struct TraceCommandOptions {
+    std::string file;
+    FormatRow format = formats[0];
+    EventFilter filter;
+    MermaidSize size;
+    std::string output;  // empty: standard output
+};
+
+po::options_description trace_options() {
+    po::options_description options("options");
+    options.add_options()("to", po::value<std::string>()->value_name("FORMAT"),
+                          "convert to jsonl, binary, shiviz, perfetto, history, or mermaid")(
+        "output,o", po::value<std::string>()->value_name("FILE"),
+        "write to this file (default, or if it is -: standard output)");
+    add_limit_option(options, MermaidSize().most_lines,
+                     "mermaid: draw at most this many arrows and notes");
+    po::options_description filter("select events (shiviz, perfetto, and mermaid only)");
+    add_filter_options(filter);
+    options.add(filter);
+    return options;
+}
+
+// Reads the options and returns the errors.
+std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& options) {
+    const po::variables_map& given = parsed.options;
+    std::vector<Diagnostic> errors = read_filter_options(given, options.filter);
+    std::vector<std::string_view> names;
+    names.reserve(formats.size());
+    for (const FormatRow& row : formats) names.push_back(row.name);
+    const std::string list = fmt::format("{}", fmt::join(names, ", "));
+    if (parsed.files.size() > 1) errors.push_back(about("trace", "convert one trace at a time"));
+    options.file = parsed.files.front();
+    options.size.most_lines = limit_of(parsed, errors);
+    if (given.count("output") != 0) {
+        options.output = given["output"].as<std::string>();
+        const auto clashes =
+            output_errors({options.file}, {{"--output", options.output}}, Dash::is_standard_output);
+        errors.insert(errors.end(), clashes.begin(), clashes.end());
+        if (options.output == "-") options.output.clear();
+    }
+    if (given.count("to") == 0) {
+        errors.push_back(about("--to", "choose a format: " + list));
+        return errors;
+    }
+    const auto name = given["to"].as<std::string>();
+    bool is_known = false;
+    for (const FormatRow& row : formats) {
+        if (row.name != name) continue;
+        options.format = row;
+        is_known = true;
+    }
+    if (!is_known) {
+        const bool is_time = scenarios::read_duration(name).value.has_value();
+        std::string hint = scenarios::did_you_mean(name, names);
+        if (hint.empty()) hint = "; choose one of " + list;
+        if (is_time) hint += "; to give a time, use --until";
+        errors.push_back(about("--to", fmt::format("there is no format '{}'{}", name, hint)));
+    }
+    if (is_known && !options.format.takes_filter && !options.filter.selects_everything())
+        errors.push_back(
+            about("--to", fmt::format("{} always contains the whole run; leave out the options "
+                                      "that select events",
+                                      name)));
+    return errors;
+}
+
+// Returns a function that prints the format to standard output. A terminal can show it safely.
+TextOut printer_for(Format format) {
+    switch (format) {
+        case Format::jsonl:
+        case Format::perfetto:
+        case Format::history:
+            return print_json_lines;
+        case Format::shiviz:
+        case Format::mermaid:
+            return [](std::string_view text) { print_bytes(printable_lines(text)); };
+        case Format::binary:
+            break;
+    }
+    return print_bytes;
+}
+
+// Writes the trace in the requested format. Sets `remark` to a hint for the user.
+std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
+                                       const TextOut& out, std::string& remark) {
+    EventFilter filter = options.filter;
+    switch (options.format.format) {
+        case Format::jsonl:
+            sim::write_jsonl(trace, out);
+            break;
+        case Format::binary:
+            out(as_text(sim::to_binary(trace)));
+            break;
+        case Format::shiviz:
+            filter.with_arrivals = true;
+            write_shiviz(trace, filter, out);
+            remark =
+                fmt::format("paste this regular expression into ShiViz:\n{}\n", shiviz_expression);
+            break;
+        case Format::perfetto:
+            if (filter.detail == EventFilter::Detail::standard)
+                filter.detail = EventFilter::Detail::everything;
+            write_perfetto(trace, filter, out);
+            remark = "open it at https://ui.perfetto.dev or chrome://tracing\n";
+            break;
+        case Format::history:
+            return write_history(trace, options.file, out);
+        case Format::mermaid:
+            filter.with_arrivals = true;
+            if (const std::size_t left = write_mermaid(trace, filter, options.size, out); left > 0)
+                remark = fmt::format(
+                    "left out {} events to keep the diagram small; select events with --from, "
+                    "--until, --node, --kind, or --why, or raise --limit\n",
+                    left);
+            break;
+    }
+    return std::nullopt;
+}
+
+int write_one(const TraceCommandOptions& options) {
+    const Result<Bytes> bytes = read_file(options.file);
+    if (!bytes) return report_errors(bytes.errors());
+    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), options.file);
+    if (!trace) return report_errors(trace.errors());
+    if (auto errors = filter_errors(trace.value(), options.filter, options.file); !errors.empty())
+        return report_errors(errors);
+    const bool is_printed = options.output.empty();
+    const TextOut print = printer_for(options.format.format);
+    std::optional<FileWriter> file;
+    if (!is_printed) file.emplace(options.output);
+    std::string remark;
+    const auto error = write_format(
+        trace.value(), options,
+        [&](std::string_view text) { is_printed ? print(text) : file->write(text); }, remark);
+    if (error) return report_errors({*error});
+    if (file) {
+        if (const std::string problem = file->commit(); !problem.empty()) {
+            print_unwritten(problem);
+            return 0;
+        }
+        print_err("wrote {} ({} bytes)\n", options.output, file->bytes());
+    }
+    print_err_lines(remark);
+    return 0;
+}
+
+}  // namespace
+
+int trace_command(const Words& words) {
+    if (!words.empty() && words.front() == "merge")
+        return trace_merge_command({words.begin() + 1, words.end()});
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater trace TRACE --to FORMAT [-o FILE] [OPTION]...",
+        "Converts a trace for other programs:\n"
+        "  jsonl     the whole trace as JSON Lines, for jq, grep, and diff\n"
+        "  binary    the whole trace in Whitewater's compact format\n"
+        "  shiviz    a log with vector clocks, for ShiViz\n"
+        "  perfetto  Chrome's trace events, for ui.perfetto.dev (default: every event)\n"
+        "  history   what the clients saw, for 'whitewater check' and other checkers\n"
+        "  mermaid   a sequence diagram, for a README or an issue\n"
+        "tools/docs/traces.md describes these formats.\n"
+        "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
+    if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
+    TraceCommandOptions options;
+    const std::vector<Diagnostic> errors = read_options(parsed, options);
+    if (!errors.empty()) return report_errors(errors);
+    if (options.format.format == Format::binary && options.output.empty() &&
+        isatty(STDOUT_FILENO) != 0)
+        return report_errors(
+            {about("--output", "a terminal cannot show a binary trace; name a file")});
+    return write_one(options);
+}
+
+}  // namespace whitewater::tools

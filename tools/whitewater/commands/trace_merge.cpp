@@ -1,0 +1,103 @@
+// whitewater trace merge: finds the journals of real servers, and writes their trace.
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+
+#include "sim/trace/binary.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/journals/merge.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+namespace po = boost::program_options;
+
+namespace {
+
+Result<Words> journals_in(const Words& paths) {
+    Words names;
+    for (const std::string& path : paths) {
+        std::error_code error;
+        if (!fs::is_directory(path, error)) {
+            names.push_back(path);
+            continue;
+        }
+        const std::size_t before = names.size();
+        for (fs::recursive_directory_iterator at(path, error), end; at != end; at.increment(error))
+            if (at->path().extension() == ".journal") names.push_back(at->path().string());
+        if (error) return about(path, "cannot read this folder: " + error.message());
+        if (names.size() == before)
+            return about(
+                path,
+                "this folder has no journals; start a new cluster with 'whitewater cluster "
+                "start --trace', or with the setting 'journal'");
+    }
+    std::sort(names.begin(), names.end());
+    return names;
+}
+
+// A server locks its journal as long as it runs.
+bool is_locked(const std::string& name) {
+    const int descriptor = open(name.c_str(), O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0) return false;
+    const bool is_taken = flock(descriptor, LOCK_SH | LOCK_NB) != 0;
+    close(descriptor);
+    return is_taken;
+}
+
+Result<MergedTrace> merge_files(const Words& names) {
+    const auto since_1970 = std::chrono::system_clock::now().time_since_epoch();
+    const Time now{std::chrono::duration_cast<std::chrono::microseconds>(since_1970).count()};
+    std::vector<JournalFile> files;
+    Time until = Time::never();
+    for (const std::string& name : names) {
+        const bool is_open = is_locked(name);
+        if (is_open) until = now;
+        const Result<Bytes> bytes = read_file(name);
+        if (!bytes) return bytes.errors();
+        Result<sim::Journal> journal = sim::read_journal(bytes.value(), name);
+        if (!journal) return journal.errors();
+        files.push_back({name, std::move(journal.value()), is_open});
+    }
+    return merge_journals(files, until);
+}
+
+}  // namespace
+
+int trace_merge_command(const Words& words) {
+    po::options_description options("options");
+    options.add_options()(
+        "output,o", po::value<std::string>()->default_value("cluster.trace")->value_name("FILE"),
+        "write the trace to this file");
+    const Help help{"usage: whitewater trace merge FOLDER|JOURNAL... [-o FILE]",
+                    "Merges the journals of real servers into one trace, for 'check', 'show', and "
+                    "'view'. A folder stands for all journals in it and below it. The servers may "
+                    "still be running.\n"};
+    Parsed parsed;
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Result<Words> names = journals_in(parsed.files);
+    if (!names) return report_errors(names.errors());
+    const std::string output = text_of(parsed, "output");
+    const std::vector<Diagnostic> clashes = output_errors(names.value(), {{"--output", output}});
+    if (!clashes.empty()) return report_errors(clashes);
+
+    const Result<MergedTrace> merged = merge_files(names.value());
+    if (!merged) return report_errors(merged.errors());
+    const sim::Trace& trace = merged.value().trace;
+    for (const std::string& remark : merged.value().remarks) print_err("note: {}\n", remark);
+    if (write_file(output, as_text(sim::to_binary(trace))))
+        print_out(
+            "wrote {0}: {1} events from {2} journals\n"
+            "judge it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",
+            output, trace.records.size(), names.value().size());
+    return 0;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,106 @@
+// whitewater view: writes the page that replays a trace, or one without a trace.
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <system_error>
+
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// Returns the default name of the page: "run.html" for "run.trace" and "run.trace.jsonl".
+std::string page_name(std::string name) {
+    for (const std::string_view ending : {".jsonl", ".trace"})
+        if (name.ends_with(ending)) name.erase(name.size() - ending.size());
+    return name + ".html";
+}
+
+void write_page(const std::string& text, const std::string& page) {
+    if (page == "-")
+        print_bytes(text);
+    else if (write_file(page, text))
+        print_out("wrote {}; open it in a browser\n", page);
+}
+
+int view_one(const std::string& file, const std::string& page) {
+    const Result<Bytes> bytes = read_file(file);
+    if (!bytes) return report_errors(bytes.errors());
+    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    if (!trace) return report_errors(trace.errors());
+    const Result<Judgement> judged = judge(trace.value(), file, ExplainMode::with_explanation);
+    if (!judged) return report_errors(judged.errors());
+    ReplayReport report;
+    report.findings = judged.value().findings;
+    if (report.findings.empty())
+        if (const auto finding = finding_of_header(trace.value()))
+            report.findings.push_back(*finding);
+    report.explanation = judged.value().explanation.sentences;
+    report_refuted_steps(judged.value().explanation, file);
+    if (!report.findings.empty()) report.verdict = report.findings.front().verdict;
+    // The page contains the trace in binary form.
+    const Bytes binary =
+        sim::is_binary_trace(bytes.value()) ? bytes.value() : sim::to_binary(trace.value());
+    write_page(replay_page(binary, report), page);
+    return 0;
+}
+
+}  // namespace
+
+int view_command(const Words& words) {
+    po::options_description options("options");
+    options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
+                          "write the page to this file, or to standard output if it is - "
+                          "(default: the trace's name with the ending .html, or whitewater.html)");
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater view [OPTION]... [TRACE]...",
+        "Writes a web page that replays a trace: one HTML file, which works offline. Without a "
+        "trace, the page begins with runs to choose from.\n",
+        false};
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const bool is_named = parsed.options.count("output") != 0;
+    if (is_named && parsed.files.size() > 1)
+        return report_errors(
+            {{{"--output", 0, 0, 1},
+              "one page holds only one trace; leave out --output to write a page per trace",
+              ""}});
+    std::vector<OutputFile> pages;
+    if (is_named)
+        pages.push_back({"--output", parsed.options["output"].as<std::string>()});
+    else if (parsed.files.empty())
+        pages.push_back({"--output", "whitewater.html"});
+    else
+        for (const std::string& file : parsed.files) {
+            std::error_code none;
+            if (std::filesystem::exists(file, none) &&
+                !std::filesystem::is_regular_file(file, none) &&
+                !std::filesystem::is_directory(file, none))
+                return report_errors(
+                    {{{file, 0, 0, 1}, "not a regular file, so name the page with -o", ""}});
+            pages.push_back({file, page_name(file)});
+        }
+    const auto errors = output_errors(parsed.files, pages, Dash::is_standard_output);
+    if (!errors.empty()) return report_errors(errors);
+    if (parsed.files.empty()) write_page(replay_page({}, {}), pages.front().name);
+    int worst = 0;
+    for (std::size_t i = 0; i < parsed.files.size(); ++i) {
+        const int code = view_one(parsed.files[i], pages[i].name);
+        if (worst == 0) worst = code;
+    }
+    return worst;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,64 @@
+// Reads initial values, and tries whether another one would explain a violation.
+#include "tools/whitewater/histories/initial_value.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kv/linearizability/explain/observed.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+// Returns an initial value as an argument of the shell.
+std::string as_argument(const std::string& value) {
+    const auto is_plain = [](char c) {
+        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+               std::string_view("_.-").find(c) != std::string_view::npos;
+    };
+    if (!value.empty() && std::all_of(value.begin(), value.end(), is_plain)) return value;
+    constexpr std::size_t longest = 40;
+    const bool is_quotable = value.size() <= longest && printable(value) == value &&
+                             value.find('\'') == std::string::npos;
+    return is_quotable ? '\'' + value + '\'' : "VALUE";
+}
+
+}  // namespace
+
+std::string hint_at(const std::string& value, std::string_view state) {
+    return fmt::format(
+        "If {} at first, this history would be linearizable. In this case, add --init {}.", state,
+        as_argument(value));
+}
+
+std::string hint_at_start(const Log& log, StoreModel model, const Operation& culprit,
+                          const Deadline& deadline) {
+    if (!shows_value(culprit)) return {};
+    const Value shown = value_shown(culprit);
+    const History history = store_history(log, model, shown).value();
+    const linearizability::Verdict verdict = until(
+        deadline.explanation(), [&](const SearchBudget& search) { return judge(history, search); });
+    if (verdict.judgement != linearizability::Judgement::ok) return {};
+    const bool is_nil = shown == "nil" || shown == "null" || (shown && shown->empty());
+    const std::string value = !shown ? "nil" : is_nil ? '"' + *shown + '"' : *shown;
+    return hint_at(value, fmt::format("every key held {}", describe(shown)));
+}
+
+Datum initial_value(std::string_view text, DataStore& store) {
+    Datum whole;
+    whole.kind = Datum::Kind::text;
+    whole.text = text;
+    Datum value;
+    Datum other;
+    DataParser parser(text, Syntax::edn, store);
+    const bool is_value = parser.next(value) && !parser.next(other) && !parser.error("");
+    const bool is_another_number = value.kind == Datum::Kind::integer && to_text(value) != text;
+    return is_value && !is_another_number ? value : whole;
+}
+
+}  // namespace whitewater::tools

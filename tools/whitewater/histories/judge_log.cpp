@@ -1,0 +1,170 @@
+// Chooses a model, searches within the budget, and translates the result back to the log.
+#include "tools/whitewater/histories/judge_log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "kv/linearizability/models/transactions.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/histories/deadline.hpp"
+#include "tools/whitewater/histories/initial_value.hpp"
+#include "tools/whitewater/histories/judge_model.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+// Returns a mark for each disturbance, at the call of the next operation.
+std::vector<Mark> marks_of(const Log& log, const std::vector<Bar>& bars) {
+    std::vector<Mark> marks;
+    std::size_t next = 0;
+    for (const Disturbance& disturbance : log.disturbances) {
+        while (next < bars.size() && log.operations[next].called < disturbance.at) ++next;
+        const bool is_late = next == bars.size();
+        marks.push_back({disturbance.what, is_late ? bars.back().from : bars[next].from});
+    }
+    return marks;
+}
+
+std::string edge_text(const History& history, const Edge& edge) {
+    const auto label = [&](OperationId id) {
+        const Operation& operation = history.operations()[*history.find(id)];
+        return fmt::format("{} {}", client_name(operation.client), label_of(operation));
+    };
+    if (edge.reason == Edge::Reason::was_read)
+        return fmt::format("{}  after  {}: it saw that value", label(edge.to), label(edge.from));
+    return fmt::format("{}  before  {}: it returned before the other began", label(edge.from),
+                       label(edge.to));
+}
+
+// Counts the failed cas operations that the core takes as given: see Violation::core.
+std::size_t failed_cas(const History& history, const Violation& violation) {
+    const auto failed = [](const Operation& one) {
+        return one.response.outcome == Outcome::failed ||
+               one.response.outcome == Outcome::failed_seeing;
+    };
+    std::size_t count = 0;
+    for (const Operation& one : history.operations())
+        count += one.request.key == violation.key && failed(one) ? 1 : 0;
+    for (const OperationId id : violation.core)
+        count -= failed(history.operations()[*history.find(id)]) ? 1 : 0;
+    return count;
+}
+
+Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOptions& options) {
+    const Deadline deadline(options.budget);
+    const Result<History> history = store_history(log, model);
+    if (!history) return history.errors();
+    const linearizability::Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
+        return check(history.value(), search);
+    });
+    LogVerdict verdict;
+    verdict.judgement = found.judgement;
+    verdict.path = name_of(found.path);
+    verdict.steps = found.steps;
+    verdict.advice =
+        "record a history in which no value is written twice and a failed cas reports what it "
+        "found";
+    for (const OperationId id : found.order) verdict.order.push_back(id.value - 1);
+    if (found.violation || options.timeline_of == TimelineOf::everything)
+        verdict.timeline = timeline_of(history.value(), found);
+    if (!found.violation) return verdict;
+    verdict.is_core_minimal = found.violation->is_core_minimal;
+    verdict.settled = found.violation->superseded_count;
+    verdict.failed_cas = failed_cas(history.value(), *found.violation);
+    for (const OperationId id : found.violation->core) verdict.core.push_back(id.value - 1);
+    for (const Edge& edge : found.violation->edges)
+        verdict.edges.push_back(edge_text(history.value(), edge));
+    const Operation& culprit = history.value().operations()[verdict.core.front()];
+    if (!log.initial) verdict.hint = hint_at_start(log, model, culprit, deadline);
+    return verdict;
+}
+
+using Judge = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
+
+template <StoreModel model>
+Result<LogVerdict> judge_as(const Log& log, const JudgeOptions& options) {
+    return judge_store(log, model, options);
+}
+
+constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
+    {"kv", judge_as<StoreModel::kv>},
+    {"register", judge_as<StoreModel::one_register>},
+    {"cas-register", judge_as<StoreModel::cas_register>},
+    {"append", judge_as<StoreModel::append>},
+    {"mutex", judge_mutex},
+    {"queue", judge_queue},
+    {"stack", judge_stack},
+    {"multi-register", judge_registers},
+}};
+
+// Chooses a model by the names of the operations.
+std::string suggested_model(const Log& log) {
+    if (!log.model.empty()) return log.model;
+    if (const auto store = suggested_store_model(log))
+        return *store == StoreModel::kv ? "kv" : "cas-register";
+    const std::string_view f = log.operations.front().f;
+    if (f == "acquire" || f == "release") return "mutex";
+    if (f == "enqueue" || f == "dequeue") return "queue";
+    if (f == "push" || f == "pop") return "stack";
+    return f == "txn" ? "multi-register" : "";
+}
+
+Diagnostic no_model_error(const Log& log) {
+    const auto is_unknown = [](const Logged& logged) {
+        constexpr std::string_view known =
+            " read get r write put w remove delete del append cas acquire release enqueue dequeue "
+            "push pop txn ";
+        return known.find(fmt::format(" {} ", logged.f)) == std::string_view::npos;
+    };
+    auto first = std::find_if(log.operations.begin(), log.operations.end(), is_unknown);
+    if (first == log.operations.end()) first = log.operations.begin();
+    return {
+        {log.file, first->call_line, first->call_column, 1},
+        fmt::format("no model has the operation '{}' of this history; one should "
+                    "have get, put, remove, append, and cas; or acquire and release; or enqueue "
+                    "and dequeue; or push and pop; or txn",
+                    printable(first->f)),
+        ""};
+}
+
+}  // namespace
+
+std::string model_names() {
+    std::string names;
+    for (const auto& [name, judge] : judges)
+        names += (names.empty() ? "" : ", ") + std::string(name);
+    return names;
+}
+
+Result<LogVerdict> judge_log(const Log& log, const std::string& model,
+                             std::chrono::milliseconds budget, TimelineOf timeline_of) {
+    if (model.empty() && log.model.empty())
+        if (const std::optional<Log> plain = as_plain_operations(log))
+            return judge_log(*plain, "kv", budget, timeline_of);
+    const std::string wanted = model.empty() ? suggested_model(log) : model;
+    if (wanted.empty()) return no_model_error(log);
+    for (const auto& [name, judge] : judges) {
+        if (wanted != name) continue;
+        Result<LogVerdict> verdict = judge(log, {budget, timeline_of});
+        if (!verdict) return verdict;
+        verdict.value().model = wanted;
+        Timeline& timeline = verdict.value().timeline;
+        timeline.title = log.file;
+        if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
+        if (verdict.value().judgement == linearizability::Judgement::undecided)
+            timeline.sentence = "undecided within the budget";
+        return verdict;
+    }
+    return Diagnostic{
+        {log.file, 0, 0, 1},
+        fmt::format("there is no model '{}'; choose one of {}", wanted, model_names()),
+        ""};
+}
+
+}  // namespace whitewater::tools

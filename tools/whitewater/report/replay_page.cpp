@@ -1,0 +1,61 @@
+// Fills the template of the replay page, which tools/replay builds.
+#include "tools/whitewater/report/replay_page.hpp"
+
+#include <cstdint>
+
+#include "sim/base/check.hpp"
+
+namespace whitewater::tools {
+
+// Defined in the source files that tools/embed.cmake generates.
+std::vector<std::string_view> replay_template_parts();
+std::vector<std::string_view> simulator_module_parts();
+
+namespace {
+
+// Placeholders. Each occurs once in the template.
+constexpr std::string_view module_mark = "{{whitewater module}}";
+constexpr std::string_view trace_mark = "{{whitewater trace}}";
+constexpr std::string_view report_mark = "{{whitewater story}}";
+
+std::string joined(const std::vector<std::string_view>& parts) {
+    std::string text;
+    for (const std::string_view part : parts) text += part;
+    return text;
+}
+
+void fill(std::string& page, std::string_view mark, std::string_view with) {
+    const std::size_t at = page.find(mark);
+    CHECK(at != std::string::npos, "the page's template has no {}", mark);
+    page.replace(at, mark.size(), with);
+}
+
+}  // namespace
+
+std::string base64(std::string_view bytes) {
+    constexpr std::string_view digits =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string text;
+    text.reserve((bytes.size() + 2) / 3 * 4);
+    for (std::size_t at = 0; at < bytes.size(); at += 3) {
+        std::uint32_t word = 0;
+        for (std::size_t i = 0; i < 3; ++i)
+            word = word << 8 |
+                   (at + i < bytes.size() ? static_cast<unsigned char>(bytes[at + i]) : 0U);
+        const std::size_t used = std::min<std::size_t>(3, bytes.size() - at);
+        for (std::size_t i = 0; i < 4; ++i)
+            text += i <= used ? digits[word >> (18 - 6 * i) & 63] : '=';
+    }
+    return text;
+}
+
+std::string replay_page(ByteView trace, const ReplayReport& report) {
+    std::string page = joined(replay_template_parts());
+    // The report comes last because it may contain the text of a placeholder.
+    fill(page, trace_mark, base64(as_text(trace)));
+    fill(page, module_mark, base64(joined(simulator_module_parts())));
+    fill(page, report_mark, report_json(report));
+    return page;
+}
+
+}  // namespace whitewater::tools

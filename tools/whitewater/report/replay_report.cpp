@@ -1,0 +1,32 @@
+// Writes the report of the replay page as JSON.
+#include "tools/whitewater/report/replay_report.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/runner/report.hpp"
+
+namespace whitewater::tools {
+
+std::string report_json(const ReplayReport& report) {
+    using Ordered = nlohmann::ordered_json;
+    Ordered json;
+    json["verdict"] = name_of(report.verdict);
+    json["exit"] = exit_code(report.verdict);
+    json["findings"] = Ordered::array();
+    for (const scenarios::Finding& finding : report.findings)
+        json["findings"].push_back({{"verdict", name_of(finding.verdict)},
+                                    {"name", finding.name},
+                                    {"sentence", finding.sentence},
+                                    {"time", finding.at.us},
+                                    {"event", finding.event},
+                                    {"line", finding.where.line}});
+    json["explanation"] = scenarios::sentences_json(report.explanation);
+    json["reproduction"] = report.reproduction;
+    std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);
+    // Without this, "</script>" in a string would end the element that holds the JSON.
+    for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at))
+        text.replace(at, 1, "\\u003c");
+    return text;
+}
+
+}  // namespace whitewater::tools

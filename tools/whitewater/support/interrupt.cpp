@@ -1,0 +1,41 @@
+// Handles SIGINT, SIGTERM, and SIGHUP.
+#include "tools/whitewater/support/interrupt.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <csignal>
+
+namespace whitewater::tools {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+// When the first signal came, or 0.
+std::atomic<Clock::rep> interrupted = 0;
+
+// timeout(1) sends its signal to the program and then to the whole group, which is one request.
+extern "C" void on_interrupt(int signal) {
+    constexpr Clock::duration one_request = std::chrono::milliseconds(300);
+    const Clock::rep now = Clock::now().time_since_epoch().count();
+    Clock::rep first = 0;
+    if (interrupted.compare_exchange_strong(first, now)) return;
+    if (now - first < one_request.count()) return;
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);
+}
+
+}  // namespace
+
+void catch_interrupts() {
+    std::signal(SIGINT, on_interrupt);
+    std::signal(SIGTERM, on_interrupt);
+    // After `nohup`, the program goes on without its terminal.
+    if (std::signal(SIGHUP, on_interrupt) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
+}
+
+bool is_interrupted() {
+    return interrupted.load() != 0;
+}
+
+}  // namespace whitewater::tools

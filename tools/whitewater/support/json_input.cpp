@@ -1,0 +1,65 @@
+// Turns the exceptions of the JSON library into errors with line and column.
+#include "tools/whitewater/support/json_input.hpp"
+
+#include <algorithm>
+
+namespace whitewater::tools {
+
+std::string json_line(const Json& json) {
+    return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::vector<Diagnostic> read_json(std::string_view text, Place place,
+                                  const std::function<void(const Json&)>& read) {
+    // The library copies values recursively, so deep nesting would overflow the stack.
+    const auto limit_depth = [](int depth, Json::parse_event_t, const Json&) {
+        if (depth > 16) throw std::invalid_argument("the values are nested too deeply");
+        return true;
+    };
+    try {
+        const Json json = Json::parse(text, limit_depth);
+        if (json.contains("format") && count_in(json["format"]) != folder_format_version)
+            return {{place,
+                     fmt::format("this file is in version {} of the format, but this Whitewater "
+                                 "reads only version {}; use the one that wrote it",
+                                 count_in(json["format"]), folder_format_version),
+                     ""}};
+        read(json);
+        return {};
+    } catch (const Json::parse_error& error) {
+        const std::string_view before = text.substr(0, error.byte - 1);
+        place.line += static_cast<int>(std::count(before.begin(), before.end(), '\n'));
+        place.column = static_cast<int>(before.size() - before.rfind('\n'));
+        return {{place, "the file is damaged: this is not JSON", ""}};
+    } catch (const std::exception& error) {
+        std::string_view what = error.what();
+        if (what.starts_with("[json")) what.remove_prefix(what.find(' ') + 1);
+        return {{place, fmt::format("the file is damaged: {}", what), ""}};
+    }
+}
+
+std::uint64_t count_in(const Json& json) {
+    if (!json.is_number_unsigned()) throw std::invalid_argument("expected a whole number");
+    return json.get<std::uint64_t>();
+}
+
+Json json_of(const VerdictOptions& options) {
+    Json json;
+    json["set"] = options.settings;
+    json["known"] = options.known;
+    json["strict"] = options.strict;
+    if (options.max_events) json["max_events"] = *options.max_events;
+    return json;
+}
+
+VerdictOptions verdict_options_in(const Json& json) {
+    VerdictOptions options;
+    if (const auto error = options.add_settings(json.at("set").get<Words>()))
+        throw std::invalid_argument(error->message);
+    json.at("known").get_to(options.known);
+    json.at("strict").get_to(options.strict);
+    if (json.contains("max_events")) options.max_events = count_in(json.at("max_events"));
+    return options;
+}
+
+}  // namespace whitewater::tools

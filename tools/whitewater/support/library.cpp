@@ -1,0 +1,123 @@
+// Finds the folder of the scenario library and the scenarios in it.
+#include "tools/whitewater/support/library.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+#include <string_view>
+#include <system_error>
+
+#include "scenarios/language/parse/suggest.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::string_view extension = ".scenario";
+
+// Returns $WHITEWATER_SCENARIOS, the library beside the program, or that of the configured prefix.
+// The library beside the program also works if the installed files were moved, and in a build.
+fs::path library_folder() {
+    const char* const chosen = std::getenv("WHITEWATER_SCENARIOS");
+    if (chosen != nullptr && *chosen != '\0') return chosen;
+    std::error_code none;
+    const fs::path program = fs::read_symlink("/proc/self/exe", none);
+    const fs::path beside = program.parent_path().parent_path() / "share/whitewater/scenarios";
+    return fs::is_directory(beside, none) ? beside : fs::path(WHITEWATER_INSTALLED_SCENARIOS);
+}
+
+// Returns the sorted names of all scenarios in the library: "election/a_leader_emerges".
+Words names_in(const fs::path& library) {
+    Words names;
+    std::error_code failure;
+    fs::recursive_directory_iterator entry(library, failure);
+    for (; !failure && entry != fs::recursive_directory_iterator(); entry.increment(failure))
+        if (entry->path().extension() == extension)
+            names.push_back(
+                entry->path().lexically_relative(library).replace_extension().generic_string());
+    std::sort(names.begin(), names.end());
+    return names;
+}
+
+std::string_view last_part(std::string_view name) {
+    return name.substr(name.rfind('/') + 1);
+}
+
+// Returns "; did you mean '@election/a_leader_emerges'?" or another hint. Compares only the last
+// parts of the names, so that it also helps if the folder is wrong or missing.
+std::string hint_for(std::string_view name, const Words& names) {
+    std::map<std::string_view, std::string_view> by_last_part = {{"all", "all"}};
+    for (const std::string& known : names) {
+        const std::string_view folder = std::string_view(known).substr(0, known.find('/'));
+        by_last_part.emplace(folder, folder);
+        by_last_part.emplace(last_part(known), known);
+    }
+    std::vector<std::string_view> candidates;
+    candidates.reserve(by_last_part.size());
+    for (const auto& [part, known] : by_last_part) candidates.push_back(part);
+    const std::string_view found = scenarios::closest(last_part(name), candidates);
+    if (found.empty()) return "; 'whitewater list' prints all names";
+    return fmt::format("; did you mean '@{}'?", by_last_part[found]);
+}
+
+// Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
+std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files) {
+    const fs::path library = library_folder();
+    const Words names = names_in(library);
+    if (names.empty())
+        return fmt::format(
+            "there are no scenarios in {}; set WHITEWATER_SCENARIOS to the library's folder",
+            library.string());
+    std::string_view chosen = word.substr(1);
+    if (chosen.ends_with(extension)) chosen.remove_suffix(extension.size());
+    if (chosen.ends_with('/')) chosen.remove_suffix(1);
+    const std::string folder = fmt::format("{}/", chosen);
+    const std::size_t before = files.size();
+    for (const std::string& name : names)
+        if (name == chosen || name.starts_with(folder) || chosen == "all")
+            files.push_back({"@" + name, (library / name).string().append(extension)});
+    if (files.size() > before) return "";
+    return "there is no such scenario" + hint_for(chosen, names);
+}
+
+// Does the same for a path.
+std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files) {
+    std::error_code none;
+    if (!fs::is_directory(path, none)) {
+        files.push_back({path, path});
+        return "";
+    }
+    const Words names = names_in(path);
+    for (const std::string& name : names) {
+        const std::string file = (fs::path(path) / name).string().append(extension);
+        files.push_back({file, file});
+    }
+    return names.empty() ? "no file in this folder ends in .scenario" : "";
+}
+
+}  // namespace
+
+Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
+    std::vector<ScenarioFile> files;
+    std::vector<Diagnostic> errors;
+    for (const std::string& word : words) {
+        const std::string problem =
+            word.starts_with('@') ? add_from_library(word, files) : add_from_path(word, files);
+        if (!problem.empty()) errors.push_back({{word, 0, 0, 1}, problem, ""});
+    }
+    if (!errors.empty()) return errors;
+    return files;
+}
+
+Words paths_of(const std::vector<ScenarioFile>& files) {
+    Words paths;
+    for (const ScenarioFile& file : files) paths.push_back(file.path);
+    return paths;
+}
+
+}  // namespace whitewater::tools

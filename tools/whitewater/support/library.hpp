@@ -1,0 +1,31 @@
+// Finds scenarios by name, such as @election/a_leader_emerges, in the library that is installed
+// with the program.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+
+namespace whitewater::tools {
+
+// A paragraph for the help of each command that takes scenarios.
+inline constexpr std::string_view about_names =
+    "FILE is a path or names a scenario that is installed with Whitewater, such as "
+    "@election/a_leader_emerges. @election is that whole folder, and @all is everything.\n";
+
+struct ScenarioFile {
+    std::string name;  // for output: the path as given, or a name that starts with @
+    std::string path;  // where the file is
+};
+
+// Returns the files that the words of a command line stand for: the path of a file or a folder,
+// @FOLDER/NAME for one scenario of the library, @FOLDER for all scenarios in a folder, or @all.
+// Sorts the scenarios of a folder by name. Returns an error for each name or folder without any.
+Result<std::vector<ScenarioFile>> find_scenarios(const Words& words);
+
+Words paths_of(const std::vector<ScenarioFile>& files);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,47 @@
+// Reads, parses, and checks scenario files.
+#include "tools/whitewater/support/load.hpp"
+
+#include <fmt/format.h>
+
+#include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Scenario;
+
+Result<Scenario> load_scenario(const ScenarioFile& file) {
+    const Result<Bytes> bytes = read_file(file.path);
+    if (!bytes) return bytes.errors();
+    return scenarios::parse(as_text(bytes.value()), file.name);
+}
+
+Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
+                                             const Words& settings) {
+    std::vector<Scenario> loaded;
+    std::vector<Diagnostic> errors;
+    std::vector<Diagnostic> warnings;
+    const auto add = [](std::vector<Diagnostic>& to, const std::vector<Diagnostic>& diagnostics) {
+        to.insert(to.end(), diagnostics.begin(), diagnostics.end());
+    };
+    for (const ScenarioFile& file : files) {
+        Result<Scenario> parsed = load_scenario(file);
+        if (!parsed) {
+            add(errors, parsed.errors());
+            continue;
+        }
+        add(errors, scenarios::override_setup(parsed.value(), settings));
+        const std::vector<Diagnostic> missing = scenarios::missing_features(parsed.value());
+        add(errors, missing);
+        add(warnings, scenarios::warnings_about(parsed.value()));
+        loaded.push_back(std::move(parsed.value()));
+    }
+    if (!errors.empty()) return errors;
+    for (const Diagnostic& warning : warnings) print_diagnostic(warning);
+    return loaded;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,77 @@
+// Parses the command line of a subcommand.
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+#include <fmt/format.h>
+
+#include <sstream>
+
+#include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+std::optional<int> parse_words(const Words& words, const po::options_description& options,
+                               const Help& help, Parsed& parsed) {
+    po::options_description all;
+    all.add(options).add_options()("help,h", "print this help");
+    po::options_description with_files;
+    with_files.add(all).add_options()("file", po::value<Words>()->composing());
+    po::positional_options_description positional;
+    positional.add("file", -1);
+    try {
+        po::store(po::command_line_parser(words).options(with_files).positional(positional).run(),
+                  parsed.options);
+        po::notify(parsed.options);
+    } catch (const po::error& error) {
+        print_err("whitewater: {}\n{}\n", error.what(), help.usage);
+        return scenarios::exit_code(scenarios::Verdict::usage);
+    }
+    if (parsed.options.count("help") != 0) {
+        std::ostringstream list;
+        list << all;
+        print_lines(
+            fmt::format("{}\n\n{}\n{}", help.usage, wrapped_lines(help.about, 80, 0), list.str()));
+        return 0;
+    }
+    if (parsed.options.count("file") != 0) parsed.files = parsed.options["file"].as<Words>();
+    if (parsed.files.empty() && help.needs_file) {
+        print_err("whitewater: name at least one file\n{}\n", help.usage);
+        return scenarios::exit_code(scenarios::Verdict::usage);
+    }
+    return std::nullopt;
+}
+
+void add_width_option(po::options_description& options) {
+    options.add_options()("width", po::value<std::string>()->default_value("0")->value_name("N"),
+                          "truncate lines to this many characters (0: don't; on a terminal, wrap)");
+}
+
+void add_limit_option(po::options_description& options, std::size_t by_default,
+                      const char* purpose) {
+    options.add_options()(
+        "limit",
+        po::value<std::string>()->default_value(std::to_string(by_default))->value_name("N"),
+        purpose)("most", po::value<std::string>()->value_name("N"), "same as --limit");
+}
+
+std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors) {
+    const bool is_alias = parsed.options.count("most") != 0 && parsed.options["limit"].defaulted();
+    return count_of(parsed, is_alias ? "most" : "limit", errors).value_or(0);
+}
+
+std::string text_of(const Parsed& parsed, const char* option) {
+    return parsed.options.count(option) == 0 ? "" : parsed.options[option].as<std::string>();
+}
+
+std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
+                                      std::vector<Diagnostic>& errors) {
+    const auto count = scenarios::read_count(parsed.options[option].as<std::string>());
+    if (!count.value) errors.push_back({{fmt::format("--{}", option), 0, 0, 1}, count.problem, ""});
+    return count.value;
+}
+
+}  // namespace whitewater::tools

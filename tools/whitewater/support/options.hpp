@@ -1,0 +1,51 @@
+// Parses the command line of a subcommand: options, --help, and files.
+#pragma once
+
+#include <boost/program_options.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+
+namespace whitewater::tools {
+
+// The parsed words of one subcommand.
+struct Parsed {
+    boost::program_options::variables_map options;
+    Words files;
+};
+
+struct Help {
+    std::string usage;  // the first line
+    std::string about;  // what the command does
+    bool needs_file = true;
+};
+
+// Parses the words into `parsed` and returns nullopt. If they ask for help or are wrong, prints the
+// help or the error and returns the exit code.
+std::optional<int> parse_words(const Words& words,
+                               const boost::program_options::options_description& options,
+                               const Help& help, Parsed& parsed);
+
+// Adds --width, with the default 0.
+void add_width_option(boost::program_options::options_description& options);
+
+// Adds --limit, with `purpose` as its help text, and its alias --most.
+void add_limit_option(boost::program_options::options_description& options, std::size_t by_default,
+                      const char* purpose);
+// Returns the value of --limit or --most. If it is not a number, adds an error and returns 0.
+std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors);
+
+// Returns the value of an option that is a string; empty if it was not given.
+std::string text_of(const Parsed& parsed, const char* option);
+
+// Returns the value of the option. If it is not a whole number, adds an error and returns nullopt.
+// REQUIRES: the option is a string, and was given or has a default.
+std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
+                                      std::vector<Diagnostic>& errors);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,123 @@
+// Escapes text, and remembers what could not be written.
+#include "tools/whitewater/support/output/print.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// The output that was lost so far.
+struct Losses {
+    int out = 0;  // the first errno of standard output
+    int err = 0;
+    bool file = false;
+};
+Losses losses;
+
+// Programs read standard output, so it must not get other text.
+bool has_data = false;
+
+void write(std::FILE* to, std::string_view text, int& error) {
+    errno = 0;
+    if (std::fwrite(text.data(), 1, text.size(), to) == text.size() || error != 0) return;
+    error = errno != 0 ? errno : EIO;
+}
+
+// Returns true if all characters are ASCII and harmless, as nearly always.
+bool is_plain(std::string_view text) {
+    return std::all_of(text.begin(), text.end(),
+                       [](char c) { return (c >= ' ' && c < '\x7F') || c == '\n' || c == '\t'; });
+}
+
+void write_escaped(std::FILE* to, std::string_view text, int& error) {
+    if (is_plain(text)) return write(to, text, error);
+    write(to, printable_lines(text), error);
+}
+
+}  // namespace
+
+void print_lines(std::string_view text) {
+    write_escaped(stdout, text, losses.out);
+}
+
+void print_err_lines(std::string_view text) {
+    write_escaped(stderr, text, losses.err);
+}
+
+void print_wrapped(std::string_view text) {
+    print_lines(wrapped_lines(text, terminal_width(STDOUT_FILENO)));
+}
+
+void print_err_wrapped(std::string_view text) {
+    print_err_lines(wrapped_lines(text, terminal_width(STDERR_FILENO)));
+}
+
+void print_json_lines(std::string_view lines) {
+    if (is_plain(lines)) return print_bytes(lines);
+    std::string text;
+    while (!lines.empty()) {
+        const std::string_view character =
+            lines.substr(0, std::max<std::size_t>(1, character_size(lines)));
+        const bool is_harmless = character == "\n" || !controls_terminal(character);
+        text +=
+            is_harmless ? std::string(character) : fmt::format("\\u{:04x}", code_point(character));
+        lines.remove_prefix(character.size());
+    }
+    print_bytes(text);
+}
+
+void print_bytes(std::string_view bytes) {
+    has_data = true;
+    write(stdout, bytes, losses.out);
+}
+
+void print_err_bytes(std::string_view bytes) {
+    write(stderr, bytes, losses.err);
+}
+
+void flush_output() {
+    errno = 0;
+    if (std::fflush(stdout) != 0 && losses.out == 0) losses.out = errno;
+}
+
+void print_unwritten(std::string_view problem) {
+    losses.file = true;
+    print_err("whitewater: {}\n", problem);
+}
+
+void prepare_output() {
+    // Otherwise, the first file that is opened would become standard output.
+    for (int standard = 0; standard <= 2; ++standard)
+        if (::fcntl(standard, F_GETFD) < 0)
+            ::open("/dev/null", standard == STDIN_FILENO ? O_WRONLY : O_RDONLY);
+    // A write beyond the limit on the size of files then fails, as on a full disk.
+    std::signal(SIGXFSZ, SIG_IGN);
+}
+
+int final_exit_code(int code) {
+    flush_output();
+    // If the reader has gone, as in `whitewater run ... | head`, it has seen enough of a failure.
+    if (losses.out != 0 && (losses.out != EPIPE || code == 0))
+        print_err("whitewater: cannot write to standard output: {}\n", std::strerror(losses.out));
+    if (losses.err != 0 && losses.out == 0 && code == 0 && !has_data) {
+        print_out("whitewater: cannot write to standard error: {}\n", std::strerror(losses.err));
+        flush_output();
+    }
+    const bool is_complete = losses.out == 0 && losses.err == 0 && !losses.file;
+    losses = {};
+    has_data = false;
+    return code == 0 && !is_complete ? output_failed : code;
+}
+
+}  // namespace whitewater::tools

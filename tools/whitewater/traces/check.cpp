@@ -1,0 +1,123 @@
+// Prints the verdict on a trace as text or as a line of JSON.
+#include "tools/whitewater/traces/check.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/report.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Finding;
+using scenarios::Verdict;
+
+namespace {
+
+Finding finding_of(Verdict verdict) {
+    Finding finding;
+    finding.verdict = verdict;
+    return finding;
+}
+
+// The verdict on the trace, and the failure that the run itself reported, if any.
+struct JudgedTrace {
+    const Judgement& judged;
+    Finding finding;
+    std::optional<Finding> reported;
+};
+
+JudgedTrace outcome_of(const sim::Trace& trace, const Judgement& judged) {
+    JudgedTrace outcome{judged, finding_of(Verdict::passed), finding_of_header(trace)};
+    if (!judged.findings.empty())
+        outcome.finding = judged.findings.front();
+    else if (trace.records.empty())
+        outcome.finding = finding_of(Verdict::vacuous);
+    return outcome;
+}
+
+void print_text(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
+    const Judgement& judged = outcome.judged;
+    const bool failed = !judged.findings.empty() || outcome.reported.has_value();
+    const std::string explanation =
+        tools::to_text(judged.explanation, trace, title_of_explanation(failed));
+    const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
+    const std::string run =
+        fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
+    if (outcome.finding.verdict == Verdict::vacuous) {
+        print_out("vacuous  {}  {}: the trace has no events, so nothing was checked\n", file, run);
+        return;
+    }
+    const std::string void_line = scenarios::void_line(scenarios::void_reason(trace));
+    if (!judged.findings.empty()) {
+        print_out("FAILED  {}  {}\n", file, run);
+        for (const Finding& each : judged.findings)
+            print_out("  {}: {}: {}{}\n", name_of(each.verdict), each.name,
+                      printable(each.sentence),
+                      each.event == 0 ? "" : fmt::format(" (event {})", each.event));
+        print_lines(void_line + explanation);
+        return;
+    }
+    print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
+              judged.observations, judged.operations, trace.records.size());
+    if (!judged.skipped.empty()) print_out("  {}\n", describe(judged.skipped));
+    print_lines(void_line);
+    if (outcome.reported)
+        print_out(
+            "  The trace shows no violation, but the run failed a check that needs more than its "
+            "trace:\n  {}: {}: {}\n",
+            name_of(outcome.reported->verdict), printable(outcome.reported->name),
+            printable(outcome.reported->sentence));
+    print_lines(explanation);
+}
+
+void print_json(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
+    using Ordered = nlohmann::ordered_json;
+    Ordered line;
+    line["file"] = file;
+    line["format"] = "trace";
+    line["scenario"] = trace.scenario_file;
+    line["seed"] = trace.seed;
+    if (!trace.raft.empty()) line["raft"] = trace.raft;
+    line["events"] = trace.records.size();
+    line["observations"] = outcome.judged.observations;
+    line["operations"] = outcome.judged.operations;
+    line["verdict"] = name_of(outcome.finding.verdict);
+    line["exit"] = exit_code(outcome.finding.verdict);
+    line["verdict_of_run"] = trace.verdict;
+    line["findings"] = Ordered::array();
+    for (const Finding& each : outcome.judged.findings)
+        line["findings"].push_back({{"verdict", name_of(each.verdict)},
+                                    {"name", each.name},
+                                    {"sentence", each.sentence},
+                                    {"at_us", each.at.us},
+                                    {"event", each.event}});
+    line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
+    line["void"] = scenarios::void_json(scenarios::void_reason(trace));
+    line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);
+    print_json_lines(line.dump(-1, ' ', false, Ordered::error_handler_t::replace) + "\n");
+}
+
+}  // namespace
+
+Finding check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
+                    ResultFormat format) {
+    const Result<Judgement> judged = judge(trace, file, explain);
+    if (!judged) {
+        report_errors(judged.errors());
+        return finding_of(Verdict::usage);
+    }
+    report_refuted_steps(judged.value().explanation, file);
+    const JudgedTrace outcome = outcome_of(trace, judged.value());
+    format == ResultFormat::json ? print_json(trace, file, outcome)
+                                 : print_text(trace, file, outcome);
+    return outcome.finding;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,175 @@
+// Selects the events of a trace that a filter asks for.
+#include "tools/whitewater/traces/event_filter.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+#include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
+
+namespace whitewater::tools {
+
+using sim::Record;
+using sim::Seq;
+using sim::Trace;
+
+namespace {
+
+// Finds messages that repeat an earlier one, such as heartbeats: same kind, sender, receiver, term,
+// index, and operation.
+class RepeatedMessages {
+  public:
+    // Returns true if the message of this event repeats no earlier one. Call it for each event in
+    // order.
+    bool is_new(const Record& record) {
+        if (record.kind != sim::Kind::send) return new_messages_.contains(record.msg);
+        const bool is_first =
+            seen_.emplace(record.label, record.node, record.peer, record.term, record.a, record.op)
+                .second;
+        if (is_first) new_messages_.insert(record.msg);
+        return is_first;
+    }
+    bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
+
+  private:
+    std::set<std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>>
+        seen_;
+    std::set<std::uint64_t> new_messages_;
+};
+
+// Selects a chain of causes, and what each cause did before it led to the next one. For example, a
+// node's vote explains its reply, although the trace doesn't name the vote as the reply's cause.
+std::vector<bool> causes_with_side_effects(const Trace& trace, const std::vector<Seq>& chain,
+                                           const EventFormatter& formatter) {
+    std::vector<bool> selected(trace.records.size(), false);
+    for (const Seq seq : chain) selected[seq - 1] = true;
+    for (const Record& record : trace.records) {
+        const auto cause = std::lower_bound(chain.begin(), chain.end(), record.cause);
+        if (cause == chain.end() || *cause != record.cause) continue;
+        if (std::next(cause) == chain.end() || record.seq > *std::next(cause)) continue;
+        if (formatter.is_notable(record)) selected[record.seq - 1] = true;
+    }
+    return selected;
+}
+
+class EventSelector {
+  public:
+    EventSelector(const Trace& trace, const EventFilter& filter, const EventFormatter& formatter)
+        : trace_(trace), filter_(filter), formatter_(formatter), kinds_(256, filter.kinds.empty()) {
+        for (const sim::Schema::KindRow& row : trace.schema.kinds)
+            if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
+                kinds_[static_cast<std::size_t>(row.kind)] = true;
+    }
+
+    std::vector<bool> select() {
+        std::vector<bool> result =
+            filter_.why
+                ? causes_with_side_effects(trace_, causes_of(trace_, *filter_.why), formatter_)
+                : std::vector<bool>(trace_.records.size(), true);
+        for (const Record& record : trace_.records) {
+            const bool has_detail = filter_.why || is_at_detail_level(record);
+            const bool is_wanted = has_detail && kinds_[static_cast<std::size_t>(record.kind)] &&
+                                   record.time >= filter_.from && record.time <= filter_.to &&
+                                   is_at_selected_nodes(record);
+            if (!is_wanted) result[record.seq - 1] = false;
+        }
+        return result;
+    }
+
+  private:
+    // Returns true if the filter's level of detail includes the event. Call it for each event in
+    // order, because repeated messages depend on earlier ones.
+    bool is_at_detail_level(const Record& record) {
+        if (filter_.detail == EventFilter::Detail::everything || !filter_.kinds.empty())
+            return true;
+        const Importance importance = formatter_.importance(record);
+        if (filter_.detail == EventFilter::Detail::summary)
+            return importance == Importance::milestone;
+        switch (importance) {
+            case Importance::milestone:
+            case Importance::standard:
+                return true;
+            case Importance::unless_repeated:
+                return messages_.is_new(record);
+            case Importance::with_peer:
+                return record.peer != nobody;
+            case Importance::minor:
+                break;
+        }
+        return filter_.with_arrivals && record.kind == sim::Kind::deliver &&
+               messages_.was_new(record.msg);
+    }
+
+    // Steps and faults happen at no node, so every selection of nodes includes them.
+    bool is_at_selected_nodes(const Record& record) const {
+        return filter_.nodes.is_empty() || record.node == nobody ||
+               filter_.nodes.contains(record.node) || filter_.nodes.contains(record.peer);
+    }
+
+    const Trace& trace_;
+    const EventFilter& filter_;
+    const EventFormatter& formatter_;
+    std::vector<bool> kinds_;
+    RepeatedMessages messages_;
+};
+
+// Returns all nodes and clients that take part in an event.
+NodeSet addresses_in(const Trace& trace) {
+    NodeSet all;
+    for (const Record& record : trace.records) {
+        all.insert(record.node);
+        all.insert(record.peer);
+    }
+    return all;
+}
+
+// Suggests a similar name or, if there is none, lists all kinds.
+std::string unknown_kind(const std::string& kind, const std::vector<std::string_view>& names) {
+    const std::string hint = scenarios::did_you_mean(kind, names);
+    return fmt::format(
+        "the trace has no event kind '{}'{}", kind,
+        hint.empty() ? fmt::format("; its kinds are {}", fmt::join(names, " ")) : hint);
+}
+
+}  // namespace
+
+std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
+                                  const EventFormatter& formatter) {
+    return EventSelector(trace, filter, formatter).select();
+}
+
+std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& filter,
+                                      const std::string& file) {
+    std::vector<Diagnostic> errors;
+    const std::size_t events = trace.records.size();
+    if (filter.why && *filter.why > events)
+        errors.push_back(
+            {{file, 0, 0, 1},
+             fmt::format("there is no event {}; the trace has {} events", *filter.why, events),
+             ""});
+    const NodeSet strangers =
+        filter.nodes.is_empty() ? NodeSet{} : filter.nodes - addresses_in(trace);
+    for (const NodeId stranger : strangers)
+        errors.push_back(
+            {{file, 0, 0, 1}, fmt::format("{} is not part of this run", name_of(stranger)), ""});
+    std::vector<std::string_view> names;
+    for (const sim::Schema::KindRow& row : trace.schema.kinds) names.push_back(row.name);
+    for (const std::string& kind : filter.kinds)
+        if (std::find(names.begin(), names.end(), kind) == names.end())
+            errors.push_back({{file, 0, 0, 1}, unknown_kind(kind, names), ""});
+    return errors;
+}
+
+std::vector<Seq> causes_of(const Trace& trace, Seq seq) {
+    std::vector<Seq> chain;
+    for (; seq != 0; seq = trace.records[seq - 1].cause) chain.push_back(seq);
+    std::reverse(chain.begin(), chain.end());
+    return chain;
+}
+
+}  // namespace whitewater::tools

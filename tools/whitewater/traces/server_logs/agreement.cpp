@@ -1,0 +1,116 @@
+// Compares what the servers say about leaders, entries, and commits.
+#include "tools/whitewater/traces/server_logs/agreement.hpp"
+
+#include <algorithm>
+
+namespace whitewater::tools {
+
+using raft::Check;
+using raft::EntryId;
+using raft::Term;
+
+namespace {
+
+using Hash = std::optional<std::uint64_t>;
+
+bool hashes_differ(const Hash& a, const Hash& b) {
+    return a && b && *a != *b;
+}
+
+}  // namespace
+
+void Agreement::add_leader(const ServerEvent& event) {
+    const ServerEvent& first = *leaders_.emplace(event.term, &event).first->second;
+    verdict_.count(Check::election_safety);
+    if (first.server == event.server) return;
+    verdict_.add(Check::election_safety,
+                 fmt::format("{} and {} both became leader of term {}. A term can have only one "
+                             "leader.",
+                             verdict_.name(first), verdict_.name(event), event.term.value));
+}
+
+// Log Matching: an index and a term identify an entry, its data, and the entry before it.
+void Agreement::add_entry(const ServerEvent& event, Term parent) {
+    const auto [found, is_new] =
+        entries_.emplace(event.entry, KnownEntry{&event, parent, event.data});
+    if (is_new) return;
+    KnownEntry& known = found->second;
+    if (known.event->server != event.server) verdict_.count(Check::log_matching);
+    const bool has_other_data = hashes_differ(known.data, event.data);
+    if (has_other_data || differ(known.parent, parent))
+        verdict_.add(Check::log_matching,
+                     fmt::format("{} and {} both have {}, but with different {}. Logs that share "
+                                 "an entry must be identical up to it.",
+                                 verdict_.name(*known.event), verdict_.name(event),
+                                 text(event.entry), has_other_data ? "data" : "entries before it"));
+    if (!known.data) known.data = event.data;
+    if (known.parent == Term{}) known.parent = parent;
+}
+
+void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
+    const bool is_applied = event.kind == ServerEvent::Kind::apply;
+    const CommittedEntry reported{&event, entry, event.term, is_applied ? event.data : Hash{},
+                                  is_applied ? event.state : Hash{}};
+    const auto [found, is_new] = committed_.emplace(entry.index, reported);
+    if (is_new) return;
+    CommittedEntry& known = found->second;
+    state_machine_safety(known, reported);
+    if (differ(known.entry.term, entry.term)) return;
+    known.by = std::min(known.by, reported.by);
+    if (known.entry.term == Term{}) known.entry.term = entry.term;
+    if (!known.data) known.data = reported.data;
+    if (!known.state) known.state = reported.state;
+}
+
+// All servers commit and apply the same entry at an index, and then have the same state.
+void Agreement::state_machine_safety(const CommittedEntry& known, const CommittedEntry& entry) {
+    if (known.event->server != entry.event->server) verdict_.count(Check::state_machine_safety);
+    const std::string first = verdict_.name(*known.event);
+    const std::string second = verdict_.name(*entry.event);
+    if (differ(known.entry.term, entry.entry.term)) {
+        verdict_.add(Check::state_machine_safety,
+                     fmt::format("{} committed {}, but {} committed {}.", first, text(known.entry),
+                                 second, text(entry.entry)));
+    } else if (hashes_differ(known.data, entry.data)) {
+        verdict_.add(Check::state_machine_safety,
+                     fmt::format("{} and {} applied different data at index {}.", first, second,
+                                 entry.entry.index.value));
+    } else if (hashes_differ(known.state, entry.state)) {
+        verdict_.add(Check::state_machine_safety,
+                     fmt::format("{} and {} had different states after applying index {}.", first,
+                                 second, entry.entry.index.value));
+    }
+}
+
+void Agreement::add_leadership(const ServerEvent& elected, const raft::TermRuns& log) {
+    leaderships_.push_back({&elected, log});
+}
+
+void Agreement::finish() {
+    for (const Leadership& each : leaderships_) leader_completeness(each);
+}
+
+// A leader has everything that was committed in earlier terms, and it never removes that. By Log
+// Matching, it is enough to compare the last such entry that the known part of its log reaches.
+void Agreement::leader_completeness(const Leadership& leader) {
+    auto after = committed_.upper_bound(leader.log.last().index);
+    for (; after != committed_.begin(); --after) {
+        const CommittedEntry& committed = std::prev(after)->second;
+        if (committed.entry.index <= leader.log.base()) return;
+        const EntryId own{leader.log.term_at(committed.entry.index), committed.entry.index};
+        const bool is_known = own.term != Term{} && committed.entry.term != Term{};
+        if (committed.by >= leader.elected->term || !is_known) continue;
+        verdict_.count(Check::leader_completeness);
+        if (own == committed.entry) return;
+        verdict_.add(
+            Check::leader_completeness,
+            fmt::format("{} led term {} without {}, which had been committed in term {} or "
+                        "earlier ({}). It had {} instead.",
+                        verdict_.name(*leader.elected), leader.elected->term.value,
+                        text(committed.entry), committed.by.value, verdict_.place(*committed.event),
+                        text(own)));
+        return;
+    }
+}
+
+}  // namespace whitewater::tools

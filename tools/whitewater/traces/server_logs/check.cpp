@@ -1,0 +1,94 @@
+// Prints the verdict on server logs as text or as a line of JSON.
+#include "tools/whitewater/traces/server_logs/check.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/server_logs/judge.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Verdict;
+
+namespace {
+
+Verdict verdict_of(const ServerLogVerdict& judged) {
+    if (!judged.findings.is_empty()) return Verdict::safety;
+    return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
+}
+
+// Returns the violations, the one that names the verdict first.
+std::vector<const raft::Violation*> ranked(const raft::Findings& findings) {
+    std::vector<const raft::Violation*> all;
+    if (findings.is_empty()) return all;
+    all.push_back(findings.verdict());
+    for (const raft::Violation& each : findings.all())
+        if (&each != all.front()) all.push_back(&each);
+    return all;
+}
+
+// Lists the checks that better logs would allow, and counts the others.
+std::string coverage(const ServerLogVerdict& judged) {
+    std::string text = fmt::format(
+        "checked: {} of {}; not checked: ", raft::check_count - judged.not_checked.size(),
+        raft::check_count);
+    std::size_t others = 0;
+    for (const NotChecked& each : judged.not_checked) {
+        if (each.reason == beyond_server_logs)
+            ++others;
+        else
+            text += fmt::format("{} ({}), ", name_of(each.check), each.reason);
+    }
+    return text + fmt::format("{} that need more than server logs", others);
+}
+
+void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    std::string files;
+    for (const std::string& file : logs.files) files += (files.empty() ? "" : ", ") + file;
+    const std::string what =
+        fmt::format("{}: {}, {}", files, counted(logs.servers.size(), "server"),
+                    counted(logs.events.size(), "event"));
+    if (!judged.findings.is_empty()) {
+        print_out("FAILED  {}\n", what);
+        for (const raft::Violation* each : ranked(judged.findings))
+            print_out("  safety: {}: {}\n", each->property, printable(each->sentence));
+        return;
+    }
+    print_out("{}  {}\n", name_of(verdict_of(judged)), what);
+    print_out("  {}\n", coverage(judged));
+}
+
+void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    using Json = nlohmann::ordered_json;
+    const Verdict verdict = verdict_of(judged);
+    Json line;
+    line["files"] = logs.files;
+    line["format"] = "server_log";
+    line["servers"] = logs.servers.size();
+    line["events"] = logs.events.size();
+    line["verdict"] = name_of(verdict);
+    line["exit"] = exit_code(verdict);
+    line["findings"] = Json::array();
+    for (const raft::Violation* each : ranked(judged.findings))
+        line["findings"].push_back({{"verdict", name_of(Verdict::safety)},
+                                    {"name", each->property},
+                                    {"sentence", each->sentence}});
+    line["not_checked"] = Json::array();
+    for (const NotChecked& each : judged.not_checked)
+        line["not_checked"].push_back({{"check", name_of(each.check)}, {"reason", each.reason}});
+    print_json_lines(line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+}
+
+}  // namespace
+
+Verdict check_server_logs(const ServerLogs& logs, ResultFormat format) {
+    const ServerLogVerdict judged = judge_server_logs(logs);
+    format == ResultFormat::json ? print_json(logs, judged) : print_text(logs, judged);
+    return verdict_of(judged);
+}
+
+}  // namespace whitewater::tools

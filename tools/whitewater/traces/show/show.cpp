@@ -1,0 +1,167 @@
+// Writes the lines of `whitewater show`.
+#include "tools/whitewater/traces/show/show.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/text_buffer.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/show/columns.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
+#include "tools/whitewater/traces/show/loss_reasons.hpp"
+
+namespace whitewater::tools {
+
+using sim::Fact;
+using sim::Record;
+using sim::Seq;
+using sim::Trace;
+
+namespace {
+
+std::size_t digits(std::uint64_t number) {
+    return std::to_string(number).size();
+}
+
+class Show {
+  public:
+    Show(const Trace& trace, const ShowOptions& options, const sim::TextOut& out)
+        : trace_(trace),
+          options_(options),
+          formatter_(trace),
+          selected_(selected_events(trace, options, formatter_)),
+          columns_(trace, options.nodes),
+          seq_width_(std::max<std::size_t>(5, digits(trace.records.size()))),
+          out_(out) {}
+
+    void write() {
+        head();
+        std::size_t fact = follow_facts(0, 0);
+        std::size_t shown = 0;
+        for (const Record& record : trace_.records) {
+            columns_.follow(record);
+            if (options_.why) loss_reasons_.follow(record, formatter_.text_of(record.seq));
+            const std::size_t first = fact;
+            fact = follow_facts(fact, record.seq);
+            if (!selected_[record.seq - 1]) continue;
+            event(record);
+            if (options_.why) {
+                changes(first, fact);
+                loss_reasons(record);
+            }
+            ++shown;
+            out_.flush_if_large();
+        }
+        foot(shown);
+    }
+
+  private:
+    std::size_t follow_facts(std::size_t fact, Seq seq) {
+        for (; fact < trace_.facts.size() && trace_.facts[fact].seq == seq; ++fact) {
+            const Fact& each = trace_.facts[fact];
+            columns_.follow(each);
+            if (!options_.why) continue;
+            Seq& setter = setters_[{each.entity, each.field}];
+            if (setter != 0) set_before_[fact] = setter;
+            setter = seq;
+        }
+        return fact;
+    }
+
+    void line(const std::string& text, std::size_t indent = 2) {
+        std::string cut = text.substr(0, text.find_last_not_of(' ') + 1);
+        if (options_.width > 0) cut = std::string(first_characters(cut, options_.width));
+        if (options_.wrap >= indent + least_words) cut = wrapped(cut, options_.wrap, indent);
+        out_.text() += cut + '\n';
+    }
+
+    void head() {
+        line(fmt::format("scenario {}", printable(trace_.scenario_file)));
+        line(fmt::format("seed {}  whitewater {}  fingerprint {:016x}", trace_.seed,
+                         printable(trace_.version), trace_.fingerprint));
+        if (!trace_.raft.empty()) line(fmt::format("raft {}", printable(trace_.raft)));
+        if (!trace_.verdict.empty()) line(fmt::format("verdict {}", printable(trace_.verdict)));
+        if (options_.why) why();
+        out_.text() += '\n';
+        line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()));
+    }
+
+    void why() {
+        const auto shown = std::count(selected_.begin(), selected_.end(), true);
+        const std::uint64_t events = shown == 0 ? 0 : static_cast<std::uint64_t>(shown) - 1;
+        const bool is_long = events > 200 && options_.from == Time{0};
+        line(fmt::format("why event {}: {} led to it{}", *options_.why, counted(events, "event"),
+                         is_long ? "; use --from to see only the latest" : ""));
+    }
+
+    void event(const Record& record) {
+        line(fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
+                         columns_.cells(record.node), formatter_.describe(record)),
+             words_column());
+    }
+
+    // The column where the description of an event begins.
+    std::size_t words_column() const { return columns_.names().size() + seq_width_ + 16; }
+
+    // Writes the facts from `first` up to, but not including, `end`. Each names the event that had
+    // set the old value, so that the user can continue with --why from there.
+    void changes(std::size_t first, std::size_t end) {
+        const std::string indent(words_column() + 1, ' ');
+        for (std::size_t i = first; i < end; ++i) {
+            std::string words = formatter_.describe(trace_.facts[i]);
+            const auto set = set_before_.find(i);
+            if (set != set_before_.end())
+                words.insert(words.rfind(" -> "), fmt::format(" (since event {})", set->second));
+            line(indent + words, words_column() + 3);
+        }
+    }
+
+    // Writes why a message was lost.
+    void loss_reasons(const Record& record) {
+        const std::string indent(words_column() + 1, ' ');
+        for (const std::string& reason : loss_reasons_.reasons(record))
+            line(indent + reason, words_column() + 3);
+    }
+
+    void foot(std::size_t shown) {
+        out_.text() += '\n';
+        line(fmt::format("{} of {} events", shown, trace_.records.size()));
+    }
+
+    static constexpr std::size_t least_words =
+        20;  // wrap only if this many characters fit beside the indent
+
+    const Trace& trace_;
+    const ShowOptions& options_;
+    EventFormatter formatter_;
+    std::vector<bool> selected_;
+    Columns columns_;
+    LossReasons loss_reasons_;
+    std::size_t seq_width_;
+    std::map<std::pair<NodeId, std::uint8_t>, Seq> setters_;  // of the current value of each field
+    std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
+    TextBuffer out_;
+};
+
+}  // namespace
+
+void write_events(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
+    CHECK(!options.why || (*options.why >= 1 && *options.why <= trace.records.size()),
+          "there is no event {}", options.why.value_or(0));
+    Show(trace, options, out).write();
+}
+
+std::string show(const Trace& trace, const ShowOptions& options) {
+    std::string text;
+    write_events(trace, options, [&](std::string_view piece) { text += piece; });
+    return text;
+}
+
+}  // namespace whitewater::tools
