@@ -42,9 +42,9 @@ else()
   whitewater_skipped(Tree.IsFormatted source "clang-format-14 is missing")
 endif()
 
-# tools/break_checkers takes too long for a test. This only checks that its mutants still exist.
-whitewater_script(Tree.BreakCheckersKnowsTheCheckers source COMMAND tools/break_checkers --list)
-whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/mutants/run --list)
+# tools/dev/break_checkers takes too long for a test. This only checks that its mutants still exist.
+whitewater_script(Tree.BreakCheckersKnowsTheCheckers source COMMAND tools/dev/break_checkers --list)
+whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(lint source COMMAND ${tests}/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
 whitewater_script(bugs/weave bugs COMMAND ${tests}/bugs/check_weave $<TARGET_FILE:whitewater_weave>)

@@ -15,7 +15,7 @@ endfunction()
 add_library(test_support STATIC support/project_file.cpp support/transcript.cpp)
 whitewater_test_code(test_support)
 if(WHITEWATER_FROM_SCRATCH)
-  # None of our own headers: tools/unite must know all of those that a source sees.
+  # None of our own headers: tools/dev/unite must know all of those that a source sees.
   target_precompile_headers(test_support PRIVATE <algorithm> <filesystem> <map> <set> <string>
     <variant> <vector> <fmt/format.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
 endif()

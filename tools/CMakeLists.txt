@@ -25,7 +25,7 @@ target_link_options(whitewater_tools INTERFACE
 function(whitewater_embed file function)
   set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   set(output ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
-  set(script ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
+  set(script ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake)
   add_custom_command(OUTPUT ${output} DEPENDS ${input} ${script}
     COMMAND ${CMAKE_COMMAND} -DINPUT=${input} -DOUTPUT=${output} -DNAME=tools/${file}
       -DFUNCTION=${function} -P ${script})

@@ -30,7 +30,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0  # tools/lint needs the history to tell which files are new
+          fetch-depth: 0  # tools/dev/lint needs the history to tell which files are new
           persist-credentials: false
       - uses: actions/cache@v4
         with:

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "raft/consensus.hpp"  // for tools/unite
+#include "raft/consensus.hpp"  // for tools/dev/unite
 #include "raft/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/verdict.hpp"

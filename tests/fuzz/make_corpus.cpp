@@ -2,7 +2,7 @@
 //
 // usage: make_corpus SCENARIO-LIBRARY CORPUS
 //
-//     tools/build dev make_corpus
+//     tools/dev/build dev make_corpus
 //     build/dev/tests/fuzz/make_corpus scenarios/library tests/fuzz/corpus
 #include <fmt/format.h>
 

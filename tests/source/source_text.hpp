@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/unite/code.hpp"
+#include "tools/dev/unite/code.hpp"
 
 namespace whitewater::source {
 

@@ -1,5 +1,5 @@
 // Tests that sources share a unit only if no name can change its meaning there.
-#include "tools/unite/units.hpp"
+#include "tools/dev/unite/units.hpp"
 
 #include <gtest/gtest.h>
 
@@ -146,7 +146,7 @@ TEST(Units, BeginWithAllHeadersAndSayWhyASourceIsApart) {
                                     }).unite({"a.cpp", "b.cpp", "c.cpp"});
     ASSERT_EQ(units.size(), 2U);
     EXPECT_EQ(text_of(units[0]),
-              "// Made by tools/unite.\n#include \"a.hpp\"\n#include \"c.hpp\"\n"
+              "// Made by tools/dev/unite.\n#include \"a.hpp\"\n#include \"c.hpp\"\n"
               "#include \"a.cpp\"\n#include \"c.cpp\"\n");
     EXPECT_EQ(units[1].reasons, std::vector<std::string>{"'f' keeps b.cpp apart from a.cpp"});
 }

@@ -1,7 +1,7 @@
 # Compiles several sources as one unit, so that they share the work on headers and templates, and
-# so that the compiler can inline across them. tools/unite keeps two sources apart if a name could
+# so that the compiler can inline across them. tools/dev/unite keeps two sources apart if a name could
 # change its meaning. The file of a unit, in the folder `units` of the build, says which name.
-if(CMAKE_CROSSCOMPILING)  # then the build couldn't run tools/unite
+if(CMAKE_CROSSCOMPILING)  # then the build couldn't run tools/dev/unite
   set(WHITEWATER_FROM_SCRATCH OFF)
 endif()
 option(WHITEWATER_FROM_SCRATCH "Compile sources in units, which is faster from scratch" ON)
@@ -48,7 +48,7 @@ function(whitewater_unite target)
   set(all_units)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/units/${target})
   foreach(group ${groups})
-    # CMake must know the number of units before tools/unite runs, so some will be empty.
+    # CMake must know the number of units before tools/dev/unite runs, so some will be empty.
     list(LENGTH sources_of_${group} count)
     if(count GREATER 4)
       math(EXPR count "4 + ${count} / 5")
@@ -70,4 +70,4 @@ function(whitewater_unite target)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-add_subdirectory(tools/unite EXCLUDE_FROM_ALL)
+add_subdirectory(tools/dev/unite EXCLUDE_FROM_ALL)

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/shrink/shrunk_text.hpp"  // for tools/unite
+#include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 
 namespace whitewater::tools {
 
-// Defined in the source files that tools/embed.cmake generates.
+// Defined in the source files that tools/cmake/embed.cmake generates.
 std::vector<std::string_view> replay_template_parts();
 std::vector<std::string_view> simulator_module_parts();
 

@@ -11,7 +11,7 @@ while(at LESS size)
   string(APPEND parts "        \"${part}\"sv,\n")
   math(EXPR at "${at} + 16000")
 endwhile()
-file(WRITE "${OUTPUT}" "// Made by tools/embed.cmake from ${NAME}.
+file(WRITE "${OUTPUT}" "// Made by tools/cmake/embed.cmake from ${NAME}.
 #include <string_view>
 #include <vector>
 

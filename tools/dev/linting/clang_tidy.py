@@ -29,10 +29,10 @@ def always_had_tidy(file: str) -> bool:
 
 def configure() -> dict[str, list[str]]:
     """Generates the headers that the build writes. Returns the flags of each source."""
-    execute("tools/build", "dev", "build.ninja")
+    execute("tools/dev/build", "dev", "build.ninja")
     targets = execute("ninja", "-C", BUILD, "-t", "targets", "all")
     if headers := re.findall(r"^(generated/\S+\.h(?:pp)?):", targets, re.MULTILINE):
-        execute("tools/build", "dev", *headers)
+        execute("tools/dev/build", "dev", *headers)
     flags: dict[str, list[str]] = {}
     for entry in json.loads(Path(BUILD, "compile_commands.json").read_text()):
         words = shlex.split(entry["command"])

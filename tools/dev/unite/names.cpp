@@ -1,9 +1,9 @@
 // Reads the uses of names in the code and the macros of a file, and its other directives.
-#include "tools/unite/names.hpp"
+#include "tools/dev/unite/names.hpp"
 
 #include <algorithm>
 
-#include "tools/unite/code.hpp"
+#include "tools/dev/unite/code.hpp"
 
 namespace whitewater::source {
 

@@ -1,5 +1,5 @@
 // Holds each declaration of a neighbor against the names that a source uses.
-#include "tools/unite/capture.hpp"
+#include "tools/dev/unite/capture.hpp"
 
 #include <algorithm>
 #include <functional>

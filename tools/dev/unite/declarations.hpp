@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/unite/tokens.hpp"
+#include "tools/dev/unite/tokens.hpp"
 
 namespace whitewater::source {
 

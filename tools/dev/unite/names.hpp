@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "tools/unite/declarations.hpp"
+#include "tools/dev/unite/declarations.hpp"
 
 namespace whitewater::source {
 

@@ -1,9 +1,9 @@
 // Reads code from which code_of() has removed comments and strings.
-#include "tools/unite/tokens.hpp"
+#include "tools/dev/unite/tokens.hpp"
 
 #include <algorithm>
 
-#include "tools/unite/code.hpp"
+#include "tools/dev/unite/code.hpp"
 
 namespace whitewater::source {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/unite/capture.hpp"
+#include "tools/dev/unite/capture.hpp"
 
 namespace whitewater::source {
 

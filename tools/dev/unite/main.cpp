@@ -10,7 +10,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "tools/unite/units.hpp"
+#include "tools/dev/unite/units.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // Splits the namespaces of a file into statements, and reads the name in each.
-#include "tools/unite/declarations.hpp"
+#include "tools/dev/unite/declarations.hpp"
 
 #include <algorithm>
 

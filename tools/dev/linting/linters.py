@@ -73,7 +73,7 @@ def shellcheck(file: str) -> None:
 
 
 def unclaimed(_file: str) -> None:
-    raise CannotCheck("no linter claims this kind of file; see tools/linting/kinds.py")
+    raise CannotCheck("no linter claims this kind of file; see tools/dev/linting/kinds.py")
 
 
 Linters = dict[str, Callable[[str], None]]

@@ -9,7 +9,7 @@
 #include <map>
 #include <string>
 
-#include "tools/unite/names.hpp"
+#include "tools/dev/unite/names.hpp"
 
 namespace whitewater::source {
 

@@ -1,5 +1,5 @@
 // Fills units by first fit, and reads each file only once.
-#include "tools/unite/units.hpp"
+#include "tools/dev/unite/units.hpp"
 
 #include <algorithm>
 
@@ -78,7 +78,7 @@ std::vector<Unit> Uniter::unite(std::vector<std::string> sources) {
 }
 
 std::string text_of(const Unit& unit) {
-    std::string text = "// Made by tools/unite.\n";
+    std::string text = "// Made by tools/dev/unite.\n";
     for (const std::string& reason : unit.reasons) text += "// " + reason + "\n";
     // The headers come first, so that none of them sees a private name.
     for (const std::string& path : unit.headers) text += "#include \"" + path + "\"\n";
