@@ -45,15 +45,15 @@ endif()
 # tools/dev/break_checkers takes too long for a test. This only checks that its mutants still exist.
 whitewater_script(Tree.BreakCheckersKnowsTheCheckers source COMMAND tools/dev/break_checkers --list)
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
-whitewater_script(lint source COMMAND ${tests}/lint/check
+whitewater_script(lint source COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
-whitewater_script(bugs/weave bugs COMMAND ${tests}/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
+whitewater_script(bugs/weave bugs COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
 
 # The README and the manual
-whitewater_script(manual/size manual COMMAND ${tests}/manual/size)
-whitewater_script(manual/links manual COMMAND ${tests}/manual/links ${PROJECT_SOURCE_DIR})
-whitewater_script(manual/tables manual COMMAND ${tests}/manual/tables ${whitewater})
-whitewater_script(manual/commands manual COMMAND ${tests}/manual/commands ${whitewater})
+whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)
+whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
+whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
+whitewater_script(manual/commands manual COMMAND ${tests}/source/manual/commands ${whitewater})
 
 # What earlier versions stored or printed
 whitewater_script(stored/files stored
@@ -66,7 +66,7 @@ whitewater_slow(stored/signatures_of_limits stored
 # The real server: real processes with the clients of etcd.
 if(TARGET whitewater-server)
   foreach(part commands durability hostile tls beside_etcd)
-    whitewater_script(cluster/${part} server COMMAND ${tests}/cluster/${part}.py
+    whitewater_script(cluster/${part} server COMMAND ${tests}/tools/cluster/${part}.py
       PROPERTIES RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=${whitewater})
   endforeach()
 else()
@@ -76,20 +76,20 @@ endif()
 
 # The other Rafts in tools/guests
 foreach(guest smallest libraft etcd python)
-  whitewater_script(guests/${guest} guests COMMAND ${tests}/guest/run_example
+  whitewater_script(guests/${guest} guests COMMAND ${tests}/raft/guest/run_example
     ${whitewater} ${guest} ${CMAKE_CURRENT_BINARY_DIR}/guests/${guest})
 endforeach()
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools
-  COMMAND ${tests}/output/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/output)
+  COMMAND ${tests}/tools/output/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/output)
 
 # A campaign survives signals, and GNU parallel can spread it.
 whitewater_script(explore tools
-  COMMAND ${tests}/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
+  COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
-whitewater_script(golden library COMMAND ${tests}/fingerprint/check ${whitewater})
+whitewater_script(golden library COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 
 # One test for each file of the scenario library.
 set(library ${PROJECT_SOURCE_DIR}/scenarios/library)
@@ -97,9 +97,9 @@ file(GLOB scenarios CONFIGURE_DEPENDS RELATIVE ${library} ${library}/*/*.scenari
 foreach(scenario ${scenarios})
   string(REGEX REPLACE "\\.scenario$" "" name ${scenario})
   whitewater_script(library/${name} library
-    COMMAND ${tests}/library/check ${whitewater} ${library}/${scenario})
+    COMMAND ${tests}/scenarios/library/check ${whitewater} ${library}/${scenario})
 endforeach()
 
 add_subdirectory(fuzz)
-add_subdirectory(package)
-add_subdirectory(replay)
+add_subdirectory(outside/package)
+add_subdirectory(tools/replay)

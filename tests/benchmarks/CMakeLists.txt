@@ -6,7 +6,7 @@ if(NOT benchmark_FOUND)
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-set(histories ${PROJECT_SOURCE_DIR}/tests/linearizability)
+set(histories ${PROJECT_SOURCE_DIR}/tests/kv/linearizability)
 add_executable(benchmarks EXCLUDE_FROM_ALL ${sources} ../support/project_file.cpp
   ${PROJECT_SOURCE_DIR}/tools/whitewater/support/huge_pages.cpp ${histories}/long_history.cpp
   ${histories}/random_history.cpp ${histories}/known_logs.cpp ${histories}/generated_logs.cpp)

@@ -6,8 +6,8 @@
 #include "kv/linearizability/readers/store_history.hpp"
 #include "kv/observe/real_time_order_checker.hpp"
 #include "sim/base/check.hpp"
-#include "tests/linearizability/known_logs.hpp"
-#include "tests/linearizability/long_history.hpp"
+#include "tests/kv/linearizability/known_logs.hpp"
+#include "tests/kv/linearizability/long_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

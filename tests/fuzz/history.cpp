@@ -7,8 +7,8 @@
 #include "kv/linearizability/readers/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
-#include "tests/linearizability/brute_force.hpp"
-#include "tests/linearizability/random_history.hpp"
+#include "tests/kv/linearizability/brute_force.hpp"
+#include "tests/kv/linearizability/random_history.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
 
 namespace whitewater::fuzz {

@@ -22,9 +22,10 @@ namespace {
 
 using sim::Trace;
 
-// Returns a trace of tests/replay/runs. `whitewater show --brief` prints what happens in it.
+// Returns a trace of tests/tools/replay/runs. `whitewater show --brief` prints what happens in it.
 Trace recorded(const std::string& name) {
-    const std::string file = testing::project_file(fmt::format("tests/replay/runs/{}.trace", name));
+    const std::string file =
+        testing::project_file(fmt::format("tests/tools/replay/runs/{}.trace", name));
     const std::string text = testing::read_file(file);
     const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
     Result<Trace> trace = sim::read_trace(ByteView(bytes, text.size()), file);

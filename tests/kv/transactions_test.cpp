@@ -6,8 +6,8 @@
 
 #include "kv/transactions/requests.hpp"
 #include "sim/chaos/injector.hpp"
+#include "tests/kv/cluster/run_cluster.hpp"
 #include "tests/kv/plain_keyspace.hpp"
-#include "tests/kv/run_cluster.hpp"
 
 namespace whitewater::kv {
 namespace {

@@ -88,7 +88,7 @@ TEST(CheckCommand, TakesAnInitialValueOnlyForHistories) {
 // Moves the result of an operation to a server, so no client received what the explanation says.
 TEST(CheckCommand, ReportsThatAChangedTraceContradictsItself) {
     const std::string scenario =
-        testing::read_project_file("tests/replay/scenarios/stale_read.scenario");
+        testing::read_project_file("tests/tools/replay/scenarios/stale_read.scenario");
     sim::Trace trace = trace_of_run(scenario, 1);
     const auto written =
         std::find_if(trace.records.begin(), trace.records.end(), [](const sim::Record& record) {

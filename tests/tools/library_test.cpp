@@ -43,7 +43,7 @@ TEST(Library, SuggestsTheClosestName) {
 }
 
 TEST(Library, CanBeReplacedByAnotherFolder) {
-    ::setenv("WHITEWATER_SCENARIOS", testing::project_file("tests/replay").c_str(), 1);
+    ::setenv("WHITEWATER_SCENARIOS", testing::project_file("tests/tools/replay").c_str(), 1);
     const Words replaced = names_of({"@scenarios/two_leaders"});
     ::setenv("WHITEWATER_SCENARIOS", "/nowhere", 1);
     const Words missing = names_of({"@all"});

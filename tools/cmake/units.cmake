@@ -1,6 +1,6 @@
 # Compiles several sources as one unit, so that they share the work on headers and templates, and
-# so that the compiler can inline across them. tools/dev/unite keeps two sources apart if a name could
-# change its meaning. The file of a unit, in the folder `units` of the build, says which name.
+# so that the compiler can inline across them. tools/dev/unite keeps two sources apart if a name
+# could change its meaning. The file of a unit, in the folder `units` of the build, says which name.
 if(CMAKE_CROSSCOMPILING)  # then the build couldn't run tools/dev/unite
   set(WHITEWATER_FROM_SCRATCH OFF)
 endif()
@@ -15,14 +15,14 @@ function(whitewater_group_of path group)
     set(folder kv/replica)
   elseif(path STREQUAL scenarios/bugs/none.cpp)
     set(folder scenarios/bugs/none)
-  elseif(folder MATCHES "^(raft|sim|kv)/(storage|network|disk|chaos|cluster|observe)$")
+  elseif(folder MATCHES "^(raft|sim|kv|tests/kv)/(storage|network|disk|chaos|cluster|observe)$")
     set(folder ${CMAKE_MATCH_1})
   elseif(folder MATCHES "^(kv/[a-z]+|scenarios/(language|runner)|tools/server)/")
     set(folder ${CMAKE_MATCH_1})
-  elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # these don't include the runner
+  elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # without the runner
     set(folder tools/whitewater/traces)
-  elseif(folder MATCHES "^tools/whitewater/")
-    set(folder tools/whitewater)
+  elseif(folder MATCHES "^(tools/whitewater|tests/tools)/")
+    set(folder ${CMAKE_MATCH_1})
   endif()
   set(${group} ${folder} PARENT_SCOPE)
 endfunction()

@@ -29,6 +29,6 @@ export async function browser() {
     executablePath: execFileSync(here('find_chromium'), { encoding: 'utf8' }).trim(),
     chromiumSandbox: process.getuid() !== 0, // root can't have one
     args,
-    env: { ...process.env, FONTCONFIG_FILE: here('../../../tests/replay/fonts.conf') },
+    env: { ...process.env, FONTCONFIG_FILE: here('../../../tests/tools/replay/fonts.conf') },
   });
 }

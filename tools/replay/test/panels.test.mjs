@@ -161,7 +161,7 @@ test('the tour shows a restarted server with its log, and returns to the first s
 });
 
 test('text in the diagrams never overlaps or runs out of the canvas', async () => {
-  const many = pageOf(join(root, 'tests/replay/scenarios/many_at_once.scenario'));
+  const many = pageOf(join(root, 'tests/tools/replay/scenarios/many_at_once.scenario'));
   const chaos = pageOf(join(root, 'scenarios/library/bugs/vote_before_persist.scenario'), 24);
   const files = [many, chaos, ...['weather', 'two_leaders', 'lost_write', 'stale_read', 'stranded_leader'].map(pageOfRun)];
   for (const file of files) {
@@ -196,7 +196,7 @@ test('text in the diagrams never overlaps or runs out of the canvas', async () =
 });
 
 test('the logs show the whole term of every entry', async () => {
-  const { page, close } = await open(chrome, pageOf(join(root, 'tests/replay/scenarios/many_at_once.scenario')), { hash: 'e=99999999&tab=event' });
+  const { page, close } = await open(chrome, pageOf(join(root, 'tests/tools/replay/scenarios/many_at_once.scenario')), { hash: 'e=99999999&tab=event' });
   const cells = async (more) => {
     await page.evaluate((n) => {
       const { run } = window.whitewater.app.model;

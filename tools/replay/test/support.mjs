@@ -17,7 +17,7 @@ mkdirSync(out, { recursive: true });
 
 const library = (name) => join(root, 'scenarios/library', `${name}.scenario`);
 // Returns a recorded run.
-export const canonical = (name) => join(root, 'tests/replay/runs', `${name}.trace`);
+export const canonical = (name) => join(root, 'tests/tools/replay/runs', `${name}.trace`);
 
 // Ten runs with different kinds of faults: scenario and seed.
 export const tenRuns = [
