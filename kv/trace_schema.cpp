@@ -73,6 +73,16 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(row(TraceKind::requested, "requested"));
 }
 
+void add_details(std::vector<sim::Schema::DetailRow>& details) {
+    using enum sim::DetailType;
+    const auto add = [&details](TraceDetail key, const char* name, sim::DetailType type) {
+        details.push_back({static_cast<sim::DetailKey>(key), name, type});
+    };
+    add(TraceDetail::voters, "voters", nodes);
+    add(TraceDetail::old_voters, "old_voters", nodes);
+    add(TraceDetail::learners, "learners", nodes);
+}
+
 // Sets the words of a label list, and adds the list if it doesn't exist.
 void set_words(sim::Schema& schema, const char* name, std::vector<std::string> words) {
     for (sim::Schema::LabelList& list : schema.labels)
@@ -88,6 +98,7 @@ void set_words(sim::Schema& schema, const char* name, std::vector<std::string> w
 sim::Schema trace_schema() {
     sim::Schema schema = sim::simulator_schema();
     add_kinds(schema.kinds);
+    add_details(schema.details);
     std::vector<std::string> messages;
     for (int kind = 0; kind <= static_cast<int>(raft::MessageKind::other); ++kind)
         messages.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));

@@ -44,14 +44,14 @@ enum class TraceKind : std::uint8_t {
     snapshot_taken,   // node, b = hash of the state
     snapshot_loaded,  // node, peer = sender (0: from disk), b = hash of the log
     restored,         // node, b = hash of the state
-    configured,       // node, text = the configuration that it uses, term and a = its entry
+    configured,       // node, details = the configuration that it uses, term and a = its entry
     transferring,     // a leader, term, peer = its successor (0: it gives up)
     leased,           // node, term, b = the time at which its lease ends (0: it has none)
     overloaded,       // a leader, term
     replaced,         // node
     // No observations:
-    members,    // text = the committed configuration, term and a = its entry. Before the first one,
-                //   all servers are voters
+    members,    // details = the committed configuration, term and a = its entry. Before the first
+                //   one, all servers are voters
     requested,  // text = a request of the administrator, as a step: "remove n2 for 300ms"
 };
 
@@ -74,6 +74,14 @@ constexpr std::optional<raft::ObservationKind> observation_kind(sim::Kind kind) 
 static_assert(trace_kind(raft::ObservationKind::replaced) == TraceKind::replaced);
 static_assert(trace_kind(raft::ObservationKind::dropped) == TraceKind::ignored);
 static_assert(trace_kind(raft::ObservationKind::applied) == TraceKind::applied);
+
+// The details of these events, from sim::DetailKey::first_program_key on.
+enum class TraceDetail : std::uint8_t {
+    // of a configuration
+    voters = 32,
+    old_voters,  // only during a joint change
+    learners,
+};
 
 // The effect of an applied entry on the store. This is the label of an `applied` event.
 enum class Effect : std::uint8_t {

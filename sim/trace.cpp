@@ -31,6 +31,28 @@ void Recorder::fold(const Record& record, std::string_view text) {
     fingerprint_ ^= fingerprint_ >> 32;
 }
 
+Seq Recorder::record(Record&& record, Details details, std::string_view words) {
+    record.seq = ++last_;
+    fold(record, {});
+    for (const Detail& detail : details)
+        fingerprint_ =
+            mix(mix(fingerprint_ + static_cast<std::uint8_t>(detail.key)) ^ detail.value);
+    if (sink_ != nullptr) sink_->on_record(record, words);
+    annotate(details);
+    return last_;
+}
+
+Details Trace::details_of(Seq seq) const {
+    const auto first = std::partition_point(details.begin(), details.end(),
+                                            [seq](const Detail& each) { return each.seq < seq; });
+    const auto is_later = [seq](const Detail& each) { return each.seq > seq; };
+    return Details({first, std::find_if(first, details.end(), is_later)});
+}
+
+void Trace::add_details(Seq of, Details added) {
+    for (const Detail& detail : added) details.push_back({of, detail.value, detail.key});
+}
+
 std::string_view Trace::keep(std::string_view text) {
     if (text_memory == nullptr) text_memory = std::make_shared<SharedTexts>();
     return text_memory->keep(text);
@@ -39,6 +61,10 @@ std::string_view Trace::keep(std::string_view text) {
 void Collector::on_record(const Record& record, std::string_view text) {
     trace_.records.push_back(record);
     if (!text.empty()) trace_.add_text(record.seq, text);
+}
+
+void Collector::on_details(Details details) {
+    trace_.add_details(trace_.records.back().seq, details);
 }
 
 void Collector::on_fact(const Fact& fact) {
@@ -86,6 +112,7 @@ Schema simulator_schema() {
     for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::tearing); ++style)
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     schema.labels = {{"message", {}}, {"file", {}}, drops, styles};
+    schema.details = {{DetailKey::nodes, "nodes", DetailType::nodes}};
     return schema;
 }
 

@@ -11,15 +11,13 @@
 #include "sim/base/hash.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
+#include "sim/details.hpp"
 
 namespace whitewater {
 class SharedTexts;
 }
 
 namespace whitewater::sim {
-
-// The number of an event in its run, from 1. 0 means no event.
-using Seq = std::uint64_t;
 
 // The kind of an event. Kinds below 64 belong to the simulator. A program defines its own from 64
 // on and names them in the schema.
@@ -78,6 +76,8 @@ class Sink {
   public:
     virtual ~Sink() = default;
     virtual void on_record(const Record& record, std::string_view text) = 0;
+    // Follows on_record() if the event has details, and precedes its facts.
+    virtual void on_details(Details /*of_last_record*/) {}
     virtual void on_fact(const Fact& fact) = 0;
 };
 
@@ -88,8 +88,9 @@ class Recorder {
     void attach(Sink* sink) { sink_ = sink; }
     bool is_tracing() const { return sink_ != nullptr; }
 
-    // Records an event and returns its number. `text` may add words. The record is changed in place
-    // because the wide loads of a copy would have to wait for the narrower stores just before them.
+    // Records an event and returns its number. `text` is data, such as a value, and part of the
+    // fingerprint. The record is changed in place because the wide loads of a copy would have to
+    // wait for the narrower stores just before them.
     Seq record(Record&& record, std::string_view text = {}) {
         record.seq = ++last_;
         fold(record, text);
@@ -97,11 +98,21 @@ class Recorder {
         return last_;
     }
 
-    // Records an event that comes from a line of a scenario. The line becomes the field `a` but
-    // stays out of the fingerprint, so a comment above it doesn't change the run.
+    // Records an event with details. `words` only describe it for people, so they stay out of the
+    // fingerprint. They may be empty unless is_tracing().
+    Seq record(Record&& record, Details details, std::string_view words);
+
+    // Adds details to the last event, which must have none. They must follow from the events, as
+    // the content of a message does, because they stay out of the fingerprint.
+    void annotate(Details details) {
+        if (sink_ != nullptr && !details.is_empty()) sink_->on_details(details);
+    }
+
+    // Records an event that comes from a line of a scenario. The line becomes the field `a`. It and
+    // the text stay out of the fingerprint, so a comment above it doesn't change the run.
     Seq record_from_line(Record&& record, std::string_view text, int line) {
         record.seq = ++last_;
-        fold(record, text);
+        fold(record, {});
         record.a = static_cast<std::uint64_t>(line);
         if (sink_ != nullptr) sink_->on_record(record, text);
         return last_;
@@ -138,6 +149,11 @@ struct Timeline {
         event.cause = cause;
         return recorder.record(std::move(event), text);
     }
+    Seq record(Record&& event, Details details, std::string_view words) {
+        event.time = now;
+        event.cause = cause;
+        return recorder.record(std::move(event), details, words);
+    }
 };
 
 // The names of kinds, fields, and labels. A trace file includes its schema, so tools can read it
@@ -154,9 +170,16 @@ struct Schema {
         std::string name;
         std::vector<std::string> words;  // indexed by the label
     };
+    struct DetailRow {
+        DetailKey key{};
+        std::string name;
+        DetailType type{};
+        std::string words{};  // DetailType::word: the name of the list in `labels`
+    };
     std::vector<KindRow> kinds;  // by increasing kind
     std::vector<LabelList> labels;
-    std::vector<std::string> fields;  // of facts, indexed by Fact::field
+    std::vector<std::string> fields;   // of facts, indexed by Fact::field
+    std::vector<DetailRow> details{};  // by increasing key
 };
 
 // Returns the schema of the simulator's kinds. A program adds its own kinds and fills in the label
@@ -173,8 +196,11 @@ struct Trace {
         std::string_view text;
     };
 
-    // Adds the text of event `of`. REQUIRES: no later event has a text.
-    std::string_view text_of(Seq seq) const;  // empty if the event has none
+    // These return nothing if the event has no text, or no details.
+    std::string_view text_of(Seq seq) const;
+    Details details_of(Seq seq) const;
+    // These add the text or the details of event `of`. REQUIRES: no later event has any.
+    void add_details(Seq of, Details added);
     void add_text(Seq of, std::string_view text) { texts.emplace_back(of, keep(text)); }
     // Returns an equal text that is valid as long as this trace or a copy of it.
     std::string_view keep(std::string_view text);
@@ -192,6 +218,7 @@ struct Trace {
     std::vector<Fact> facts;                   // by increasing seq
     std::vector<TextOf> texts;                 // by increasing seq; only events with text
     std::shared_ptr<SharedTexts> text_memory;  // copies share it; null: no texts yet
+    std::vector<Detail> details{};             // by increasing seq and key
 };
 
 // A sink that adds everything to a Trace.
@@ -199,6 +226,7 @@ class Collector : public Sink {
   public:
     explicit Collector(Trace& trace) : trace_(trace) {}
     void on_record(const Record& record, std::string_view text) override;
+    void on_details(Details details) override;
     void on_fact(const Fact& fact) override;
 
   private:

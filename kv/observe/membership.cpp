@@ -22,7 +22,7 @@ Configuration first_configuration(const sim::Trace& trace) {
     NodeSet servers;
     for (const sim::Record& event : trace.records) {
         if (is(event, TraceKind::members) && event.a == 0)
-            return parse_configuration(trace.text_of(event.seq));
+            return configuration_of(trace, event.seq);
         if (is(event, TraceKind::recovered) && is_node(event.node)) servers.insert(event.node);
     }
     return Configuration(servers);
@@ -77,6 +77,14 @@ Configuration parse_configuration(std::string_view text) {
     return found;
 }
 
+// A program that was written before there were details may build a trace without them.
+Configuration configuration_of(const sim::Trace& trace, sim::Seq seq) {
+    const sim::Details details = trace.details_of(seq);
+    if (details.is_empty()) return parse_configuration(trace.text_of(seq));
+    return Configuration(details.nodes(TraceDetail::voters), details.nodes(TraceDetail::learners),
+                         details.nodes(TraceDetail::old_voters));
+}
+
 Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
     if (seq == 0) return first_configuration(trace);
     const sim::Record& asked = trace.records[seq - 1];
@@ -85,7 +93,7 @@ Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
         const sim::Record& event = trace.records[seq - 1];
         if (is_node(server) && event.node != server) continue;
         if (is(event, is_node(server) ? TraceKind::configured : TraceKind::members))
-            return parse_configuration(trace.text_of(seq));
+            return configuration_of(trace, seq);
         if (is_node(server) && is(event, TraceKind::recovered)) break;
     }
     return first_configuration(trace);

@@ -41,6 +41,8 @@ class Membership {
 
 // The inverse of describe(). Throws CheckFailure if the text is no configuration.
 raft::Configuration parse_configuration(std::string_view text);
+// Returns the configuration of an event `configured` or `members`.
+raft::Configuration configuration_of(const sim::Trace& trace, sim::Seq seq);
 
 // Returns the configuration that the server of an event used after it. For a client's result, that
 // is the server that answered. If the event has no server, returns the committed one. 0 stands for

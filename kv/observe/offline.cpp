@@ -63,7 +63,7 @@ std::optional<Observation> ObservationDecoder::observation(const sim::Record& ev
     said.role = static_cast<raft::Role>(event.label);
     said.detail = event.label;
     if (said.kind == ObservationKind::configured)
-        said.configuration = parse_configuration(state_->trace.text_of(event.seq));
+        said.configuration = configuration_of(state_->trace, event.seq);
     state_->views.follow(said);
     return said;
 }

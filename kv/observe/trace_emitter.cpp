@@ -29,8 +29,13 @@ std::uint64_t field_b(const Observation& said) {
     return is_of_write ? said.token.value : said.hash;
 }
 
-[[gnu::noinline]] std::string rare_text_of(const Observation& said) {
-    return describe(said.configuration);
+[[gnu::noinline]] sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
+                                       sim::Recorder& recorder) {
+    sim::DetailList details;
+    details.add(TraceDetail::voters, configuration.new_voters())
+        .add(TraceDetail::old_voters, configuration.old_voters())
+        .add(TraceDetail::learners, configuration.learners());
+    return recorder.record(std::move(event), details.view(), describe(configuration));
 }
 
 }  // namespace
@@ -45,7 +50,7 @@ std::uint64_t field_b(const Observation& said) {
     event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
                                                              : said.detail;
     if (said.kind == ObservationKind::configured) [[unlikely]]
-        return timeline_.recorder.record(std::move(event), rare_text_of(said));
+        return record_with(said.configuration, event, timeline_.recorder);
     return timeline_.recorder.record(std::move(event));
 }
 
@@ -116,11 +121,11 @@ sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
     sim::Record event = record(TraceKind::members, nobody);
     event.term = committed.id.term.value;
     event.a = committed.id.index.value;
-    return timeline_.recorder.record(std::move(event), describe(committed.configuration));
+    return record_with(committed.configuration, event, timeline_.recorder);
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text) {
-    return timeline_.recorder.record(record(TraceKind::requested, nobody), text);
+    return timeline_.recorder.record(record(TraceKind::requested, nobody), {}, text);
 }
 
 sim::Seq TraceEmitter::emit_converged() {
@@ -128,7 +133,7 @@ sim::Seq TraceEmitter::emit_converged() {
 }
 
 sim::Seq TraceEmitter::emit_violation(std::string_view text) {
-    return timeline_.recorder.record(record(TraceKind::violation, nobody), text);
+    return timeline_.recorder.record(record(TraceKind::violation, nobody), {}, text);
 }
 
 }  // namespace whitewater::kv

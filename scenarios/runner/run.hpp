@@ -13,6 +13,7 @@
 #include "kv/linearizability/checker.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
+#include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "sim/trace.hpp"
 
@@ -66,6 +67,8 @@ struct RunResult {
     std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
     RunFigures figures;
+    // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.
+    std::vector<Exemption> exemptions{};
 };
 
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.

@@ -45,6 +45,9 @@ struct Finding {
     Time at;
     sim::Seq event = 0;  // the event at which it was detected
     Spot where;          // the part of the scenario that failed; line 0 if there is none
+    // Names the kind of failure as `check.variant`, and never changes. Equal failures have equal
+    // IDs.
+    std::string id{};
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

@@ -34,6 +34,7 @@ class BinaryRecording : public Sink {
 
     // REQUIRES: the records and facts violate no invariant of a trace (invariants.hpp).
     void on_record(const Record& record, std::string_view text) override;
+    void on_details(Details details) override { chunk_.details(details); }
     void on_fact(const Fact& fact) override;
     // Adds the text of the last event, which may be empty: a trace can distinguish an empty text
     // from none. REQUIRES: on_record() got no text for this event; called at most once per event.

@@ -6,6 +6,7 @@
 #include "sim/trace/deflate.hpp"
 #include "sim/trace/header.hpp"
 #include "sim/trace/invariants.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
 
@@ -27,6 +28,7 @@ class BinaryReader {
         if (Problem problem = directory(); !problem.empty()) return error(problem);
         if (Problem problem = chunks(); !problem.empty()) return error(problem);
         if (const auto broken = violated_invariant(header_.trace)) return error(*broken);
+        if (header_.format < trace_format_version) upgrade(header_.trace);
         return std::move(header_.trace);
     }
 

@@ -18,11 +18,11 @@ FieldState::Key key_of(const Fact& fact) {
 
 const char* name_of(ChunkColumn column) {
     static constexpr std::array<const char*, chunk_columns> names = {
-        "wide",        "state_entity", "state_field", "state_value", "kind",      "node",
-        "mask",        "time",         "label",       "peer",        "cause",     "msg",
-        "op",          "term",         "a",           "b",           "fact_seq",  "fact_field",
-        "fact_entity", "fact_before",  "fact_after",  "text_seq",    "text_size", "text_bytes",
-        "long_text",   "long_bytes"};
+        "wide",        "state_entity", "state_field", "state_value", "kind",        "node",
+        "mask",        "time",         "label",       "peer",        "cause",       "msg",
+        "op",          "term",         "a",           "b",           "fact_seq",    "fact_field",
+        "fact_entity", "fact_before",  "fact_after",  "text_seq",    "text_size",   "text_bytes",
+        "long_text",   "long_bytes",   "detail_seq",  "detail_key",  "detail_value"};
     return names[static_cast<std::size_t>(column)];
 }
 
@@ -58,6 +58,7 @@ Bytes encode_chunk(const Trace& trace, const ChunkStart& start, FieldState& stat
     for (std::size_t i = 0; i < start.range.events; ++i) {
         const Record& record = trace.records[start.range.first - 1 + i];
         encoder.event(record);
+        encoder.details(trace.details_of(record.seq));
         facts_up_to(record.seq);
     }
     while (fact < fact_end) encoder.fact(trace.facts[fact++]);

@@ -41,8 +41,11 @@ enum class ChunkColumn : std::uint8_t {
     text_bytes,
     long_text,
     long_bytes,
+    detail_seq,
+    detail_key,
+    detail_value,
 };
-inline constexpr std::size_t chunk_columns = 26;
+inline constexpr std::size_t chunk_columns = 29;
 const char* name_of(ChunkColumn column);
 
 // A chunk stores a text of this size or more only if no other text begins with it.

@@ -12,6 +12,7 @@ namespace {
 
 // Version 2 of the format had only these columns, and `text_bytes` held the texts of all sizes.
 constexpr std::size_t columns_of_version_2 = 24;
+constexpr std::size_t columns_of_version_3 = 26;
 
 class ChunkDecoder {
   public:
@@ -23,8 +24,10 @@ class ChunkDecoder {
         Reader reader(bytes);
         for (std::size_t i = 0; i < chunk_columns; ++i) {
             if (i == columns_of_version_2) has_long_texts_ = !reader.at_end();
-            if (has_long_texts_) columns_[i] = ColumnReader(reader.blob());
+            if (!has_long_texts_ || (i == columns_of_version_3 && reader.at_end())) break;
+            columns_[i] = ColumnReader(reader.blob());
         }
+        details_left_ = at(ChunkColumn::detail_key).size();
         return reader.ok() && reader.at_end() && at(ChunkColumn::kind).size() == range_.events &&
                at(ChunkColumn::fact_seq).size() >= range_.facts &&
                at(ChunkColumn::text_seq).size() >= range_.texts;
@@ -43,12 +46,14 @@ class ChunkDecoder {
 
     void events_and_facts(FieldState& state) {
         next_fact();
+        next_detail();
         facts_of(range_.first - 1, state);
         for (std::uint64_t i = 0; i < range_.events; ++i) {
             trace_.records.push_back(event(range_.first + i));
+            details_of(range_.first + i);
             facts_of(range_.first + i, state);
         }
-        is_within_range_ = facts_left_ == 0;
+        is_within_range_ = facts_left_ == 0 && details_left_ == 0;
     }
 
     void texts() {
@@ -68,7 +73,8 @@ class ChunkDecoder {
     // Returns a sentence about the first column that was too short, too long, or malformed, or an
     // empty string.
     std::string problem() const {
-        if (!is_within_range_) return "a fact or a text belongs to an event of a later chunk";
+        if (!is_within_range_)
+            return "a fact, detail, or text belongs to an event of another chunk";
         for (std::size_t i = 0; i < chunk_columns; ++i) {
             if (!columns_[i].is_used_up())
                 return fmt::format("its column '{}' does not hold what it should",
@@ -110,6 +116,19 @@ class ChunkDecoder {
     // A distance of 0 means that there is no such event.
     static Seq before(Seq seq, std::uint64_t distance) {
         return distance == 0 ? 0 : seq - distance;
+    }
+
+    void next_detail() {
+        if (details_left_ > 0) detail_seq_ += at(ChunkColumn::detail_seq).varint();
+    }
+    void details_of(Seq seq) {
+        for (; details_left_ > 0 && detail_seq_ == seq; next_detail()) {
+            const DetailKey key{at(ChunkColumn::detail_key).byte()};
+            std::uint64_t& value = predictions_.detail(key);
+            value = numbers_.number(detail_value_, value);
+            trace_.details.push_back({seq, value, key});
+            --details_left_;
+        }
     }
 
     void next_fact() {
@@ -164,6 +183,8 @@ class ChunkDecoder {
     std::uint64_t time_ = 0;
     std::uint64_t facts_left_ = range_.facts;
     Seq fact_seq_ = range_.first - 1;
+    std::uint64_t details_left_ = 0;
+    Seq detail_seq_ = range_.first - 1;
     bool has_long_texts_ = true;
     std::uint64_t long_text_ = 0;  // the index of the last one
     Predictions predictions_;
@@ -175,6 +196,7 @@ class ChunkDecoder {
     NumberReader::Column b_{at(ChunkColumn::b)};
     NumberReader::Column fact_before_{at(ChunkColumn::fact_before)};
     NumberReader::Column fact_after_{at(ChunkColumn::fact_after)};
+    NumberReader::Column detail_value_{at(ChunkColumn::detail_value)};
     bool is_within_range_ = true;
 };
 

@@ -1,6 +1,8 @@
 // Stores only the parts of an event that differ from the prediction, and a mask that names them.
 #include "sim/trace/chunk_encoder.hpp"
 
+#include <utility>
+
 #include "sim/base/check.hpp"
 
 namespace whitewater::sim {
@@ -10,13 +12,13 @@ void ChunkEncoder::begin(Seq first) {
     first_time_ = {};
     for (ColumnWriter& column : columns_) column.clear();
     time_ = 0;
-    last_fact_ = last_text_ = first - 1;
+    last_fact_ = last_text_ = last_detail_ = first - 1;
     long_texts_.clear();
     last_long_text_ = 0;
     predictions_.clear();
     numbers_.clear();
     for (NumberWriter::Column* column :
-         {&state_value_, &op_, &term_, &a_, &b_, &fact_before_, &fact_after_})
+         {&state_value_, &op_, &term_, &a_, &b_, &fact_before_, &fact_after_, &detail_value_})
         column->last = 0;
     checkpoint();
 }
@@ -69,6 +71,16 @@ void ChunkEncoder::event(const Record& record) {
     note(EventPart::b, numbers_.number(b_, likely.b, record.b));
     at(ChunkColumn::mask).varint(mask);
     predictions_.learn(record, likely);
+}
+
+void ChunkEncoder::details(Details of_last_event) {
+    const Seq seq = range_.first + range_.events - 1;
+    for (const Detail& detail : of_last_event) {
+        at(ChunkColumn::detail_seq).varint(seq - std::exchange(last_detail_, seq));
+        at(ChunkColumn::detail_key).byte(static_cast<std::uint8_t>(detail.key));
+        const std::uint64_t likely = std::exchange(predictions_.detail(detail.key), detail.value);
+        if (!numbers_.number(detail_value_, likely, detail.value)) detail_value_.codes.varint(0);
+    }
 }
 
 void ChunkEncoder::fact(const Fact& fact) {

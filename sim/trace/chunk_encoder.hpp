@@ -14,7 +14,7 @@
 namespace whitewater::sim {
 
 // Encodes events, facts, and texts directly into the columns, and reuses their memory for the next
-// chunk. Add facts right after their event, and texts in the order of events.
+// chunk. Add details and then facts right after their event, and texts in the order of events.
 // REQUIRES: they violate no invariant of a trace (invariants.hpp).
 class ChunkEncoder {
   public:
@@ -26,6 +26,7 @@ class ChunkEncoder {
     void begin(Seq first);
 
     void event(const Record& record);
+    void details(Details of_last_event);
     void fact(const Fact& fact);
     void text(Seq seq, std::string_view text);
 
@@ -49,6 +50,7 @@ class ChunkEncoder {
     std::uint64_t time_ = 0;
     Seq last_fact_ = 0;
     Seq last_text_ = 0;
+    Seq last_detail_ = 0;
     LongTexts long_texts_;
     std::size_t last_long_text_ = 0;  // its index
     Predictions predictions_;
@@ -60,6 +62,7 @@ class ChunkEncoder {
     NumberWriter::Column b_{at(ChunkColumn::b)};
     NumberWriter::Column fact_before_{at(ChunkColumn::fact_before)};
     NumberWriter::Column fact_after_{at(ChunkColumn::fact_after)};
+    NumberWriter::Column detail_value_{at(ChunkColumn::detail_value)};
 };
 
 }  // namespace whitewater::sim

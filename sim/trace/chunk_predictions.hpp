@@ -53,6 +53,8 @@ class Predictions {
         if (rows.empty()) rows.resize(256);
         return rows[label];
     }
+    // Returns the value of the last detail with this key.
+    std::uint64_t& detail(DetailKey key) { return details_[static_cast<std::size_t>(key)]; }
     Seq cause() const { return cause_; }
     // Returns the node of the last event, which its facts are probably about.
     std::uint8_t node() const { return node_; }
@@ -67,6 +69,7 @@ class Predictions {
 
     void clear() {
         labels_.fill(0);
+        details_.fill(0);
         for (std::vector<Row>& rows : rows_) std::fill(rows.begin(), rows.end(), Row{});
         cause_ = 0;
         node_ = 0;
@@ -75,6 +78,7 @@ class Predictions {
   private:
     std::array<std::uint8_t, 256> labels_{};
     std::array<std::vector<Row>, 256> rows_;
+    std::array<std::uint64_t, 256> details_{};
     Seq cause_ = 0;
     std::uint8_t node_ = 0;
 };

@@ -1,6 +1,8 @@
 // Converts the header of a trace file to JSON and back.
 #include "sim/trace/header.hpp"
 
+#include <algorithm>
+
 #include "sim/trace/json_text.hpp"
 
 namespace whitewater::sim {
@@ -10,6 +12,8 @@ namespace {
 using Json = nlohmann::json;
 
 constexpr char format_name[] = "whitewater-trace";
+// In the order of DetailType
+const std::vector<std::string> type_names = {"number", "flag", "word", "node", "nodes", "groups"};
 
 // -- Writing --------------------------------------------------------------------------------------
 
@@ -53,7 +57,15 @@ void append_schema(std::string& out, const Schema& schema) {
     }
     out += "],\"fields\":";
     append_list(out, schema.fields);
-    out += '}';
+    out += ",\"details\":[";
+    for (const Schema::DetailRow& row : schema.details) {
+        out += fmt::format("{}[{},", out.back() == '[' ? "" : ",", static_cast<unsigned>(row.key));
+        append_string(out, row.name);
+        out += fmt::format(",\"{}\"", type_names[static_cast<std::size_t>(row.type)]);
+        if (!row.words.empty()) append_string(out += ',', row.words);
+        out += ']';
+    }
+    out += "]}";
 }
 
 // -- Reading --------------------------------------------------------------------------------------
@@ -105,6 +117,18 @@ class FieldReader {
     const Json empty_list_ = Json::array();
 };
 
+// Reads [key, name, type] or [key, name, type, words].
+std::optional<Schema::DetailRow> detail_row_in(const Json& row) {
+    if (!row.is_array() || row.size() < 3 || row.size() > 4) return std::nullopt;
+    const std::uint64_t key = number_in(row[0]).value_or(256);
+    const auto name = string_in(row[1]);
+    const auto type = std::find(type_names.begin(), type_names.end(), string_in(row[2]));
+    const auto words = row.size() == 4 ? string_in(row[3]) : "";
+    if (key > 255 || !name || type == type_names.end() || !words) return std::nullopt;
+    return Schema::DetailRow{static_cast<DetailKey>(key), *name,
+                             static_cast<DetailType>(type - type_names.begin()), *words};
+}
+
 Schema schema_in(const Json& header, FieldReader& fields) {
     Schema schema;
     const auto found = header.find("schema");
@@ -123,6 +147,12 @@ Schema schema_in(const Json& header, FieldReader& fields) {
     for (const Json& list : fields.list(*found, "labels"))
         schema.labels.push_back({fields.string(list, "name"), fields.strings(list, "words")});
     schema.fields = fields.strings(*found, "fields");
+    if (!found->contains("details")) return schema;
+    for (const Json& row : fields.list(*found, "details")) {
+        const std::optional<Schema::DetailRow> detail = detail_row_in(row);
+        if (!detail) fields.report("details");
+        schema.details.push_back(detail.value_or(Schema::DetailRow{}));
+    }
     return schema;
 }
 
@@ -185,13 +215,14 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     FieldReader fields;
     const std::uint64_t version = fields.number(header, "version");
     TraceHeader result;
+    result.format = version;
     result.trace.version = fields.string(header, "whitewater");
     if (version == 0) fields.report("version");
     const bool is_known = version >= oldest_trace_format_version && version <= trace_format_version;
     if (fields.bad_key().empty() && !is_known) {
         return error(fmt::format(
             "this trace is in version {} of the format, written by Whitewater "
-            "{}; this Whitewater reads versions {} and {}: {}",
+            "{}; this Whitewater reads versions {} to {}: {}",
             version, result.trace.version, oldest_trace_format_version, trace_format_version,
             version > trace_format_version ? "use a newer one" : "run its scenario again"));
     }
@@ -206,6 +237,7 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     result.texts = fields.number(header, "texts");
     result.trace.scenario = fields.string(header, "scenario");
     result.trace.schema = schema_in(header, fields);
+    if (version < 4 && !result.trace.schema.details.empty()) fields.report("details");
     if (!fields.bad_key().empty())
         return error(fmt::format("the header's \"{}\" is missing or not what it should be",
                                  fields.bad_key()));

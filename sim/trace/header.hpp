@@ -11,7 +11,7 @@
 namespace whitewater::sim {
 
 // The format version that we write, and the oldest one that we read (see tools/docs/traces.md).
-inline constexpr std::uint64_t trace_format_version = 3;
+inline constexpr std::uint64_t trace_format_version = 4;
 inline constexpr std::uint64_t oldest_trace_format_version = 2;
 
 struct TraceHeader {
@@ -19,6 +19,7 @@ struct TraceHeader {
     std::uint64_t events = 0;
     std::uint64_t facts = 0;
     std::uint64_t texts = 0;
+    std::uint64_t format = trace_format_version;  // of the file that was read
 };
 
 // Return the header as one line without its newline. The second form is for a trace whose events

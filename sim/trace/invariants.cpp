@@ -3,6 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "sim/trace/names.hpp"
+
 namespace whitewater::sim {
 
 namespace {
@@ -71,6 +75,49 @@ Broken in_texts(const Trace& trace) {
     return {};
 }
 
+// `next` is the following detail of the same event, or null.
+bool is_valid(const Detail& detail, const Detail* next, DetailType type) {
+    const bool repeats = next != nullptr && next->key == detail.key;
+    const bool is_in_range = detail.value < max_addresses &&
+                             is_address(NodeId{static_cast<std::uint32_t>(detail.value)});
+    if (next != nullptr && next->key < detail.key) return false;
+    if (type == DetailType::groups) return is_in_range && (repeats || detail.value == 0);
+    if (type == DetailType::nodes) return is_in_range && detail.value != 0;
+    if (type == DetailType::node) return is_in_range && !repeats;
+    return !repeats && (type != DetailType::flag || detail.value <= 1);
+}
+
+Broken in_details(const Trace& trace, const Names& names) {
+    Seq previous = 1;
+    for (const Detail& detail : trace.details) {
+        if (detail.seq < previous || detail.seq > trace.records.size())
+            return fmt::format("a detail of event {} is out of order", detail.seq);
+        const bool is_last = &detail == &trace.details.back() || (&detail + 1)->seq != detail.seq;
+        const Names::DetailNames& row = names.of(detail.key);
+        if (row.key.empty() || !is_valid(detail, is_last ? nullptr : &detail + 1, row.type))
+            return fmt::format("detail {} of event {} is not what the schema says",
+                               static_cast<int>(detail.key), detail.seq);
+        previous = detail.seq;
+    }
+    return {};
+}
+
+Broken in_detail_rows(const Schema& schema, const Names& names) {
+    int previous = -1;
+    for (const Schema::DetailRow& row : schema.details) {
+        const int key = static_cast<int>(row.key);
+        const auto uses_its_name = [&row](const Schema::KindRow& kind) {
+            return kind.label == row.name || kind.a == row.name || kind.b == row.name;
+        };
+        if (key <= previous || names.details().word(static_cast<std::uint8_t>(key)).empty() ||
+            std::any_of(schema.kinds.begin(), schema.kinds.end(), uses_its_name))
+            return fmt::format("the schema's detail '{}' is out of order or has no usable name",
+                               row.name);
+        previous = key;
+    }
+    return {};
+}
+
 Broken in_schema(const Schema& schema) {
     for (std::size_t i = 1; i < schema.kinds.size(); ++i) {
         if (schema.kinds[i].kind <= schema.kinds[i - 1].kind)
@@ -83,7 +130,10 @@ Broken in_schema(const Schema& schema) {
 
 std::optional<std::string> violated_invariant(const Trace& trace) {
     if (Broken broken = in_schema(trace.schema)) return broken;
+    const Names names(trace.schema);
+    if (Broken broken = in_detail_rows(trace.schema, names)) return broken;
     if (Broken broken = in_records(trace)) return broken;
+    if (Broken broken = in_details(trace, names)) return broken;
     if (Broken broken = in_facts(trace)) return broken;
     return in_texts(trace);
 }

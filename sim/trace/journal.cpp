@@ -3,17 +3,20 @@
 
 #include <fmt/format.h>
 
+#include "sim/trace/upgrade/upgrade.hpp"
+
 namespace whitewater::sim {
 
 namespace {
 
 constexpr std::string_view magic = "\x89WWJ\r\n\x1A";
-constexpr std::uint8_t journal_version = 1;  // the byte after the magic
+constexpr std::uint8_t journal_version = 2;  // the byte after the magic; 1 had no details
 // Times beyond this one, in the year 2255, are damage.
 constexpr std::uint64_t end_of_time = std::uint64_t{1} << 53;
+constexpr std::uint64_t most_details = 256;  // of one event
 
 // No tag is 0, because a power failure can leave zeros at the end of a file.
-enum class Tag : std::uint8_t { record = 1, fact, early_end };
+enum class Tag : std::uint8_t { record = 1, fact, early_end, details };
 
 std::uint64_t bits(Time time) {
     return static_cast<std::uint64_t>(time.us);
@@ -27,7 +30,7 @@ std::string_view read_text(ColumnReader& from) {
     return as_text(from.bytes(from.varint()));
 }
 
-// These two return false if the entry is incomplete or invalid.
+// These three return false if the entry is incomplete or invalid.
 bool read_record(ColumnReader& from, Trace& events) {
     Record record;
     record.seq = events.records.size() + 1;
@@ -48,6 +51,20 @@ bool read_record(ColumnReader& from, Trace& events) {
     events.records.push_back(record);
     if (!text.empty()) events.add_text(record.seq, text);
     return true;
+}
+
+bool read_details(ColumnReader& from, Trace& events) {
+    const Seq seq = events.records.size();
+    if (seq == 0 || !events.details_of(seq).is_empty()) return false;
+    DetailList details;
+    const std::uint64_t count = from.varint();
+    if (count > most_details) return false;
+    for (std::uint64_t i = 0; i < count; ++i) {
+        const DetailKey key{from.byte()};
+        details.add(key, from.varint());
+    }
+    if (from.is_good()) events.add_details(seq, details.view());
+    return from.is_good();
 }
 
 bool read_fact(ColumnReader& from, Journal& journal) {
@@ -83,6 +100,15 @@ void JournalWriter::on_record(const Record& record, std::string_view text) {
     last_ = record.time;
 }
 
+void JournalWriter::on_details(Details details) {
+    out_.byte(static_cast<std::uint8_t>(Tag::details));
+    out_.varint(static_cast<std::uint64_t>(details.end() - details.begin()));
+    for (const Detail& detail : details) {
+        out_.byte(static_cast<std::uint8_t>(detail.key));
+        out_.varint(detail.value);
+    }
+}
+
 // A journal has only facts about its own server. Their old values follow from the earlier facts.
 void JournalWriter::on_fact(const Fact& fact) {
     out_.byte(static_cast<std::uint8_t>(Tag::fact));
@@ -103,12 +129,13 @@ Result<Journal> read_journal(ByteView bytes, const std::string& file) {
     ColumnReader from(bytes);
     const bool has_magic = as_text(from.bytes(magic.size())) == magic;
     const std::uint8_t version = from.byte();
-    if (has_magic && from.is_good() && version != journal_version)
-        return Diagnostic{{file},
-                          fmt::format("this journal is in version {} of the format, but this "
-                                      "Whitewater reads only version {}; use the one that wrote it",
-                                      version, journal_version),
-                          ""};
+    if (has_magic && from.is_good() && (version == 0 || version > journal_version))
+        return Diagnostic{
+            {file},
+            fmt::format("this journal is in version {} of the format, but this "
+                        "Whitewater reads versions 1 to {}; use the one that wrote it",
+                        version, journal_version),
+            ""};
     Journal journal;
     JournalHeader& header = journal.header;
     header = {from.varint(), read_address(from), read_address(from).value, from.varint(),
@@ -120,7 +147,9 @@ Result<Journal> read_journal(ByteView bytes, const std::string& file) {
         const auto tag = static_cast<Tag>(from.byte());
         if (tag == Tag::record && read_record(from, journal.events)) continue;
         if (tag == Tag::fact && read_fact(from, journal)) continue;
+        if (tag == Tag::details && version > 1 && read_details(from, journal.events)) continue;
         journal.ends_early = tag == Tag::early_end;
+        if (version == 1) upgrade(journal.events);
         return journal;
     }
 }

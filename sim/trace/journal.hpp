@@ -52,6 +52,7 @@ class JournalWriter final : public Sink {
     explicit JournalWriter(const JournalHeader& header);
 
     void on_record(const Record& record, std::string_view text) override;
+    void on_details(Details details) override;
     void on_fact(const Fact& fact) override;
     // Marks that the server is still running, and that its journal is not.
     void end_early();
@@ -68,7 +69,7 @@ class JournalWriter final : public Sink {
 
 struct Journal {
     JournalHeader header;
-    Trace events;  // has only records, facts, and texts
+    Trace events;  // has only records, details, facts, and texts
     bool ends_early = false;
 };
 

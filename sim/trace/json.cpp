@@ -50,6 +50,7 @@ class LineWriter {
         }
         column(names.a, record.a);
         column(names.b, record.b);
+        details(trace_.details_of(record.seq));
         text_of(record.seq, text);
         facts_of(record.seq, fact);
         out_ += '}';
@@ -90,6 +91,35 @@ class LineWriter {
         append_string(out_, column.key);
         out_ += ':';
         word_or_number(column.words, value);
+    }
+    void details(Details all) {
+        for (auto at = all.begin(); at != all.end();) {
+            const Names::DetailNames& names = names_.of(at->key);
+            const std::span<const Detail> values = all.with(at->key);
+            append_string(out_ += ',', names.key);
+            out_ += ':';
+            if (names.type == DetailType::flag)
+                out_ += at->value != 0 ? "true" : "false";
+            else if (names.type == DetailType::node)
+                append_name({static_cast<std::uint32_t>(at->value)});
+            else if (names.type == DetailType::nodes || names.type == DetailType::groups)
+                addresses(values, names.type);
+            else
+                word_or_number(names.words, at->value);
+            at += static_cast<std::ptrdiff_t>(values.size());
+        }
+    }
+    void addresses(std::span<const Detail> values, DetailType type) {
+        out_ += type == DetailType::groups ? "[[" : "[";
+        for (const Detail& each : values) {
+            if (each.value == 0) {
+                out_ += &each == &values.back() ? "]" : "],[";
+                continue;
+            }
+            if (out_.back() != '[') out_ += ',';
+            append_name({static_cast<std::uint32_t>(each.value)});
+        }
+        out_ += ']';
     }
     void text_of(Seq seq, std::size_t& text) {
         if (text == trace_.texts.size() || trace_.texts[text].seq != seq) return;

@@ -6,6 +6,7 @@
 #include "sim/trace/json.hpp"
 #include "sim/trace/json_text.hpp"
 #include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
 
@@ -67,12 +68,16 @@ class LineReader {
             return fmt::format("{} is not a kind of the schema", shown(*kind_found));
         Record record;
         record.kind = static_cast<Kind>(*kind);
+        details_.clear();
         for (const auto& [key, value] : line.items()) {
-            if (!set_field(record, key, value))
+            const std::optional<std::uint64_t> detail = names_.details().number(key);
+            if (detail ? !add_detail(static_cast<DetailKey>(*detail), value)
+                       : !set_field(record, key, value))
                 return fmt::format("\"{}\" cannot be {} in an event of kind {}", key, shown(value),
                                    shown(*kind_found));
         }
         trace_.records.push_back(record);
+        trace_.add_details(seq, details_.view());
         if (const auto text = line.find("text"); text != line.end()) {
             const auto string = string_in(*text);
             if (!string) return "\"text\" is not a string";
@@ -80,6 +85,42 @@ class LineReader {
         }
         const auto set = line.find("set");
         return set == line.end() ? Problem() : facts(*set, seq);
+    }
+
+    // Returns false if the detail can't have this value.
+    bool add_detail(DetailKey key, const Json& value) {
+        const Names::DetailNames& names = names_.of(key);
+        std::optional<std::uint64_t> number;
+        switch (names.type) {
+            case DetailType::nodes:
+                return add_addresses(key, value);
+            case DetailType::groups:
+                for (const Json& group : value) {
+                    if (!add_addresses(key, group)) return false;
+                    details_.add(key, nobody.value);
+                }
+                return value.is_array();
+            case DetailType::flag:
+                if (value.is_boolean()) number = value.get<bool>() ? 1 : 0;
+                break;
+            case DetailType::node:
+                if (const auto address = address_in(value)) number = address->value;
+                break;
+            case DetailType::number:
+            case DetailType::word:
+                number = value_in(value, names.words);
+        }
+        if (number) details_.add(key, *number);
+        return number.has_value();
+    }
+
+    bool add_addresses(DetailKey key, const Json& list) {
+        for (const Json& name : list) {
+            const NodeId address = address_in(name).value_or(nobody);
+            if (address == nobody) return false;
+            details_.add(key, address.value);
+        }
+        return list.is_array();
     }
 
     // Returns false if there is no such field or it can't have this value.
@@ -151,6 +192,7 @@ class LineReader {
 
     Trace& trace_;
     Names names_;
+    DetailList details_;  // of the current line
 };
 
 // Splits a text into lines.
@@ -218,6 +260,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
     }
     if (const auto broken = violated_invariant(trace))
         return Diagnostic{Place{file, 0, 0, 1}, *broken, {}};
+    if (claims.format < trace_format_version) upgrade(trace);
     return trace;
 }
 

@@ -48,7 +48,10 @@ std::optional<std::uint64_t> WordList::number(std::string_view word) const {
 }
 
 Names::Names(const Schema& schema)
-    : fields_(schema.fields), rows_(all_bytes), field_values_(all_bytes, nullptr) {
+    : fields_(schema.fields),
+      rows_(all_bytes),
+      field_values_(all_bytes, nullptr),
+      details_(all_bytes) {
     for (const Schema::LabelList& list : schema.labels)
         lists_.emplace(list.name, WordList(list.words));
 
@@ -66,6 +69,14 @@ Names::Names(const Schema& schema)
 
     const std::size_t fields = std::min(schema.fields.size(), all_bytes);
     for (std::size_t i = 0; i < fields; ++i) field_values_[i] = list_named(schema.fields[i]);
+
+    std::vector<std::string> detail_names(all_bytes);
+    for (const Schema::DetailRow& row : schema.details) {
+        const auto number = static_cast<std::size_t>(row.key);
+        detail_names[number] = column(row.name, "").key;
+        details_[number] = {detail_names[number], row.type, list_named(row.words)};
+    }
+    detail_keys_ = WordList(detail_names);
 }
 
 const WordList* Names::list_named(const std::string& name) const {

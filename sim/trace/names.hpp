@@ -45,12 +45,20 @@ class Names {
         Column b;
     };
 
+    struct DetailNames {
+        std::string key;  // empty: the schema doesn't have this detail
+        DetailType type{};
+        const WordList* words = nullptr;
+    };
+
     // Copies what it needs from the schema.
     explicit Names(const Schema& schema);
     Names(const Names&) = delete;
     Names& operator=(const Names&) = delete;
 
     const KindNames& of(Kind kind) const { return rows_[static_cast<std::size_t>(kind)]; }
+    const DetailNames& of(DetailKey key) const { return details_[static_cast<std::size_t>(key)]; }
+    const WordList& details() const { return detail_keys_; }
     const WordList& kinds() const { return kinds_; }
     const WordList& fields() const { return fields_; }
     // Returns the words for a field's values, or null if they are numbers.
@@ -65,6 +73,8 @@ class Names {
     WordList fields_;
     std::vector<KindNames> rows_;  // indexed by kind
     std::vector<const WordList*> field_values_;
+    std::vector<DetailNames> details_;  // indexed by key
+    WordList detail_keys_;
 };
 
 // Returns the address with a name such as "n3", "c1", or "-", or nullopt if there is none.

@@ -130,7 +130,8 @@ class Merger {
             event.b = 0;
         }
         event.time = now_ = std::max(now_, since_origin(own.time));
-        const sim::Seq added = translator_.add(server, event, source.events().text_of(own.seq));
+        const sim::Seq added = translator_.add(server, event, source.events().text_of(own.seq),
+                                               source.events().details_of(own.seq));
         source.merged.push_back(added);
         add_facts(source, own.seq);
         const bool may_still_arrive = own.time > until_ - milliseconds(50);

@@ -51,7 +51,8 @@ NodeId JournalTranslator::renamed(NodeId address) {
     return clients_.try_emplace(address, client(ordinal)).first->second;
 }
 
-sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_view text) {
+sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_view text,
+                                sim::Details details) {
     timeline_.now = event.time;
     timeline_.cause = event.cause;
     event.node = renamed(event.node);
@@ -62,7 +63,7 @@ sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_vi
     if (event.kind == sim::Kind::boot) return add_boot(server);
     if (event.kind == sim::Kind::crash) return add_crash(server);
     if (event.kind == sim::Kind::send) event.msg = timeline_.recorder.last() + 1;
-    return timeline_.record(std::move(event), text);
+    return timeline_.record(std::move(event), details, text);
 }
 
 void JournalTranslator::set(NodeId server, std::uint8_t field, std::uint64_t value) {

@@ -27,7 +27,7 @@ class JournalTranslator {
 
     // Adds an event of `server`, whose time, cause, and `msg` are already those of the trace.
     // Returns its number; 0 if it was left out.
-    sim::Seq add(NodeId server, sim::Record event, std::string_view text);
+    sim::Seq add(NodeId server, sim::Record event, std::string_view text, sim::Details details);
     // Adds a fact to the last event.
     void set(NodeId server, std::uint8_t field, std::uint64_t value);
     // Records that the message of the event `sent` never arrived.

@@ -1,0 +1,32 @@
+// Finds and adds details by their keys.
+#include "sim/details.hpp"
+
+#include <algorithm>
+
+namespace whitewater::sim {
+
+std::span<const Detail> Details::with(DetailKey key) const {
+    const auto has_key = [key](const Detail& detail) { return detail.key == key; };
+    const auto first = std::find_if(all_.begin(), all_.end(), has_key);
+    return {first, std::find_if_not(first, all_.end(), has_key)};
+}
+
+// A trace may give a key another type than its reader expects, so this skips all other values.
+std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
+    std::vector<NodeSet> groups(1);
+    for (const Detail& address : addresses) {
+        if (address.value == nobody.value)
+            groups.emplace_back();
+        else if (address.value < max_addresses)
+            groups.back().insert({static_cast<std::uint32_t>(address.value)});
+    }
+    return groups;
+}
+
+void DetailList::insert(DetailKey key, std::uint64_t value) {
+    auto at = all_.end();
+    while (at != all_.begin() && (at - 1)->key > key) --at;
+    all_.insert(at, {.value = value, .key = key});
+}
+
+}  // namespace whitewater::sim

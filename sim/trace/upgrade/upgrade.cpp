@@ -1,0 +1,60 @@
+// Walks through the texts of an old trace, and converts those of configurations.
+#include "sim/trace/upgrade/upgrade.hpp"
+
+#include <algorithm>
+
+#include "sim/trace/names.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+// The numbers of kv/trace_schema.hpp
+constexpr Kind configured_kind{91};
+constexpr Kind members_kind{96};
+constexpr DetailKey voters_key{32};
+constexpr DetailKey old_voters_key{33};
+constexpr DetailKey learners_key{34};
+
+// Reads "n1 n2 n3", or at most "n1 n2 -> n2 n3, learners n4".
+void read_configuration(std::string_view text, DetailList& details) {
+    const std::string_view voters = text.substr(0, text.find(','));
+    const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");
+    details.add(voters_key, addresses_in(voters.substr(arrow)))
+        .add(old_voters_key, addresses_in(voters.substr(0, arrow)))
+        .add(learners_key, addresses_in(text.substr(voters.size())));
+}
+
+void upgrade_schema(Schema& schema) {
+    schema.details = simulator_schema().details;
+    schema.details.push_back({voters_key, "voters", DetailType::nodes});
+    schema.details.push_back({old_voters_key, "old_voters", DetailType::nodes});
+    schema.details.push_back({learners_key, "learners", DetailType::nodes});
+}
+
+}  // namespace
+
+NodeSet addresses_in(std::string_view text) {
+    NodeSet found;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find(' '), text.size());
+        const NodeId id = address_named(text.substr(0, end)).value_or(nobody);
+        if (id != nobody) found.insert(id);
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return found;
+}
+
+void upgrade(Trace& trace) {
+    upgrade_schema(trace.schema);
+    DetailList details;
+    for (const Trace::TextOf& each : trace.texts) {
+        Record& event = trace.records[each.seq - 1];
+        details.clear();
+        if (event.kind == configured_kind || event.kind == members_kind)
+            read_configuration(each.text, details);
+        trace.add_details(event.seq, details.view());
+    }
+}
+
+}  // namespace whitewater::sim
