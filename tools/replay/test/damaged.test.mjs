@@ -41,7 +41,7 @@ test('a trace with a changed byte is rejected', async () => {
 });
 
 const newer = () => {
-  const text = Buffer.from(bytes).toString('latin1').replace('"version":3,', '"version":9,');
+  const text = Buffer.from(bytes).toString('latin1').replace('"version":4,', '"version":9,');
   const made = Buffer.from(text, 'latin1');
   made.writeUInt32LE(crcOf(made.subarray(16, 16 + made.readUInt32LE(8))), 12);
   return new Uint8Array(made);

@@ -1,6 +1,7 @@
 // Decodes one chunk of a trace. See tools/docs/traces.md for the format.
 import { Column } from './column.js';
 import { Damage } from './damage.js';
+import { DetailReader } from './detail_list.js';
 import { LongTexts, longTextSize } from './long_texts.js';
 import { Numbers } from './numbers.js';
 import type { Events, Facts, Trace } from './trace.js';
@@ -9,7 +10,7 @@ const names = [
   'wide', 'state_entity', 'state_field', 'state_value', 'kind', 'node', 'mask', 'time', 'label',
   'peer', 'cause', 'msg', 'op', 'term', 'a', 'b', 'fact_seq', 'fact_field', 'fact_entity',
   'fact_before', 'fact_after', 'text_seq', 'text_size', 'text_bytes',
-  'long_text', 'long_bytes',
+  'long_text', 'long_bytes', 'detail_seq', 'detail_key', 'detail_value',
 ] as const;
 type Name = (typeof names)[number];
 
@@ -56,13 +57,14 @@ export function decodeChunk(bytes: Uint8Array, range: Range, state: Float64Array
   for (const name of names) columns[name].finish();
 }
 
-// Version 2 of the format had no columns for long texts.
+// Version 2 of the format had no columns for long texts, and version 3 had none for details.
 function split(bytes: Uint8Array, version: number): Record<Name, Column> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const columns = {} as Record<Name, Column>;
   let at = 0;
   for (const name of names) {
-    const isMissing = version === 2 && name.startsWith('long_');
+    const isMissing = (version < 3 && name.startsWith('long_')) ||
+      (version < 4 && name.startsWith('detail_'));
     const size = isMissing ? 0 : at + 4 <= bytes.length ? view.getUint32(at, true) : Infinity;
     at += isMissing ? 0 : 4;
     if (size > bytes.length - at) throw new Damage('the sizes of its columns are wrong');
@@ -90,18 +92,21 @@ function areSame(left: Float64Array, right: Float64Array): boolean {
   return true;
 }
 
-// A fact follows the event that it belongs to.
+// An event is followed by its details, and then by its facts.
 function readEvents(
-  columns: Columns, numbers: Numbers, range: Range, { events }: Trace, facts: FactReader): void {
+  columns: Columns, numbers: Numbers, range: Range, trace: Trace, facts: FactReader): void {
+  const { events } = trace;
   if (columns.kind.bytes.length !== range.events) columns.kind.reject();
   events.kind.set(columns.kind.slice(range.events), range.first);
   events.node.set(columns.node.slice(range.events), range.first);
   likely.clear();
   facts.readOf(range.first - 1, 0);
   const reader = new EventReader(columns, numbers, events);
+  const details = new DetailReader(columns, numbers, trace.details, range.first);
   const end = range.first + range.events;
   for (let seq = range.first; seq < end; ++seq) {
     reader.read(seq);
+    if (details.seq === seq) details.readOf(seq);
     if (facts.seq <= seq) facts.readOf(seq, events.node[seq]);
   }
   facts.finish();

@@ -2,10 +2,10 @@
 // directory.
 import { crc32 } from './crc32.js';
 import { Damage } from './damage.js';
-import type { Header } from './trace.js';
+import { detailTypes, type Header } from './trace.js';
 
 const oldestVersion = 2;
-const newestVersion = 3;
+export const newestVersion = 4;
 
 const magic = [0x89, 0x57, 0x57, 0x54, 0x0d, 0x0a, 0x1a, 0x0a];
 const endMark = 'WWT end\n';
@@ -67,7 +67,7 @@ export function readHeader(bytes: Uint8Array): { header: Header; end: number } {
   if (version < oldestVersion || version > newestVersion)
     throw new Damage(
       `this trace uses version ${version} of the format (Whitewater ${header?.whitewater}), but ` +
-      `this page reads versions ${oldestVersion} and ${newestVersion}; create the page with ` +
+      `this page reads versions ${oldestVersion} to ${newestVersion}; create the page with ` +
       `${version > newestVersion ? 'a newer' : 'the matching'} Whitewater`);
   if (!isHeader(header)) throw damaged('a part is missing or has the wrong type');
   return { header, end };
@@ -92,13 +92,16 @@ const isOptionalText = (value: unknown) => value === undefined || isText(value);
 // numbers must fit into a byte.
 function isHeader(header: Partial<Header> | undefined): header is Header {
   if (typeof header !== 'object' || header === null) return false;
-  const { kinds, labels, fields } = header.schema ?? {};
+  const { kinds, labels, fields, details = [] } = header.schema ?? {};
   return [header.scenario, header.scenario_file, header.verdict].every(isText) &&
     Array.isArray(kinds) && kinds.every((row) =>
       Number.isInteger(row?.kind) && row.kind >= 0 && row.kind < 256 && isText(row.name) &&
       [row.label, row.a, row.b].every(isOptionalText)) &&
     Array.isArray(labels) && labels.every((list) =>
       isText(list?.name) && Array.isArray(list.words) && list.words.every(isText)) &&
+    Array.isArray(details) && details.every((row) =>
+      Array.isArray(row) && Number.isInteger(row[0]) && row[0] >= 0 && row[0] < 256 &&
+      isText(row[1]) && detailTypes.includes(row[2]) && isOptionalText(row[3])) &&
     Array.isArray(fields) && fields.length <= 256 && fields.every(isText);
 }
 

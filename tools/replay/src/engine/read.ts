@@ -2,6 +2,7 @@
 import { crc32 } from './crc32.js';
 import { type Range, decodeChunk } from './chunk.js';
 import { Damage } from './damage.js';
+import { checkDetails, DetailList } from './detail_list.js';
 import { checkMagic, type Entry, readDirectory, readHeader } from './frame.js';
 import { checkIndices } from './indices.js';
 import { WideList } from './numbers.js';
@@ -17,6 +18,7 @@ export async function readTrace(
   const trace: Trace = {
     header,
     events: new Events(sum(directory, 'events')),
+    details: new DetailList(),
     facts: new Facts(sum(directory, 'facts')),
     texts: new Map(),
     wide: new WideList(),
@@ -24,6 +26,8 @@ export async function readTrace(
   await readChunks(bytes, end, directory, trace, progress);
   checkCounts(trace);
   checkIndices(trace);
+  checkDetails(trace.details, header);
+  trace.details.seal();
   trace.wide.seal();
   return trace;
 }

@@ -2,6 +2,7 @@
 import { Causes } from './causes.js';
 import { Configurations } from './configurations.js';
 import { CrashedLogs, type Remains } from './crashed_logs.js';
+import { Details } from './details.js';
 import { Disks } from './disks.js';
 import { Faults } from './faults.js';
 import { Fields, type History } from './fields.js';
@@ -38,6 +39,7 @@ export interface ServerState {
 export class Run {
   readonly names: Names;
   readonly kinds: Kinds;
+  readonly details: Details;
   readonly fields: Fields;
   readonly logs: Logs;
   readonly snapshots: Snapshots;
@@ -63,6 +65,7 @@ export class Run {
     this.names = new Names(trace.header);
     this.last = events.count;
     this.kinds = new Kinds(events, this.names);
+    this.details = new Details(trace, this.names);
     this.fields = new Fields(trace.facts);
     this.snapshots = new Snapshots(events, this.kinds);
     this.logs = new Logs(events, this.names, this.kinds);

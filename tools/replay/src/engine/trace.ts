@@ -1,4 +1,5 @@
 // A whole run in memory: events and facts in columns, and the header.
+import type { DetailList } from './detail_list.js';
 import type { WideList } from './numbers.js';
 
 export type Seq = number;
@@ -10,6 +11,10 @@ export interface KindRow {
   a?: string;
   b?: string;
 }
+
+export const detailTypes = ['number', 'flag', 'word', 'node', 'nodes', 'groups'] as const;
+export type DetailType = (typeof detailTypes)[number];
+export type DetailRow = [key: number, name: string, type: DetailType, words?: string];
 
 export interface Header {
   version: number;
@@ -27,6 +32,7 @@ export interface Header {
     kinds: KindRow[];
     labels: { name: string; words: string[] }[];
     fields: string[];
+    details?: DetailRow[]; // since version 4
   };
 }
 
@@ -80,6 +86,7 @@ export type Texts = ReadonlyMap<Seq, Uint8Array>;
 export interface Trace {
   header: Header;
   events: Events;
+  details: DetailList;
   facts: Facts;
   texts: Map<Seq, Uint8Array>;
   wide: WideList;
