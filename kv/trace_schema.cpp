@@ -56,7 +56,7 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(labeled(row(TraceKind::invoke, "invoke"), "operation"));
     kinds.push_back(labeled(row(TraceKind::result, "result", "index"), "result"));
     kinds.push_back(row(TraceKind::read_served, "read_served", "index"));
-    kinds.push_back(row(TraceKind::step, "step", "line"));
+    kinds.push_back(labeled(row(TraceKind::step, "step", "line"), "step"));
     kinds.push_back(row(TraceKind::converged, "converged"));
     kinds.push_back(row(TraceKind::violation, "violation"));
     kinds.push_back(row(TraceKind::proposed, "proposed", "index"));
@@ -70,7 +70,7 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(row(TraceKind::overloaded, "overloaded"));
     kinds.push_back(row(TraceKind::replaced, "replaced"));
     kinds.push_back(row(TraceKind::members, "members", "index"));
-    kinds.push_back(row(TraceKind::requested, "requested"));
+    kinds.push_back(labeled(row(TraceKind::requested, "requested"), "request"));
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {
@@ -81,6 +81,8 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(TraceDetail::voters, "voters", nodes);
     add(TraceDetail::old_voters, "old_voters", nodes);
     add(TraceDetail::learners, "learners", nodes);
+    add(TraceDetail::lasting_us, "lasting_us", number);
+    add(TraceDetail::for_load, "for_load", flag);
 }
 
 // Sets the words of a label list, and adds the list if it doesn't exist.
@@ -121,6 +123,12 @@ sim::Schema trace_schema() {
     set_words(schema, "result",
               {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none",
                "refused", "timeout"});
+    set_words(schema, "step",
+              {"other", "closing", "round", "wait", "at", "await", "elect", "let", "expect",
+               "watch", "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"});
+    set_words(
+        schema, "request",
+        {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot"});
     schema.fields = {"up",      "role",      "term",    "vote",  "leader",  "last",
                      "durable", "committed", "applied", "state", "deadline"};
     return schema;

@@ -35,7 +35,7 @@ enum class TraceKind : std::uint8_t {
     result,          // client, op, peer = replica that answered, label = ResultWord, term and
                      //   a = index of the entry, text = the value if there is one
     read_served,     // node, op, a = index applied
-    step,            // text = the scenario's step, a = its line
+    step,            // label = StepKind, a = its line, text = the scenario's step
     converged,       // all running servers have the same log and state
     violation,       // text = "election_safety: ..."
     proposed,    // a leader, op, term, a = index of the entry that it appended for the operation
@@ -52,7 +52,7 @@ enum class TraceKind : std::uint8_t {
     // No observations:
     members,    // details = the committed configuration, term and a = its entry. Before the first
                 //   one, all servers are voters
-    requested,  // text = a request of the administrator, as a step: "remove n2 for 300ms"
+    requested,  // by the administrator: label = RequestKind, details = nodes and lasting_us
 };
 
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the
@@ -81,7 +81,49 @@ enum class TraceDetail : std::uint8_t {
     voters = 32,
     old_voters,  // only during a joint change
     learners,
+    // of steps and requests
+    lasting_us,  // what follows `for`; for an `await`, what follows `within`
+    for_load,    // an `await` waits until the load is done
 };
+
+// The label of a `step` event. From `wait` on, these are in the order of scenarios::Action.
+enum class StepKind : std::uint8_t {
+    other,
+    closing,  // the liveness phase begins
+    round,    // the next round of a `repeat` block begins
+    wait,
+    at,
+    await,
+    elect,
+    let,
+    expect,
+    watch,  // `always` and `never`
+    fault,
+    request,
+    operation,
+    load,  // details: its clients as `nodes`
+    stop_load,
+    chaos,
+    repeat,
+};
+
+// The label of a `requested` event. The rest is in the order of scenarios::Administration::Kind.
+enum class RequestKind : std::uint8_t {
+    other,
+    transfer,
+    add,
+    add_learner,
+    promote,
+    remove,
+    members,
+    snapshot,
+};
+
+// Returns the label of a `step` event, or nullopt for any other event.
+constexpr std::optional<StepKind> step_kind(const sim::Record& event) {
+    if (event.kind != static_cast<sim::Kind>(TraceKind::step)) return std::nullopt;
+    return static_cast<StepKind>(event.label);
+}
 
 // The effect of an applied entry on the store. This is the label of an `applied` event.
 enum class Effect : std::uint8_t {

@@ -17,7 +17,20 @@ using Seq = std::uint64_t;
 // The name of a detail. Keys below 32 belong to the simulator. A program defines its own from 32
 // on, in an enum that converts to this one. Traces store these numbers.
 enum class DetailKey : std::uint8_t {
-    nodes,  // of a fault or a request
+    nodes,  // of a fault, a request, or a load
+    // of faults
+    from,
+    to,
+    groups,
+    both_ways,
+    messages,  // their kind; missing: any
+    nth,
+    share_ppm,  // missing: all
+    by_us,      // two's complement, as is the next
+    rate_ppm,
+    style,   // a CrashStyle
+    before,  // a CrashAt::IoAction, as is the next
+    after,
     first_program_key = 32,
 };
 

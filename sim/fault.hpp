@@ -4,12 +4,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "sim/base/fault.hpp"
 #include "sim/base/ids.hpp"
+#include "sim/trace.hpp"
 
 namespace whitewater::sim {
 
@@ -69,5 +71,20 @@ struct LostDisks {
 // Returns the fault as a scenario step that names its nodes, such as "partition n1 n2 | n3".
 // `message_kinds` are the names of the message kinds, by number.
 std::string to_text(const Fault& fault, const std::vector<std::string>& message_kinds);
+
+const FaultRow& row_of(const Fault& fault);
+// Returns the row that the label of a fault_on or fault_off names, or "other" if it is unknown.
+const FaultRow& row_of(const Record& event);
+
+// These return the label and the details of the fault's events.
+std::uint8_t label_of(const Fault& fault);
+DetailList details_of(const Fault& fault);
+
+// Returns the fault of a fault_on or fault_off. Returns nullopt for other events, and for a fault
+// that this version doesn't know.
+std::optional<Fault> fault_of(const Record& event, Details details);
+inline std::optional<Fault> fault_of(const Trace& trace, Seq seq) {
+    return fault_of(trace.records[seq - 1], trace.details_of(seq));
+}
 
 }  // namespace whitewater::sim

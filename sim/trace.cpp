@@ -101,8 +101,8 @@ Schema simulator_schema() {
         {Kind::crash, "crash", "crash_style", "", ""},
         {Kind::pause, "pause", "", "", ""},
         {Kind::resume, "resume", "", "", ""},
-        {Kind::fault_on, "fault_on", "", "ordinal", ""},
-        {Kind::fault_off, "fault_off", "", "ordinal", ""},
+        {Kind::fault_on, "fault_on", "fault", "ordinal", ""},
+        {Kind::fault_off, "fault_off", "fault", "ordinal", ""},
         {Kind::clock_changed, "clock_changed", "", "offset_us", "drift_ppm"},
     };
     Schema::LabelList drops{"drop", {}};
@@ -111,8 +111,26 @@ Schema simulator_schema() {
     Schema::LabelList styles{"crash_style", {}};
     for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::tearing); ++style)
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
-    schema.labels = {{"message", {}}, {"file", {}}, drops, styles};
-    schema.details = {{DetailKey::nodes, "nodes", DetailType::nodes}};
+    Schema::LabelList faults{"fault", {}};
+    for (const FaultRow& row : fault_rows) faults.words.emplace_back(row.label);
+    schema.labels = {{"message", {}}, {"file", {}}, drops,
+                     styles,          faults,       {"io", {"write", "sync", "send"}}};
+    using enum DetailType;
+    schema.details = {
+        {DetailKey::nodes, "nodes", nodes},
+        {DetailKey::from, "from", nodes},
+        {DetailKey::to, "to", nodes},
+        {DetailKey::groups, "groups", groups},
+        {DetailKey::both_ways, "both_ways", flag},
+        {DetailKey::messages, "messages", word, "message"},
+        {DetailKey::nth, "nth", number},
+        {DetailKey::share_ppm, "share_ppm", number},
+        {DetailKey::by_us, "by_us", number},
+        {DetailKey::rate_ppm, "rate_ppm", number},
+        {DetailKey::style, "style", word, "crash_style"},
+        {DetailKey::before, "before", word, "io"},
+        {DetailKey::after, "after", word, "io"},
+    };
     return schema;
 }
 

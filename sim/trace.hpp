@@ -36,8 +36,8 @@ enum class Kind : std::uint8_t {
     crash,          // node, label = CrashStyle
     pause,          // node
     resume,         // node
-    fault_on,       // text = the fault as a scenario step, a = its ordinal
-    fault_off,      // text = the fault as a scenario step, a = its ordinal
+    fault_on,       // label and details = the fault (see fault_of()), a = its ordinal
+    fault_off,      // the same
     clock_changed,  // node, a = offset in us and b = drift in ppm, both two's complement
     first_program_kind = 64,
 };

@@ -29,8 +29,11 @@ struct World::State::Injection {
             changed.insert(host.machine.id());
         });
         if (is_permanent(on.fault)) s.lost_disks.add(changed, on.fault);
-        acted = waits_for_io(on.fault) ? 0 : changed.size();
-        is_active = !changed.is_empty() && can_end(on.fault);
+        using enum FaultRow::Course;
+        const FaultRow::Course course = whitewater::row_of(on.fault).course;
+        const bool waits_for_io = course == awaits_io || course == acts_once;
+        acted = waits_for_io ? 0 : changed.size();
+        is_active = !changed.is_empty() && (waits_for_io || course == lasts);
     }
     void operator()(const OnLinks& on) {
         acted = std::holds_alternative<MessageRule>(on.fault) || changes_nothing(on) ? 0 : 1;
@@ -58,33 +61,18 @@ struct World::State::Injection {
         const bool has_link = on.from.size() + on.to.size() > 2 || on.from != on.to;
         return !has_link || (slow != nullptr && slow->by.max == Duration{});
     }
-    static bool waits_for_io(const MachineFault& fault) {
-        if (const auto* crash = std::get_if<Crash>(&fault)) return crash->at.has_value();
-        return std::holds_alternative<DiskFails>(fault) ||
-               std::holds_alternative<DiskFull>(fault) || std::holds_alternative<DiskSlow>(fault);
-    }
-    static bool can_end(const MachineFault& fault) {
-        return !is_repair(fault) && !std::holds_alternative<Wipe>(fault) &&
-               !std::holds_alternative<DiskRots>(fault);
-    }
-    static bool is_repair(const MachineFault& fault) {
-        return std::holds_alternative<Restart>(fault) || std::holds_alternative<Resume>(fault) ||
-               std::holds_alternative<ClockMends>(fault) ||
-               std::holds_alternative<DiskMends>(fault);
-    }
 };
 
 std::uint64_t World::State::inject(Fault fault, std::optional<Duration> duration) {
     name_crash_style(fault, settings.disk.crash);
     fired.push_back(0);
     const std::uint64_t ordinal = fired.size();
-    // The text of a permanent fault tells readers of the trace which disks are lost.
+    // The event of a permanent fault tells readers of the trace which disks are lost.
     if (auto* hit = std::get_if<OnMachines>(&fault); hit != nullptr && is_permanent(hit->fault)) {
         hit->nodes = affected_by(*hit);
         if (hit->nodes.is_empty()) return ordinal;
     }
-    const Seq on =
-        record({.kind = Kind::fault_on, .a = ordinal}, to_text(fault, settings.message_kinds));
+    const Seq on = record_fault(Kind::fault_on, ordinal, fault);
     const CausedBy injected(cause, on);
     Injection injection{*this, ordinal};
     std::visit(injection, fault);
@@ -110,8 +98,12 @@ void World::State::undo(std::uint64_t ordinal) {
 
 Seq World::State::record_off(std::uint64_t ordinal, const ActiveFault& fault) {
     const CausedBy itself_at_least(cause, cause != 0 ? cause : fault.on);
-    return record({.kind = Kind::fault_off, .a = ordinal},
-                  to_text(fault.fault, settings.message_kinds));
+    return record_fault(Kind::fault_off, ordinal, fault.fault);
+}
+
+Seq World::State::record_fault(Kind kind, std::uint64_t ordinal, const Fault& fault) {
+    return record({.kind = kind, .label = label_of(fault), .a = ordinal}, details_of(fault).view(),
+                  recorder.is_tracing() ? to_text(fault, settings.message_kinds) : "");
 }
 
 void World::State::end_effect(std::uint64_t& holder, NodeId node) {

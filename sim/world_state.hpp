@@ -122,6 +122,7 @@ struct World::State : Timeline {
     // Ends the effect of the fault `holder` on one node. The fault itself ends with its last node.
     void end_effect(std::uint64_t& holder, NodeId node);
     Seq record_off(std::uint64_t ordinal, const ActiveFault& fault);
+    Seq record_fault(Kind kind, std::uint64_t ordinal, const Fault& fault);
     void heal_everything();
     bool keeps_a_machine_down(std::uint64_t ordinal, const ActiveFault& fault) const;
 

@@ -113,8 +113,13 @@ sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId 
     return timeline_.recorder.record(std::move(event));
 }
 
-sim::Seq TraceEmitter::emit_step(std::string_view text, int line) {
-    return timeline_.recorder.record_from_line(record(TraceKind::step, nobody), text, line);
+sim::Seq TraceEmitter::emit_step(std::string_view text, int line, StepKind kind,
+                                 sim::Details details) {
+    sim::Record event = record(TraceKind::step, nobody);
+    event.label = static_cast<std::uint8_t>(kind);
+    const sim::Seq seq = timeline_.recorder.record_from_line(std::move(event), text, line);
+    timeline_.recorder.annotate(details);
+    return seq;
 }
 
 sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
@@ -124,8 +129,14 @@ sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
     return record_with(committed.configuration, event, timeline_.recorder);
 }
 
-sim::Seq TraceEmitter::emit_request(std::string_view text) {
-    return timeline_.recorder.record(record(TraceKind::requested, nobody), {}, text);
+sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,
+                                    std::optional<Duration> lasting) {
+    sim::Record event = record(TraceKind::requested, nobody);
+    event.label = static_cast<std::uint8_t>(kind);
+    sim::DetailList details;
+    details.add(sim::DetailKey::nodes, who);
+    if (lasting) details.add(TraceDetail::lasting_us, lasting->us);
+    return timeline_.recorder.record(std::move(event), details.view(), text);
 }
 
 sim::Seq TraceEmitter::emit_converged() {

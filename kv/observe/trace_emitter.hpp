@@ -29,9 +29,11 @@ class TraceEmitter {
     sim::Seq emit_read(NodeId node, OperationId op, raft::Index applied);
     // Records that `node` appended an operation to its log as `entry`.
     sim::Seq emit_proposed(NodeId node, OperationId op, raft::EntryId entry);
-    sim::Seq emit_step(std::string_view text, int line);
+    sim::Seq emit_step(std::string_view text, int line, StepKind kind = {},
+                       sim::Details details = {});
     sim::Seq emit_members(const raft::ConfigurationEntry& committed);
-    sim::Seq emit_request(std::string_view text);
+    sim::Seq emit_request(std::string_view text, RequestKind kind = {}, NodeSet who = {},
+                          std::optional<Duration> lasting = {});
     sim::Seq emit_converged();
     sim::Seq emit_violation(std::string_view text);
 

@@ -10,6 +10,37 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+kv::StepKind kind_of(const Action& action) {
+    constexpr auto first = static_cast<std::size_t>(kv::StepKind::wait);
+    static_assert(kv::StepKind{first + std::variant_size_v<Action> - 1} == kv::StepKind::repeat);
+    return static_cast<kv::StepKind>(first + action.index());
+}
+
+sim::DetailList details_of(const Action& action) {
+    sim::DetailList details;
+    std::optional<Duration> lasting = std::visit(
+        [](const auto& one) -> std::optional<Duration> {
+            if constexpr (requires { one.lasting; }) return one.lasting;
+            return std::nullopt;
+        },
+        action);
+    if (const auto* await = std::get_if<Await>(&action)) {
+        lasting = await->within;
+        if (std::holds_alternative<LoadDone>(await->condition.test))
+            details.add(kv::TraceDetail::for_load, true);
+    }
+    if (const auto* load = std::get_if<Load>(&action))
+        for (const Range<NodeId>& clients : load->clients)
+            for (std::uint32_t id = clients.min.value; id <= clients.max.value; ++id)
+                details.add(sim::DetailKey::nodes, id);
+    if (lasting) details.add(kv::TraceDetail::lasting_us, lasting->us);
+    return details;
+}
+
+}  // namespace
+
 StepRunner::StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint64_t seed)
     : scenario_(scenario),
       sequence_(scenario.steps),
@@ -45,7 +76,7 @@ void StepRunner::wake_up() {
         sim::Seq cause = waited_for_event ? cluster_.world().recorder().last() : last_step_event_;
         cursor_ = Nothing{};
         while (const auto round = sequence_.start_round()) {
-            announce(round->text, round->line, cause);
+            announce(round->text, round->line, nullptr, cause);
             cluster_.world().set_cause(0);
             cause = last_step_event_;
         }
@@ -59,7 +90,7 @@ void StepRunner::wake_up() {
             break;
         }
         sequence_.take();
-        announce(step.text, step.at.line, cause);
+        announce(step.text, step.at.line, &step.action, cause);
         execute(step);
         cluster_.world().set_cause(0);
         check_watches();
@@ -80,9 +111,12 @@ Time StepRunner::earliest_change() const {
     return std::min(done, awaiting->deadline);
 }
 
-void StepRunner::announce(const std::string& text, int line, sim::Seq cause) {
+void StepRunner::announce(const std::string& text, int line, const Action* action, sim::Seq cause) {
     cluster_.world().set_cause(cause);
-    last_step_event_ = cluster_.emitter().emit_step(text, line);
+    last_step_event_ = action == nullptr
+                           ? cluster_.emitter().emit_step(text, line, kv::StepKind::round)
+                           : cluster_.emitter().emit_step(text, line, kind_of(*action),
+                                                          details_of(*action).view());
     cluster_.world().set_cause(last_step_event_);
 }
 

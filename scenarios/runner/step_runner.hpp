@@ -107,8 +107,8 @@ class StepRunner {
     std::uint64_t seed() const { return sequence_.seed_in_round(seed_); }
     Key key_of(const Step& step) const;
     Time time_of(const At& at) const;
-    // Adds a step to the trace. Later events have it as their cause.
-    void announce(const std::string& text, int line, sim::Seq cause);
+    // Adds a step to the trace, or a round if `action` is null. It causes the next events.
+    void announce(const std::string& text, int line, const Action* action, sim::Seq cause);
     void wake_up();
     Time earliest_change() const;
     bool can_continue();

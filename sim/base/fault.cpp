@@ -1,7 +1,11 @@
-// The words of each fault.
+// Finds the row of a fault, and prints it.
 #include "sim/base/fault.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/check.hpp"
 
 namespace whitewater {
 
@@ -35,107 +39,67 @@ const char* name_of(CrashAt::IoAction action) {
     return "?";
 }
 
-const char* name_of(DiskRots::Area area) {
-    switch (area) {
-        case DiskRots::Area::log:
-            return "log";
-        case DiskRots::Area::meta:
-            return "meta";
-        case DiskRots::Area::snapshot:
-            return "snapshot";
-    }
-    return "?";
+// Returns the fault as its row has it.
+template <class Fault>
+Fault without_amounts(Fault fault) {
+    if constexpr (requires { fault.by; }) fault.by = {};
+    if constexpr (requires { fault.rate; }) fault.rate = {};
+    return fault;
+}
+Crash without_amounts(const Crash& crash) {
+    return crash.at ? Crash{.at = CrashAt{}} : Crash{};
+}
+MessageRule without_amounts(const MessageRule& rule) {
+    return {rule.effect};
 }
 
-const char* name_of(MessageRule::Effect effect) {
-    switch (effect) {
-        case MessageRule::Effect::drop:
-            return "drop";
-        case MessageRule::Effect::delay:
-            return "delay";
-        case MessageRule::Effect::duplicate:
-            return "duplicate";
-        case MessageRule::Effect::hold:
-            return "hold";
-        case MessageRule::Effect::damage:
-            return "damage";
-    }
-    return "?";
+template <class Variant>
+const FaultRow& find_row(const Variant& fault) {
+    const FaultRow::What what =
+        std::visit([](const auto& one) { return Variant(without_amounts(one)); }, fault);
+    const auto row = std::find_if(fault_rows.begin(), fault_rows.end(),
+                                  [&what](const FaultRow& each) { return each.what == what; });
+    CHECK(row != fault_rows.end(), "a fault has no row");
+    return *row;
 }
 
-// The words before and after the machines.
-struct Words {
-    std::string_view verb;
-    std::string rest{};
-};
-
-Words words_of(const Crash& crash) {
-    std::string rest;
-    if (crash.style) rest += name_of(*crash.style);
-    if (crash.at) {
-        const bool is_before = crash.at->moment == CrashAt::Moment::before;
-        if (crash.style) rest += ' ';
-        rest += fmt::format("{} {} #{}", is_before ? "before" : "after", name_of(crash.at->action),
-                            crash.at->nth);
-    }
-    return {"crash", rest};
+// Returns what follows the words of the fault's row.
+template <class Fault>
+std::string amount_of(const Fault& fault) {
+    if constexpr (requires { fault.by; }) return to_text(fault.by);
+    if constexpr (requires { fault.rate; }) return to_text(fault.rate);
+    return {};
 }
-Words words_of(const Restart&) {
-    return {"restart"};
+std::string amount_of(const ClockStep& step) {
+    return (step.by.min < Duration{} ? "" : "+") + to_text(step.by);
 }
-Words words_of(const Pause&) {
-    return {"pause"};
-}
-Words words_of(const Resume&) {
-    return {"resume"};
-}
-Words words_of(const Wipe&) {
-    return {"wipe"};
-}
-
-Words words_of(const DiskFails& failure) {
-    const bool is_sync = failure.operation == DiskFails::Operation::sync;
-    const bool is_once = failure.extent == DiskFails::Extent::once;
-    return {"disk", fmt::format("fails {}{}", is_sync ? "sync" : "write", is_once ? " once" : "")};
-}
-Words words_of(const DiskFull&) {
-    return {"disk", "full"};
-}
-Words words_of(const DiskSlow& slow) {
-    return {"disk", "slow by " + to_text(slow.by)};
-}
-Words words_of(const DiskRots& rot) {
-    return {"disk", fmt::format("rots {}", name_of(rot.area))};
-}
-Words words_of(const DiskMends&) {
-    return {"disk", "mends"};
-}
-
-Words words_of(const ClockStep& step) {
-    return {"clock", (step.by.min < Duration{} ? "" : "+") + to_text(step.by)};
-}
-Words words_of(const ClockDrift& drift) {
-    return {"clock", "drift " + to_text(drift.rate)};
-}
-Words words_of(const ClockFreeze&) {
-    return {"clock", "freezes"};
-}
-Words words_of(const ClockMends&) {
-    return {"clock", "mends"};
+std::string amount_of(const Crash& crash) {
+    std::string text = crash.style ? name_of(*crash.style) : "";
+    if (!crash.at) return text;
+    const bool is_before = crash.at->moment == CrashAt::Moment::before;
+    return fmt::format("{}{}{} {} #{}", text, crash.style ? " " : "",
+                       is_before ? "before" : "after", name_of(crash.at->action), crash.at->nth);
 }
 
 }  // namespace
 
+const FaultRow& row_of(const MachineFault& fault) {
+    return find_row(fault);
+}
+
+const FaultRow& row_of(const LinkFault& fault) {
+    return find_row(fault);
+}
+
 bool is_permanent(const MachineFault& fault) {
-    const auto* rot = std::get_if<DiskRots>(&fault);
-    return std::holds_alternative<Wipe>(fault) ||
-           (rot != nullptr && rot->area != DiskRots::Area::meta);
+    return row_of(fault).course == FaultRow::Course::loses_disk;
 }
 
 std::string to_text(const MachineFault& fault, const std::string& machines) {
-    const Words words = std::visit([](const auto& f) { return words_of(f); }, fault);
-    std::string text(words.verb);
-    for (const std::string& part : {machines, words.rest})
+    const FaultRow& row = row_of(fault);
+    const std::string amount = std::visit([](const auto& one) { return amount_of(one); }, fault);
+    std::string text(row.verb);
+    for (const std::string& part : {machines, std::string(row.words), amount})
         if (!part.empty()) text += " " + part;
     return text;
 }
@@ -145,7 +109,7 @@ std::string to_text(const LinkFault& fault, const std::string& links, const std:
     if (const auto* slow = std::get_if<Slow>(&fault))
         return fmt::format("slow {} by {}", links, to_text(slow->by));
     const auto& rule = std::get<MessageRule>(fault);
-    std::string text = fmt::format("{} {}", name_of(rule.effect), kind);
+    std::string text = fmt::format("{} {}", row_of(fault).verb, kind);
     if (rule.nth != 0) text += fmt::format(" #{}", rule.nth);
     if (!links.empty()) text += " " + links;
     if (rule.share != Ratio::percent(100)) text += " " + to_text(rule.share);

@@ -3,18 +3,18 @@
 // A fault says what happens. Scenario steps, chaos clauses, and the simulator each add where it
 // happens: a selector, randomly chosen nodes, or a set of nodes.
 //
-// A new fault of machines needs
-//   - its type here and its text in fault.cpp,
-//   - its words in scenarios/language/parse/machine_fault.cpp and vocabulary.cpp, and
-//   - its effect in sim/machine_faults.cpp.
+// A new fault of machines needs its type and its row here, and its effect in
+// sim/machine_faults.cpp.
 //
 // Amounts are ranges because chaos draws them. The simulator and scenario steps use ranges of one
 // value. A member that holds an amount is called `by`, `rate`, or `share`.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 
 #include "sim/base/range.hpp"
@@ -168,6 +168,105 @@ enum class PartitionShape : std::uint8_t {
     isolate,  // each chosen node alone, and the others together
     bridge,   // two halves of the others that only the chosen nodes connect
 };
+
+// -- The table --
+
+struct FaultRow {
+    enum class Course : std::uint8_t {
+        lasts,       // until it is undone or repaired
+        awaits_io,   // the same, but it has an effect only when it meets an I/O action
+        acts_once,   // at one I/O action, so a scenario can't give it a duration
+        is_instant,  // nothing undoes it
+        loses_disk,  // the same, and it costs a server its disk for good
+        repairs,     // it ends other faults
+    };
+    // The swarm adds this chaos clause to one of `rarity` phases. `key` names its random draws.
+    // scenarios/swarm/random_steps.cpp fills in the braces.
+    struct Swarm {
+        std::string_view key{};
+        std::uint64_t rarity = 0;  // 0: never
+        std::string_view clause{};
+    };
+    using What = std::variant<std::monostate, MachineFault, LinkFault>;
+
+    std::string_view label;  // in traces
+    What what;               // with default amounts; nothing for faults of the whole network
+    std::string_view verb;   // the first word of its step
+    std::string_view words;  // between the machines and the amount
+    Course course{};
+    std::string_view why_idle{};  // the reason if it has no effect
+    Swarm swarm{};
+};
+
+// Traces store the positions of the rows, so a new one goes last.
+inline constexpr auto fault_rows = [] {
+    using enum FaultRow::Course;
+    using enum MessageRule::Effect;
+    using enum DiskFails::Operation;
+    using enum DiskFails::Extent;
+    using enum DiskRots::Area;
+    constexpr std::string_view no_change = "it changes nothing";
+    constexpr std::string_view no_message = "it met no matching message";
+    // clang-format off
+    return std::to_array<FaultRow>({
+        {"other", {}, "", "", is_instant},
+        {"partition", {}, "partition", "", lasts, no_change, {"partition", 4, "partition any"}},
+        {"heal", {}, "heal", "", repairs, "no fault of the network was there to end"},
+        {"release", {}, "release", "", repairs, "no fault was holding these messages"},
+        {"cut", Cut{}, "cut", "", lasts, no_change, {"cut", 6, "cut 1..3 links"}},
+        {"slow", Slow{}, "slow", "", lasts, no_change,
+         {"slow", 5, "slow 1..{size} links by {time}"}},
+        {"drop", MessageRule{drop}, "drop", "", awaits_io, no_message,
+         {"drop", 5, "drop {messages}"}},
+        {"hold", MessageRule{hold}, "hold", "", awaits_io, no_message,
+         {"hold", 4, "hold {messages}"}},
+        {"duplicate", MessageRule{duplicate}, "duplicate", "", awaits_io, no_message,
+         {"duplicate", 6, "duplicate {messages}"}},
+        {"damage", MessageRule{damage}, "damage", "", awaits_io, no_message,
+         {"damage", 12, "damage {messages}"}},
+        {"delay", MessageRule{delay}, "delay", "", awaits_io, no_message,
+         {"delay", 10, "delay {messages} by {time}"}},
+
+        {"crash", Crash{}, "crash", "", lasts, "", {"crash", 3, "crash {nodes}"}},
+        {"crash_at", Crash{.at = CrashAt{}}, "crash", "", acts_once},
+        {"restart", Restart{}, "restart", "", repairs},
+        {"pause", Pause{}, "pause", "", lasts, "", {"pause", 8, "pause {nodes}"}},
+        {"resume", Resume{}, "resume", "", repairs},
+        {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40, "wipe 1 nodes"}},
+
+        {"disk_slow", DiskSlow{}, "disk", "slow by", awaits_io, "it met no sync",
+         {"slow disk", 5, "disk {nodes} slow by {time}"}},
+        {"sync_fails", DiskFails{sync}, "disk", "fails sync", awaits_io, "it met no sync",
+         {"disk error", 8, "disk {nodes} {error}"}},
+        {"write_fails", DiskFails{write}, "disk", "fails write", awaits_io, "it met no write"},
+        {"sync_fails_once", DiskFails{sync, once}, "disk", "fails sync once", acts_once,
+         "it met no sync"},
+        {"write_fails_once", DiskFails{write, once}, "disk", "fails write once", acts_once,
+         "it met no write"},
+        {"disk_full", DiskFull{}, "disk", "full", awaits_io, "no file had to grow"},
+        {"meta_rots", DiskRots{meta}, "disk", "rots meta", is_instant,
+         "the disk didn't have two copies of the term and vote",
+         {"rot in meta", 10, "disk rots meta"}},
+        {"log_rots", DiskRots{log}, "disk", "rots log", loses_disk,
+         "the log had no record that a later one calls durable",
+         {"rot in log", 16, "disk rots log"}},
+        {"snapshot_rots", DiskRots{snapshot}, "disk", "rots snapshot", loses_disk,
+         "no durable snapshot had replaced a part of the log"},
+        {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to mend"},
+
+        {"clock_step", ClockStep{}, "clock", "", lasts, no_change,
+         {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}},
+        {"clock_drift", ClockDrift{}, "clock", "drift", lasts, "",
+         {"drift", 16, "clock drift -50%..50%"}},
+        {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, "",
+         {"freeze", 12, "clock freezes"}},
+        {"clock_mends", ClockMends{}, "clock", "mends", repairs},
+    });
+    // clang-format on
+}();
+
+const FaultRow& row_of(const MachineFault& fault);
+const FaultRow& row_of(const LinkFault& fault);
 
 // -- Text --
 

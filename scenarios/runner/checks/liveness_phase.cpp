@@ -82,7 +82,7 @@ Time LivenessPhase::deadline() const {
 void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     sim::World& world = cluster_.world();
     // "closing" is the phase's old name. It is part of the fingerprint of almost every run.
-    world.set_cause(cluster_.emitter().emit_step("closing", 0));
+    world.set_cause(cluster_.emitter().emit_step("closing", 0, kv::StepKind::closing));
     cluster_.abandon_operations();
     world.heal_everything();
     NodeSet core = cluster_.servers();

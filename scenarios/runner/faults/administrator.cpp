@@ -58,6 +58,13 @@ NodeSet possible_successors(const kv::Cluster& cluster) {
     return leader ? committed | cluster.membership().used_by(*leader).new_voters() : committed;
 }
 
+sim::Seq announce(const Request& request, kv::Cluster& cluster) {
+    return cluster.emitter().emit_request(
+        print_request(request.kind, names_of(request.who), request.lasting),
+        static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1), request.who,
+        request.lasting);
+}
+
 EmptyStep without_effect(const Step& step, std::string reason) {
     return {fmt::format("'{}' never took effect", step.text), std::move(reason), step.at};
 }
@@ -71,8 +78,7 @@ Administrator::~Administrator() {
 
 void Administrator::submit(const Request& request) {
     Job job{request};
-    job.event = cluster_.emitter().emit_request(
-        print_request(request.kind, names_of(request.who), request.lasting));
+    job.event = announce(request, cluster_);
     if (request.lasting) job.ends = cluster_.world().now() + *request.lasting;
     jobs_.push_back(job);
     work();
@@ -91,7 +97,7 @@ const char* Administrator::take_snapshot(NodeId id) {
     if (!cluster_.view(id).is_up) return "is down";
     if (cluster_.world().is_paused(id)) return "is paused";
     if (cluster_.view(id).applied == raft::Index{}) return "has applied nothing";
-    cluster_.emitter().emit_request(print_request(Kind::snapshot, name_of(id), {}));
+    announce({Kind::snapshot, NodeSet::of(id)}, cluster_);
     cluster_.take_snapshot(id);
     return nullptr;
 }

@@ -1,0 +1,119 @@
+// Converts between a fault and the label and details of its events.
+#include "sim/base/overloaded.hpp"
+#include "sim/fault.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+using enum DetailKey;
+
+constexpr std::uint8_t partition_label = 1;
+constexpr std::uint8_t heal_label = 2;
+constexpr std::uint8_t release_label = 3;
+
+struct Writer {
+    DetailList& list;
+
+    void operator()(const OnMachines& on) const {
+        list.add(nodes, on.nodes);
+        std::visit(*this, on.fault);
+    }
+    void operator()(const OnLinks& on) const {
+        (*this)(Release{on.message_kind, on.from, on.to});
+        if (on.direction == Direction::both_ways) list.add(both_ways, true);
+        std::visit(*this, on.fault);
+    }
+    void operator()(const Partition& partition) const { list.add(groups, partition.groups); }
+    void operator()(const Release& release) const {
+        list.add(from, release.from).add(to, release.to);
+        if (release.message_kind != any_kind) list.add(messages, release.message_kind);
+    }
+    void operator()(const Heal& heal) const { list.add(nodes, heal.nodes); }
+
+    void operator()(const Crash& crash) const {
+        if (crash.style) list.add(style, *crash.style);
+        if (!crash.at) return;
+        list.add(crash.at->moment == CrashAt::Moment::before ? before : after, crash.at->action);
+        list.add(nth, crash.at->nth);
+    }
+    void operator()(const MessageRule& rule) const {
+        if (rule.nth != 0) list.add(nth, rule.nth);
+        if (rule.share != Ratio::percent(100)) list.add(share_ppm, rule.share.max.ppm);
+        if (rule.effect == MessageRule::Effect::delay) list.add(by_us, rule.by.max.us);
+    }
+    template <class Other>
+    void operator()(const Other& fault) const {
+        if constexpr (requires { fault.by; }) list.add(by_us, fault.by.max.us);
+        if constexpr (requires { fault.rate; }) list.add(rate_ppm, fault.rate.max.ppm);
+    }
+};
+
+// Fills in the amounts of a fault that comes from its row.
+struct Reader {
+    Details details;
+
+    std::int64_t number(DetailKey key, std::int64_t otherwise = 0) const {
+        return static_cast<std::int64_t>(details.find(key).value_or(otherwise));
+    }
+    void operator()(Crash& crash) const {
+        if (details.find(style)) crash.style = static_cast<CrashStyle>(number(style));
+        if (!crash.at) return;
+        if (details.find(after)) crash.at->moment = CrashAt::Moment::after;
+        crash.at->action = static_cast<CrashAt::IoAction>(number(after, number(before)));
+        crash.at->nth = details.find(nth).value_or(1);
+    }
+    template <class Other>
+    void operator()(Other& fault) const {
+        if constexpr (requires { fault.by; }) fault.by = Duration{number(by_us)};
+        if constexpr (requires { fault.rate; }) fault.rate = Ratio{number(rate_ppm)};
+        if constexpr (requires { fault.share; }) fault.share = Ratio{number(share_ppm, Ratio::one)};
+        if constexpr (requires { fault.nth; }) fault.nth = details.find(nth).value_or(0);
+    }
+};
+
+}  // namespace
+
+const FaultRow& row_of(const Fault& fault) {
+    return *std::visit(Overloaded{
+                           [](const Partition&) { return &fault_rows[partition_label]; },
+                           [](const Heal&) { return &fault_rows[heal_label]; },
+                           [](const Release&) { return &fault_rows[release_label]; },
+                           [](const auto& on) { return &whitewater::row_of(on.fault); },
+                       },
+                       fault);
+}
+
+const FaultRow& row_of(const Record& event) {
+    return fault_rows[event.label < fault_rows.size() ? event.label : 0];
+}
+
+std::uint8_t label_of(const Fault& fault) {
+    return static_cast<std::uint8_t>(&row_of(fault) - fault_rows.data());
+}
+
+DetailList details_of(const Fault& fault) {
+    DetailList list;
+    std::visit(Writer{list}, fault);
+    return list;
+}
+
+std::optional<Fault> fault_of(const Record& event, Details details) {
+    if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return std::nullopt;
+    const auto kind = static_cast<std::uint8_t>(details.find(messages).value_or(any_kind));
+    if (event.label == partition_label) return Partition{details.groups(groups)};
+    if (event.label == heal_label) return Heal{details.nodes(nodes)};
+    if (event.label == release_label) return Release{kind, details.nodes(from), details.nodes(to)};
+    FaultRow::What what = row_of(event).what;
+    if (auto* fault = std::get_if<MachineFault>(&what)) {
+        std::visit(Reader{details}, *fault);
+        return OnMachines{details.nodes(nodes), *fault};
+    }
+    auto* fault = std::get_if<LinkFault>(&what);
+    if (fault == nullptr) return std::nullopt;
+    std::visit(Reader{details}, *fault);
+    const auto direction = static_cast<Direction>(details.find(both_ways) == 1);
+    return OnLinks{details.nodes(from), details.nodes(to), *fault, direction, kind};
+}
+
+}  // namespace whitewater::sim
