@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/campaign/folder.hpp"
+#include "tools/whitewater/campaign/saved/folder.hpp"
 
 namespace whitewater::tools {
 

@@ -8,9 +8,9 @@
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/json_input.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Reads and extends the files of a campaign.
-#include "tools/whitewater/campaign/folder.hpp"
+#include "tools/whitewater/campaign/saved/folder.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "tools/whitewater/campaign/records.hpp"
+#include "tools/whitewater/campaign/saved/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 #include "tools/whitewater/support/output/print.hpp"

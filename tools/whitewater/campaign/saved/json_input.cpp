@@ -1,5 +1,5 @@
 // Turns the exceptions of the JSON library into errors with line and column.
-#include "tools/whitewater/support/json_input.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
 
 #include <algorithm>
 

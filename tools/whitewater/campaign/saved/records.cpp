@@ -1,8 +1,8 @@
 // Writes and reads each field. A record leaves out the fields that are empty.
-#include "tools/whitewater/campaign/records.hpp"
+#include "tools/whitewater/campaign/saved/records.hpp"
 
 #include "scenarios/language/quantity.hpp"
-#include "tools/whitewater/support/json_input.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
 
 namespace whitewater::tools {
 
