@@ -108,6 +108,9 @@ void write_result(const RunResult& result, Writer& to) {
     to.u64(result.skipped.size());
     for (const raft::SkippedCheck& skipped : result.skipped) write_skipped(skipped, to);
     to.blob(as_bytes(result.void_reason));
+    to.u64(result.exemptions.size());
+    for (const scenarios::Exemption& exemption : result.exemptions)
+        write_texts({exemption.id, exemption.what, exemption.reason}, to);
     to.u64(result.fingerprint);
     write_figures(result.figures, to);
 }
@@ -123,6 +126,11 @@ RunResult read_result(Reader& from) {
     result.skipped.resize(from.u64());
     for (raft::SkippedCheck& skipped : result.skipped) skipped = read_skipped(from);
     result.void_reason = read_text(from);
+    result.exemptions.resize(from.u64());
+    for (scenarios::Exemption& exemption : result.exemptions) {
+        const std::vector<std::string> texts = read_texts(from);
+        exemption = {texts[0], texts[1], texts[2]};
+    }
     result.fingerprint = from.u64();
     result.figures = read_figures(from);
     CHECK(from.ok(), "a worker sent an incomplete result");
