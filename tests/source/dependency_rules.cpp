@@ -46,6 +46,19 @@ const std::vector<Layer>& layers() {
     return all;
 }
 
+// The folders of the command line, from the top down. Each may include only itself and the rows
+// below its own.
+const std::vector<Folders>& command_line_rows() {
+    static const std::vector<Folders> rows = {
+        {"tools/whitewater/commands/"},
+        {"tools/whitewater/campaign/"},
+        {"tools/whitewater/report/", "tools/whitewater/guest/", "tools/whitewater/traces/",
+         "tools/whitewater/histories/"},
+        {"tools/whitewater/support/"},
+    };
+    return rows;
+}
+
 const Layer* layer_of(std::string_view path) {
     const Layer* found = nullptr;
     for (const Layer& layer : layers())
@@ -104,6 +117,22 @@ std::string broken_by_own_header(const Layer& layer, std::string_view header) {
     return "";
 }
 
+std::string broken_in_command_line(std::string_view path, std::string_view header) {
+    constexpr std::string_view commands = "tools/whitewater/commands/";
+    if (path.starts_with(commands) && header.starts_with(commands) &&
+        header.substr(commands.size()) != "commands.hpp")
+        return fmt::format("a command must not include \"{}\": move what they share down", header);
+    Folders not_below;
+    for (const Folders& row : command_line_rows()) {
+        not_below.insert(not_below.end(), row.begin(), row.end());
+        for (const std::string_view folder : row)
+            if (path.starts_with(folder) && !header.starts_with(folder) &&
+                starts_with_any(header, not_below))
+                return fmt::format("{} must not include \"{}\"", folder, header);
+    }
+    return "";
+}
+
 // Returns whether other projects get this header with the installed package.
 bool is_installed(std::string_view path) {
     const bool is_in_package = !path.starts_with("tools/") && !path.starts_with("tests/");
@@ -127,6 +156,8 @@ Findings broken_dependencies(const SourceFile& file) {
         const std::string broken = close == '>' ? broken_by_system_header(*layer, header)
                                                 : broken_by_own_header(*layer, header);
         if (!broken.empty()) findings.push_back({file.path, number, broken});
+        if (const std::string upward = broken_in_command_line(file.path, header); !upward.empty())
+            findings.push_back({file.path, number, upward});
         if (header == "sim/base/check.hpp" && is_installed(file.path))
             findings.push_back({file.path, number,
                                 "an installed header must not define CHECK: use check_failed()"});

@@ -1,4 +1,4 @@
-// The rules for source files that a test can enforce. Each checks one file.
+// The rules for source files that a test can enforce. Most check one file.
 #pragma once
 
 #include "tests/source/source_text.hpp"
@@ -7,7 +7,7 @@ namespace whitewater::source {
 
 // Includes that point to a higher layer in `sim/base <- sim, raft <- kv <- scenarios <- tools`,
 // quoted includes that aren't paths from the project's root, and system headers that a layer can't
-// use.
+// use. In the command line, includes of another command, or of a folder that isn't further down.
 Findings broken_dependencies(const SourceFile& file);
 
 // Words that would make a run depend on more than its seed, in sim, raft, kv, and
@@ -23,6 +23,9 @@ Findings boolean_parameters(const SourceFile& file);
 Findings long_lines(const SourceFile& file);
 Findings long_functions(const SourceFile& file);
 Findings long_files(const SourceFile& file);
+
+// Folders with more than 30 sources in the world of sim/, and in kv, scenarios, and tools.
+Findings full_folders(const std::vector<SourceFile>& files);
 
 // Comments and strings that use outdated words or British spelling, and comments that open with a
 // word such as "Whoever", which hides who does what.

@@ -52,6 +52,33 @@ TEST(DependencyRule, AllowsIncludesOfLowerLayers) {
     EXPECT_TRUE(keeps("tests/kv/store_test.cpp", "kv/store.hpp"));
 }
 
+TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
+    const auto breaks = [](const std::string& path, const std::string& header) {
+        const std::string top = "tools/whitewater/";
+        return !found(broken_dependencies, top + path, "#include \"" + top + header + "\"\n")
+                    .empty();
+    };
+    EXPECT_TRUE(breaks("commands/run.cpp", "commands/explore.hpp"));
+    EXPECT_TRUE(breaks("campaign/workers/pool.cpp", "commands/commands.hpp"));
+    EXPECT_TRUE(breaks("report/junit.cpp", "campaign/summary.hpp"));
+    EXPECT_TRUE(breaks("report/junit.cpp", "traces/judge.hpp"));
+    EXPECT_TRUE(breaks("support/files.cpp", "guest/guest.hpp"));
+    EXPECT_FALSE(breaks("commands/run.cpp", "commands/commands.hpp"));
+    EXPECT_FALSE(breaks("commands/run.cpp", "support/files.hpp"));
+    EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/workers/pool.hpp"));
+    EXPECT_FALSE(breaks("campaign/plan.cpp", "guest/guest.hpp"));
+    EXPECT_FALSE(breaks("main.cpp", "commands/commands.hpp"));
+}
+
+TEST(FolderRule, CountsOnlyTheSourcesDirectlyInAFolder) {
+    std::vector<SourceFile> files(30, {"sim/a.cpp", ""});
+    files.push_back({"sim/README.md", ""});
+    files.push_back({"sim/disk/a.cpp", ""});
+    EXPECT_EQ(to_text(full_folders(files)), "");
+    files.push_back({"sim/a.hpp", ""});
+    EXPECT_EQ(to_text(full_folders(files)), "sim/:1: a folder has 31 sources; at most 30\n");
+}
+
 TEST(DependencyRule, AllowsSystemHeadersOnlyInTheirLayers) {
     const auto breaks = [](std::string path, const std::string& header) {
         return !found(broken_dependencies, std::move(path), "#include <" + header + ">\n").empty();

@@ -1,5 +1,8 @@
-// Finds lines, functions, and files that are too long, and files without an opening sentence.
+// Finds lines, functions, files, and folders that are too big, and files without an opening
+// sentence.
 #include <fmt/format.h>
+
+#include <map>
 
 #include "sim/base/utf8.hpp"
 #include "tests/source/functions.hpp"
@@ -12,6 +15,7 @@ namespace {
 constexpr std::size_t max_columns = 100;
 constexpr int max_function_lines = 70;
 constexpr int max_file_lines = 400;
+constexpr int max_sources = 30;
 
 // Returns the comment that starts on the first line, without its marks.
 std::string opening_comment(const SourceFile& file) {
@@ -22,6 +26,13 @@ std::string opening_comment(const SourceFile& file) {
         comment += std::string(line.substr(mark.size())) + ' ';
     }
     return comment;
+}
+
+bool is_limited(std::string_view folder) {
+    for (const char* top :
+         {"kv/", "scenarios/", "tools/", "sim/network/", "sim/disk/", "sim/chaos/"})
+        if (folder.starts_with(top)) return true;
+    return folder == "sim/" || folder == "tests/";
 }
 
 }  // namespace
@@ -57,6 +68,19 @@ Findings long_files(const SourceFile& file) {
     if (!is_cpp(file.path) || lines <= max_file_lines) return {};
     return {
         {file.path, lines, fmt::format("a file has {} lines; at most {}", lines, max_file_lines)}};
+}
+
+Findings full_folders(const std::vector<SourceFile>& files) {
+    std::map<std::string, int> sources;  // by folder
+    for (const SourceFile& file : files)
+        if (is_cpp(file.path)) ++sources[file.path.substr(0, file.path.rfind('/') + 1)];
+    Findings findings;
+    for (const auto& [folder, count] : sources)
+        if (count > max_sources && is_limited(folder))
+            findings.push_back(
+                {folder, 1,
+                 fmt::format("a folder has {} sources; at most {}", count, max_sources)});
+    return findings;
 }
 
 Findings missing_opening_sentence(const SourceFile& file) {

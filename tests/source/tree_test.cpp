@@ -70,6 +70,9 @@ TEST(Tree, HasNoLongFunctions) {
 TEST(Tree, HasNoLongFiles) {
     EXPECT_EQ(broken(long_files), "");
 }
+TEST(Tree, HasNoFullFolders) {
+    EXPECT_EQ(to_text(full_folders(tree())), "");
+}
 TEST(Tree, IsWrittenInTodaysEnglish) {
     EXPECT_EQ(broken(outdated_english), "");
 }

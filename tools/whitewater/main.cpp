@@ -97,6 +97,8 @@ int dispatch(const Words& words) {
         print_out("whitewater {}\n", WHITEWATER_VERSION);
         return 0;
     }
+    if (first == "trace" && words.size() > 1 && words[1] == "merge")
+        return trace_merge_command({words.begin() + 2, words.end()});
     for (const Subcommand& command : subcommands) {
         if (command.name != first) continue;
         if (command.run == nullptr) return server_command(words);

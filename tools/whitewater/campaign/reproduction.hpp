@@ -7,9 +7,6 @@
 
 namespace whitewater::tools {
 
-// Returns the word, quoted if a shell would change or split it.
-std::string shell_word(const std::string& word);
-
 // Returns "whitewater run FILE --seed N" with all options that can change a run or its verdict,
 // quoted for a shell.
 std::string command_to_run(const RunCommandOptions& options, const std::string& file,

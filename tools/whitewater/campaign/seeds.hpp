@@ -10,7 +10,7 @@
 
 #include "scenarios/language/condition.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 

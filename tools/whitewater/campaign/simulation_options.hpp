@@ -11,9 +11,9 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
-#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/guest/guest.hpp"
 #include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 

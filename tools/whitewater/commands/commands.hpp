@@ -1,12 +1,9 @@
 // The subcommands. Each takes the command-line words after its name and returns an exit code.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
-
-using Words = std::vector<std::string>;
 
 int run_command(const Words& words);
 int explore_command(const Words& words);

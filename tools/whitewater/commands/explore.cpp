@@ -3,6 +3,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"

@@ -7,6 +7,7 @@
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"

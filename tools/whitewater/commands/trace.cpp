@@ -189,8 +189,6 @@ int write_one(const TraceCommandOptions& options) {
 }  // namespace
 
 int trace_command(const Words& words) {
-    if (!words.empty() && words.front() == "merge")
-        return trace_merge_command({words.begin() + 1, words.end()});
     Parsed parsed;
     const Help help{
         "usage: whitewater trace TRACE --to FORMAT [-o FILE] [OPTION]...",

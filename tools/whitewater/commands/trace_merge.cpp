@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "sim/trace/binary.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -12,10 +12,10 @@
 #include <utility>
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 

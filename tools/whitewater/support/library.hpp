@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 

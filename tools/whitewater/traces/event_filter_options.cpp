@@ -7,7 +7,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "sim/trace/names.hpp"
-#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
