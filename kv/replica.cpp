@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "kv/observe/message_details.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check.hpp"
 
@@ -146,6 +147,10 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
         promise.term = message.promise.term;
         promise.entry.index = message.promise.match;
         listener_.on_observation(promise);
+    }
+    if (machine_.is_tracing()) {
+        describe(message, content_);
+        label.content = &content_;
     }
     const sim::Seq sent = machine_.send(message.to, label, bytes);
     if (sent != 0) listener_.on_sent({machine_.id(), message.to, message.kind, message.term}, sent);

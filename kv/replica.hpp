@@ -129,7 +129,8 @@ class Replica : public sim::Process {
     std::optional<LocalTime> lease_end_;
     raft::Effects effects_;
     HeldMessages held_;
-    Fifo<Pending> pending_;  // by increasing index
+    sim::DetailList content_;  // of the latest message
+    Fifo<Pending> pending_;    // by increasing index
     std::vector<Unplaced> unplaced_;
     std::uint64_t proposals_ = 0;
     Fifo<Reading> readings_;          // by increasing ID; the first one isn't answered

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kv/observe/message_details.hpp"
 #include "kv/replica.hpp"
 #include "kv/trace_schema.hpp"
 #include "sim/base/check.hpp"
@@ -219,6 +220,10 @@ void Replica::answer(NodeId client, const Reply& reply) {
     label.index = reply.attempt;
     label.op = reply.op;
     label.is_numbered = true;
+    if (machine_.is_tracing()) {
+        describe(reply, content_);
+        label.content = &content_;
+    }
     machine_.send(client, label, scratch_);
 }
 

@@ -74,15 +74,29 @@ void add_kinds(std::vector<Row>& kinds) {
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {
-    using enum sim::DetailType;
-    const auto add = [&details](TraceDetail key, const char* name, sim::DetailType type) {
-        details.push_back({static_cast<sim::DetailKey>(key), name, type});
+    using enum TraceDetail;
+    using Type = sim::DetailType;
+    const auto add = [&details](TraceDetail key, const char* name, Type type = Type::number,
+                                const char* words = "") {
+        details.push_back({static_cast<sim::DetailKey>(key), name, type, words});
     };
-    add(TraceDetail::voters, "voters", nodes);
-    add(TraceDetail::old_voters, "old_voters", nodes);
-    add(TraceDetail::learners, "learners", nodes);
-    add(TraceDetail::lasting_us, "lasting_us", number);
-    add(TraceDetail::for_load, "for_load", flag);
+    add(voters, "voters", Type::nodes);
+    add(old_voters, "old_voters", Type::nodes);
+    add(learners, "learners", Type::nodes);
+    add(lasting_us, "lasting_us");
+    add(for_load, "for_load", Type::flag);
+    add(outcome, "outcome", Type::word, "outcome");
+    add(reason, "reason", Type::word, "refusal");
+    add(prev_index, "prev_index");
+    add(prev_term, "prev_term");
+    add(last_term, "last_term");
+    add(commit, "commit");
+    add(next_index, "next_index");
+    add(conflict_term, "conflict_term");
+    add(offset, "offset");
+    add(end, "end");
+    add(size, "size");
+    add(leader, "leader", Type::node);
 }
 
 // Sets the words of a label list, and adds the list if it doesn't exist.
@@ -129,6 +143,11 @@ sim::Schema trace_schema() {
     set_words(
         schema, "request",
         {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot"});
+    set_words(schema, "outcome",
+              {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired"});
+    set_words(schema, "refusal",
+              {"none", "stale_term", "already_voted", "log_behind", "before_joining",
+               "log_too_short", "conflict"});
     schema.fields = {"up",      "role",      "term",    "vote",  "leader",  "last",
                      "durable", "committed", "applied", "state", "deadline"};
     return schema;

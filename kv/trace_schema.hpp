@@ -84,6 +84,31 @@ enum class TraceDetail : std::uint8_t {
     // of steps and requests
     lasting_us,  // what follows `for`; for an `await`, what follows `within`
     for_load,    // an `await` waits until the load is done
+    // of a message, on its `send`
+    outcome = 64,  // of a reply: a MessageOutcome
+    reason,        // a raft::Refusal
+    prev_index,    // the entry before those of an AppendEntries
+    prev_term,
+    last_term,  // of the entry at the event's index
+    commit,
+    next_index,  // of a rejection: where the follower's log ends or its conflicting term begins
+    conflict_term,
+    offset,  // of a snapshot's chunk
+    end,     // of the chunk or, in a reply, of what the follower has
+    size,    // of the snapshot
+    leader,  // that a client should try
+};
+
+// The answer of a reply to a candidate, a leader, or a client (ReplyStatus).
+enum class MessageOutcome : std::uint8_t {
+    granted,
+    refused,
+    accepted,
+    rejected,
+    done,
+    busy,
+    opened,
+    expired,
 };
 
 // The label of a `step` event. From `wait` on, these are in the order of scenarios::Action.

@@ -95,6 +95,28 @@ struct Promise {
     Index match;  // ack: the log matches the leader's up to here
 };
 
+// Why a server refuses its vote, or rejects entries. Traces store these numbers.
+enum class Refusal : std::uint8_t {
+    none,
+    stale_term,      // the request is from an older term than the server's
+    already_voted,   // for another candidate
+    log_behind,      // the candidate's log is less up to date than the voter's (§3.6.1)
+    before_joining,  // the candidate's log ends before the voter joined the cluster
+    log_too_short,   // the follower's log ends before the entry that precedes the new ones
+    conflict,        // it has an entry of another term there
+};
+
+// What a message says beyond its term and index. Only traces read it.
+struct MessageContent {
+    Refusal refusal{};  // of a reply
+    Term last_term;     // of the entry at Outgoing::index
+    EntryId entry;      // the one before those of an AppendEntries, or the conflict of its reply
+    Index commit;
+    std::uint64_t offset = 0;  // of a snapshot's chunk
+    std::uint64_t end = 0;     // of the chunk or, in a reply, of what the follower has
+    std::uint64_t size = 0;    // of the snapshot
+};
+
 struct Outgoing {
     NodeId to;
     MessageKind kind{};
@@ -106,6 +128,7 @@ struct Outgoing {
     // If several may leave at the same time, only the last one is sent.
     bool is_cumulative = false;
     ByteRange bytes;
+    std::optional<MessageContent> content{};  // nullopt: this Raft doesn't tell
 };
 
 struct FileWrite {

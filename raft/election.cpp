@@ -102,11 +102,12 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
     if (ignores(from, m)) return drop(from, DropReason::sticky);
     if (m.kind == VoteKind::vote) update_term(m.term);
 
-    if (!can_grant_vote(from, m)) {
+    if (const Refusal refusal = refusal_of_vote(from, m); refusal != Refusal::none) {
         // The refusal carries the voter's own term. A candidate that is behind must learn it, or it
         // would ask for a vote in an old term again and again.
         const Token after = m.kind == VoteKind::vote ? hard_state_token() : Token{};
         send<RequestVoteReply>(from, after) = {m.kind, hard_state_.term, VoteAnswer::refused};
+        out_->messages.back().refusal = refusal;
         return;
     }
     const RequestVoteReply granted{m.kind, m.term, VoteAnswer::granted};
@@ -161,11 +162,13 @@ bool Raft::hears_current_leader(NodeId candidate, const RequestVote& m) const {
 // which the server can't have voted.
 //
 // Learners vote, too. They may have been promoted without knowing it.
-bool Raft::can_grant_vote(NodeId candidate, const RequestVote& m) const {
-    if (m.term < hard_state_.term || m.last < settings_.joins_after) return false;
+Refusal Raft::refusal_of_vote(NodeId candidate, const RequestVote& m) const {
+    if (m.term < hard_state_.term) return Refusal::stale_term;
+    if (m.last < settings_.joins_after) return Refusal::before_joining;
     const bool has_vote_left =
         m.term > hard_state_.term || hard_state_.vote == nobody || hard_state_.vote == candidate;
-    return has_vote_left && is_up_to_date(m.last, log_.last());
+    if (!has_vote_left) return Refusal::already_voted;
+    return is_up_to_date(m.last, log_.last()) ? Refusal::none : Refusal::log_behind;
 }
 
 }  // namespace whitewater::raft

@@ -39,7 +39,8 @@ struct Send {
     NodeId to;
     Token after;
     Promise promise;
-    Message message;  // its entries point into the log and are valid until the next step
+    Message message;    // its entries point into the log and are valid until the next step
+    Refusal refusal{};  // of a vote; the message itself gives no reason
 };
 
 // Reused for each step, so that its vectors keep their memory.

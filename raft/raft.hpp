@@ -121,7 +121,7 @@ class Raft {
     void handle_request_vote_reply(NodeId from, const RequestVoteReply& m);
     bool ignores(NodeId candidate, const RequestVote& m) const;
     bool hears_current_leader(NodeId candidate, const RequestVote& m) const;
-    bool can_grant_vote(NodeId candidate, const RequestVote& m) const;
+    Refusal refusal_of_vote(NodeId candidate, const RequestVote& m) const;
 
     // replication.cpp: §3.5, §3.6.2, §6.2, §10.2.1
     void client_request(ByteView command);

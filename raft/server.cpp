@@ -2,6 +2,7 @@
 #include "raft/server.hpp"
 
 #include <tuple>
+#include <type_traits>
 #include <utility>
 
 #include "raft/codec.hpp"
@@ -23,6 +24,32 @@ bool are_the_same(const Message& a, const Message& b) {
                           m.entries.bytes.data());
     };
     return fields(*one) == fields(*other);
+}
+
+// Fills in what the message says. `log` is the sender's.
+template <class M>
+void describe(const M& m, const Log& log, MessageContent& content) {
+    if constexpr (std::is_same_v<M, RequestVote>) {
+        content.last_term = m.last.term;
+    } else if constexpr (std::is_same_v<M, AppendEntries>) {
+        const bool has_entries = m.entries.count > 0 && index_of(m) <= log.last().index;
+        content.last_term = has_entries ? log.term_at(index_of(m)) : m.prev.term;
+        content.entry = m.prev;
+        content.commit = m.commit;
+    } else if constexpr (std::is_same_v<M, AppendEntriesReply>) {
+        if (m.outcome == AppendOutcome::stale_term) content.refusal = Refusal::stale_term;
+        if (m.outcome != AppendOutcome::conflict) return;
+        content.refusal = m.conflict.term == Term{} ? Refusal::log_too_short : Refusal::conflict;
+        content.entry = m.conflict;
+    } else if constexpr (std::is_same_v<M, InstallSnapshot>) {
+        content.last_term = m.last.term;
+        content.offset = m.chunk.offset;
+        content.end = m.chunk.offset + m.chunk.bytes.size();
+        content.size = m.size;
+    } else if constexpr (std::is_same_v<M, InstallSnapshotReply>) {
+        content.offset = m.offset;
+        content.end = m.received;
+    }
 }
 
 template <class M>
@@ -125,8 +152,10 @@ void Server::publish(Effects& effects) {
         // A later acknowledgement usually covers the earlier ones. If it doesn't, the leader learns
         // the rest from a later reply.
         outgoing.is_cumulative = send.promise.kind == Promise::Kind::ack;
+        outgoing.content.emplace().refusal = send.refusal;
         std::visit(
             [&](const auto& m) {
+                describe(m, raft_->log(), *outgoing.content);
                 outgoing.kind = kind_of(m);
                 outgoing.term = m.term;
                 outgoing.index = index_of(m);

@@ -59,6 +59,7 @@ class SimulatedMachine final : public Machine {
     Bytes read(std::uint8_t file) const override;
     void halt() override;
     Seq record(Record record, std::string_view text) override;
+    bool is_tracing() const override;
     bool is_dying() const override;
 
   private:

@@ -53,6 +53,7 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
                              .op = label.op,
                              .a = label.index,
                              .b = bytes.size()});
+    if (label.content != nullptr) recorder.annotate(label.content->view());
     const Fate& fate = network.send(from, to, label, now);
     if (fate.outcome == Fate::Outcome::dropped) {
         record_drop(from, to, label, {sent, fate.cause});
@@ -187,6 +188,10 @@ Seq SimulatedMachine::record(Record record, std::string_view text) {
     if (!s.host(id_).is_up) return 0;
     record.node = id_;
     return s.record(std::move(record), text);
+}
+
+bool SimulatedMachine::is_tracing() const {
+    return world_.recorder().is_tracing();
 }
 
 bool SimulatedMachine::is_dying() const {

@@ -26,6 +26,7 @@ struct MessageLabel {
     // True if the sender gives each retry its own term or index. Otherwise the network counts how
     // often a key was used.
     bool is_numbered = false;
+    const DetailList* content = nullptr;  // for the trace; valid during Machine::send()
 };
 
 // A running program. A crash destroys the object, and a restart constructs a new one that can only
@@ -85,6 +86,9 @@ class Machine {
 
     // Adds an event of the program to the trace. Fills in the node, the time, and the cause.
     virtual Seq record(Record record, std::string_view text) = 0;
+
+    // Returns false if nobody reads the events, so that a message needs no content.
+    virtual bool is_tracing() const { return false; }
 
     // Returns true if the process crashed during the current call ("crash n1 before write #3").
     // Its remaining actions in this call have no effect.

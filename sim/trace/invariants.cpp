@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "sim/trace/names.hpp"
 
 namespace whitewater::sim {
@@ -93,8 +91,9 @@ Broken in_details(const Trace& trace, const Names& names) {
         if (detail.seq < previous || detail.seq > trace.records.size())
             return fmt::format("a detail of event {} is out of order", detail.seq);
         const bool is_last = &detail == &trace.details.back() || (&detail + 1)->seq != detail.seq;
-        const Names::DetailNames& row = names.of(detail.key);
-        if (row.key.empty() || !is_valid(detail, is_last ? nullptr : &detail + 1, row.type))
+        const DetailType type = names.of(detail.key).type;
+        if (!names.of(trace.records[detail.seq - 1].kind).may_have(detail.key) ||
+            !is_valid(detail, is_last ? nullptr : &detail + 1, type))
             return fmt::format("detail {} of event {} is not what the schema says",
                                static_cast<int>(detail.key), detail.seq);
         previous = detail.seq;
@@ -106,11 +105,7 @@ Broken in_detail_rows(const Schema& schema, const Names& names) {
     int previous = -1;
     for (const Schema::DetailRow& row : schema.details) {
         const int key = static_cast<int>(row.key);
-        const auto uses_its_name = [&row](const Schema::KindRow& kind) {
-            return kind.label == row.name || kind.a == row.name || kind.b == row.name;
-        };
-        if (key <= previous || names.details().word(static_cast<std::uint8_t>(key)).empty() ||
-            std::any_of(schema.kinds.begin(), schema.kinds.end(), uses_its_name))
+        if (key <= previous || names.details().word(static_cast<std::uint8_t>(key)).empty())
             return fmt::format("the schema's detail '{}' is out of order or has no usable name",
                                row.name);
         previous = key;

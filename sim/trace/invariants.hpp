@@ -16,10 +16,10 @@ namespace whitewater::sim {
 // - Facts are in the order of their events, where 0 is the beginning of the run. So are texts,
 //   at most one per event and none for event 0.
 // - Each address is nobody, n1..n63, or c1..c63.
-// - Details are in the order of their events and keys. Each has a row in the schema and a value
-//   of its type. Only those of the types `nodes` and `groups` repeat.
-// - The schema lists its kinds and details in increasing order. The name of a detail is a word, and
-//   differs from all other keys of an event.
+// - Details are in the order of their events and keys. Each has a row in the schema, a value of
+//   its type, and another name than the other fields of its event. Only those of the types `nodes`
+//   and `groups` repeat.
+// - The schema lists its kinds and details in increasing order. Details have different names.
 std::optional<std::string> violated_invariant(const Trace& trace);
 
 // Returns whether `id` is nobody, n1..n63, or c1..c63.

@@ -71,8 +71,10 @@ class LineReader {
         details_.clear();
         for (const auto& [key, value] : line.items()) {
             const std::optional<std::uint64_t> detail = names_.details().number(key);
-            if (detail ? !add_detail(static_cast<DetailKey>(*detail), value)
-                       : !set_field(record, key, value))
+            const bool is_detail =
+                detail && names_.of(record.kind).may_have(static_cast<DetailKey>(*detail));
+            if (is_detail ? !add_detail(static_cast<DetailKey>(*detail), value)
+                          : !set_field(record, key, value))
                 return fmt::format("\"{}\" cannot be {} in an event of kind {}", key, shown(value),
                                    shown(*kind_found));
         }

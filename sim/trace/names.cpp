@@ -75,6 +75,9 @@ Names::Names(const Schema& schema)
         const auto number = static_cast<std::size_t>(row.key);
         detail_names[number] = column(row.name, "").key;
         details_[number] = {detail_names[number], row.type, list_named(row.words)};
+        const std::string& key = detail_names[number];
+        for (KindNames& kind : rows_)
+            kind.details[number] = key != kind.label.key && key != kind.a.key && key != kind.b.key;
     }
     detail_keys_ = WordList(detail_names);
 }

@@ -1,6 +1,7 @@
 // Translates between the numbers of a trace and the names in its schema.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -43,6 +44,9 @@ class Names {
         Column label;
         Column a;
         Column b;
+        std::bitset<256> details{};  // by key: those of the schema whose names no column has
+
+        bool may_have(DetailKey key) const { return details[static_cast<std::size_t>(key)]; }
     };
 
     struct DetailNames {

@@ -67,6 +67,8 @@ sim::Seq RealMachine::send(NodeId to, const sim::MessageLabel& label, ByteView b
                                   .a = label.index,
                                   .b = bytes.size()},
                                  "");
+    if (is_up_ && label.content != nullptr)
+        host_.tracer.timeline().recorder.annotate(label.content->view());
     if (is_up_) host_.send({id_, to, host_.tracer.message_id(sent)}, bytes);
     return sent;
 }

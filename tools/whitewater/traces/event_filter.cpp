@@ -5,10 +5,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <tuple>
 
+#include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
@@ -20,25 +23,37 @@ using sim::Trace;
 
 namespace {
 
+// Returns what sets a message apart from others with the same index: its outcome, or where its
+// entries or its chunk begin. A heartbeat has nothing of the kind.
+std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details details) {
+    using enum kv::TraceDetail;
+    if (const auto previous = details.find(prev_index); previous && previous != sent.a)
+        return previous;
+    return details.find(outcome) ? details.find(outcome) : details.find(offset);
+}
+
 // Finds messages that repeat an earlier one, such as heartbeats: same kind, sender, receiver, term,
-// index, and operation.
+// index, and operation, and no new distinction.
 class RepeatedMessages {
   public:
     // Returns true if the message of this event repeats no earlier one. Call it for each event in
     // order.
-    bool is_new(const Record& record) {
+    bool is_new(const Record& record, const Trace& trace) {
         if (record.kind != sim::Kind::send) return new_messages_.contains(record.msg);
-        const bool is_first =
-            seen_.emplace(record.label, record.node, record.peer, record.term, record.a, record.op)
-                .second;
+        auto& distinctions =
+            seen_[{record.label, record.node, record.peer, record.term, record.a, record.op}];
+        const auto distinction = distinction_of(record, trace.details_of(record.seq));
+        const bool is_first = distinctions.insert(distinction).second;
+        distinctions.insert(std::nullopt);
         if (is_first) new_messages_.insert(record.msg);
         return is_first;
     }
     bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
 
   private:
-    std::set<std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>>
-        seen_;
+    using Message =
+        std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>;
+    std::map<Message, std::set<std::optional<std::uint64_t>>> seen_;
     std::set<std::uint64_t> new_messages_;
 };
 
@@ -95,7 +110,7 @@ class EventSelector {
             case Importance::standard:
                 return true;
             case Importance::unless_repeated:
-                return messages_.is_new(record);
+                return messages_.is_new(record, trace_);
             case Importance::with_peer:
                 return record.peer != nobody;
             case Importance::minor:

@@ -11,6 +11,7 @@
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/show/message_words.hpp"
 
 namespace whitewater::tools {
 
@@ -227,8 +228,9 @@ EventFormatter::Value EventFormatter::operation(const Record& record, Naming nam
 // Describes the contents of a message. For messages of clients, that is the operation, because
 // their numbers only count retries.
 std::string EventFormatter::contents(const Record& record) const {
-    if (record.op != OperationId{}) return ": " + operation(record, Naming::words_only).text;
-    return expand("[ term {term}][ up to {a}]", record).text;
+    const std::string words = message_words(record, trace_.details_of(record.msg), names_);
+    if (record.op == OperationId{}) return words;
+    return ": " + operation(record, Naming::words_only).text + words;
 }
 
 // Fills in the placeholders. The result is blank if a value outside of brackets is blank.

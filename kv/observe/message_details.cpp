@@ -1,0 +1,83 @@
+// Says which details each kind of message has.
+#include "kv/observe/message_details.hpp"
+
+#include "kv/trace_schema.hpp"
+
+namespace whitewater::kv {
+
+using raft::MessageKind;
+using raft::Refusal;
+
+namespace {
+
+// Adds `yes` as the outcome, or `no` with the reason.
+void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::DetailList& details) {
+    details.add(TraceDetail::outcome, refusal == Refusal::none ? yes : no);
+    if (refusal != Refusal::none) details.add(TraceDetail::reason, refusal);
+}
+
+MessageOutcome outcome_of(ReplyStatus status) {
+    switch (status) {
+        case ReplyStatus::done:
+            return MessageOutcome::done;
+        case ReplyStatus::busy:
+            return MessageOutcome::busy;
+        case ReplyStatus::opened:
+            return MessageOutcome::opened;
+        case ReplyStatus::expired:
+            return MessageOutcome::expired;
+        case ReplyStatus::refused:
+            break;
+    }
+    return MessageOutcome::refused;
+}
+
+}  // namespace
+
+void describe(const raft::Outgoing& message, sim::DetailList& details) {
+    using enum TraceDetail;
+    details.clear();
+    if (!message.content) return;
+    const raft::MessageContent& content = *message.content;
+    switch (message.kind) {
+        case MessageKind::request_vote:
+        case MessageKind::pre_vote:
+            details.add(last_term, content.last_term.value);
+            break;
+        case MessageKind::request_vote_reply:
+        case MessageKind::pre_vote_reply:
+            add_answer(content.refusal, MessageOutcome::granted, MessageOutcome::refused, details);
+            break;
+        case MessageKind::append_entries:
+            details.add(prev_index, content.entry.index.value)
+                .add(prev_term, content.entry.term.value)
+                .add(last_term, content.last_term.value)
+                .add(commit, content.commit.value);
+            break;
+        case MessageKind::append_entries_reply:
+            add_answer(content.refusal, MessageOutcome::accepted, MessageOutcome::rejected,
+                       details);
+            if (content.entry.index.value != 0) details.add(next_index, content.entry.index.value);
+            if (content.entry.term.value != 0) details.add(conflict_term, content.entry.term.value);
+            break;
+        case MessageKind::install_snapshot:
+            details.add(last_term, content.last_term.value).add(size, content.size);
+            [[fallthrough]];
+        case MessageKind::install_snapshot_reply:
+            details.add(offset, content.offset).add(end, content.end);
+            break;
+        case MessageKind::timeout_now:
+        case MessageKind::request:
+        case MessageKind::reply:
+        case MessageKind::other:
+            break;
+    }
+}
+
+void describe(const Reply& reply, sim::DetailList& details) {
+    details.clear();
+    details.add(TraceDetail::outcome, outcome_of(reply.status));
+    if (reply.leader != nobody) details.add(TraceDetail::leader, reply.leader.value);
+}
+
+}  // namespace whitewater::kv

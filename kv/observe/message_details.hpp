@@ -1,0 +1,14 @@
+// Converts the content of messages to the details of their `send` events.
+#pragma once
+
+#include "kv/command.hpp"
+#include "raft/consensus.hpp"
+#include "sim/details.hpp"
+
+namespace whitewater::kv {
+
+// These replace what `details` holds.
+void describe(const raft::Outgoing& message, sim::DetailList& details);
+void describe(const Reply& reply, sim::DetailList& details);
+
+}  // namespace whitewater::kv

@@ -1,0 +1,71 @@
+// Has the words for each detail of a message.
+#include "tools/whitewater/traces/show/message_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kv/trace_schema.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
+
+namespace whitewater::tools {
+
+using kv::TraceDetail;
+
+namespace {
+
+std::string entry_words(const sim::Record& sent, sim::Details details) {
+    const auto last_term = details.find(TraceDetail::last_term);
+    if (!last_term) return sent.a == 0 ? "" : fmt::format(" up to {}", sent.a);
+    const std::string last = fmt::format("{}^{}", sent.a, *last_term);
+    const auto previous = details.find(TraceDetail::prev_index);
+    if (!previous && sent.a == 0) return ", empty log";
+    if (!previous) return " up to " + last;
+    return fmt::format("{} after {}^{}, commit {}", *previous == sent.a ? "" : " up to " + last,
+                       *previous, details.find(TraceDetail::prev_term).value_or(0),
+                       details.find(TraceDetail::commit).value_or(0));
+}
+
+std::string chunk_words(sim::Details details) {
+    const auto offset = details.find(TraceDetail::offset);
+    if (!offset) return {};
+    const std::uint64_t end = details.find(TraceDetail::end).value_or(0);
+    if (const auto size = details.find(TraceDetail::size))
+        return fmt::format(", bytes {} to {} of {}", *offset, end, *size);
+    return fmt::format(" for offset {}: has {} bytes", *offset, end);
+}
+
+std::string answer_words(const sim::Record& sent, sim::Details details, const sim::Names& names) {
+    const auto word = [&](TraceDetail key) {
+        std::string text = word_or_number(names.of(static_cast<sim::DetailKey>(key)).words,
+                                          details.find(key).value_or(0));
+        std::replace(text.begin(), text.end(), '_', ' ');
+        return text;
+    };
+    const bool has_reason = details.find(TraceDetail::reason).has_value();
+    std::string text = word(TraceDetail::outcome);
+    if (sent.op == OperationId{} && sent.a != 0)
+        text += fmt::format(" {} {}", has_reason ? "at" : "up to", sent.a);
+    if (has_reason) text += ", " + word(TraceDetail::reason);
+    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
+    if (const auto term = details.find(TraceDetail::conflict_term))
+        text += fmt::format(" (it has term {} from {} on)", *term, next);
+    else if (next != 0)
+        text += fmt::format(" (it ends at {})", next - 1);
+    if (const NodeSet leader = details.nodes(TraceDetail::leader); !leader.is_empty())
+        text += ", try " + names_of(leader);
+    return text;
+}
+
+}  // namespace
+
+std::string message_words(const sim::Record& sent, sim::Details details, const sim::Names& names) {
+    const bool is_answer = details.find(TraceDetail::outcome).has_value();
+    if (sent.op != OperationId{})
+        return is_answer ? " -> " + answer_words(sent, details, names) : "";
+    const std::string term = sent.term == 0 ? "" : fmt::format(" term {}", sent.term);
+    if (is_answer) return term + ": " + answer_words(sent, details, names);
+    return term + entry_words(sent, details) + chunk_words(details);
+}
+
+}  // namespace whitewater::tools
