@@ -178,6 +178,10 @@ const LostDisks& World::lost_disks() const {
     return state_->lost_disks;
 }
 
+NodeSet World::silenced() const {
+    return state_->silenced;
+}
+
 Time World::delays_end() const {
     return std::max(state_->now, state_->delays_end);
 }

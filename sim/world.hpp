@@ -141,6 +141,8 @@ class World {
     // pending crashes. Machines that are down stay down, and lost disks stay lost.
     void heal_everything();
     const LostDisks& lost_disks() const;
+    // Returns the replaced machines of which a packet was dropped because it was sent before that.
+    NodeSet silenced() const;
     // Returns when the last sync or message that a fault has delayed is done, but at least now().
     Time delays_end() const;
 

@@ -172,6 +172,7 @@ struct World::State : Timeline {
     std::vector<std::uint64_t> fired;  // how often each fault acted; index = ordinal - 1
     std::map<std::uint64_t, ActiveFault> active_faults;
     LostDisks lost_disks;
+    NodeSet silenced;  // see World::silenced()
     Time delays_end;
 };
 

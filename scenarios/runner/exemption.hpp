@@ -1,15 +1,31 @@
 // Something that didn't count in a run, and why.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
+#include <vector>
+
+#include "raft/safety/evidence.hpp"
 
 namespace whitewater::scenarios {
 
 struct Exemption {
-    std::string id;      // never changes, such as "void.durability"; many runs are counted by it
+    std::string id;      // never changes, such as "void.lost_disks"; many runs are counted by it
     std::string what;    // a check, a finding's ID, or a part of a demand: "the recovery of n3"
     std::string reason;  // for people; it may follow the word "because"
     friend bool operator==(const Exemption&, const Exemption&) = default;
 };
+
+// These add one exemption for each check that lacked evidence, or for each known finding that was
+// ignored. They leave out what the list already has.
+void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list);
+void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list);
+
+// Returns indented lines such as "exempt: the recovery of n3, because its disk is lost". Exemptions
+// with the same reason share a line.
+std::string exemption_lines(const std::vector<Exemption>& list);
+// Returns a JSON list of {"id", "what", "reason"}.
+nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
 
 }  // namespace whitewater::scenarios

@@ -75,8 +75,7 @@ std::string details(const RunResult& result) {
     if (figures.recovery.has_value())
         text +=
             fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));
-    if (!result.skipped.empty()) text += fmt::format("  {}\n", raft::describe(result.skipped));
-    text += void_line(result.void_reason);
+    text += exemption_lines(result.exemptions);
     text += fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
     for (const std::string& warning : result.warnings)
         text += fmt::format("  warning: {}\n", printable(warning));
@@ -98,7 +97,7 @@ std::string failure(const Scenario& scenario, const RunResult& result,
                             sentence_of(result.findings[i]));
     if (result.findings.size() > max_other_findings + 1)
         text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
-    text += void_line(result.void_reason);
+    text += exemption_lines(result.exemptions);
     text += fmt::format("  signature: {}\n", printable(first.signature));
     text += fmt::format("reproduce with\n  {}\n", reproduction);
     return text;
@@ -124,6 +123,8 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
                                     {"event", finding.event},
                                     {"line", finding.where.line}});
     line["warnings"] = result.warnings;
+    line["exemptions"] = exemptions_json(result.exemptions);
+    // These two repeat parts of the exemptions, for older programs.
     line["not_checked"] = skipped_json(result.skipped);
     if (scenario.setup.liveness == LivenessScope::off)
         line["not_checked"].push_back({{"check", "recovery"}, {"reason", "liveness off"}});

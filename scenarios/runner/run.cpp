@@ -104,17 +104,23 @@ class Run {
         cluster_.note_failures([&] {
             phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed);
         });
-        while (!has_failed() && !phase->is_over()) {
+        if (!phase) return;
+        await_recovery(*phase);
+        result_.exemptions = phase->exemptions();
+    }
+
+    void await_recovery(LivenessPhase& phase) {
+        while (!has_failed() && !phase.is_over()) {
             if (is_finished()) return;
-            if (cluster_.world().now() >= phase->deadline()) {
-                if (!phase->is_excused()) result_.findings.push_back(phase->failure());
+            if (cluster_.world().now() >= phase.deadline()) {
+                if (!phase.is_excused()) result_.findings.push_back(phase.failure());
                 return;
             }
-            advance(phase->deadline());
-            if (!has_failed()) phase->stop_removed_servers();
+            advance(phase.deadline());
+            if (!has_failed()) phase.stop_removed_servers();
         }
         if (has_failed()) return;
-        result_.figures.recovery = phase->recovery();
+        result_.figures.recovery = phase.recovery();
         cluster_.check_converged();
     }
 
@@ -196,6 +202,7 @@ class Run {
         judge_unobserved_violations();
         rank(result_.findings);
         if (!result_.findings.empty()) result_.verdict = result_.findings.front().verdict;
+        collect_exemptions();
         collect_figures();
     }
 
@@ -300,6 +307,19 @@ class Run {
                 "the store broke real-time order, but no client noticed: " + first.sentence + more);
     }
 
+    void collect_exemptions() {
+        std::vector<Exemption>& list = result_.exemptions;
+        if (scenario_.setup.liveness == LivenessScope::off)
+            list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
+        if (const NodeSet replaced = cluster_.world().silenced(); !replaced.is_empty())
+            list.push_back({"recovery.earlier_life", "late packets of " + list_of(replaced),
+                            "those from before a server was replaced are dropped"});
+        exempt_void(cluster_, list);
+        result_.void_reason = void_reason(cluster_);
+        result_.skipped = cluster_.safety().skipped();
+        exempt_skipped(result_.skipped, list);
+    }
+
     void collect_figures() {
         RunFigures& figures = result_.figures;
         const sim::World& world = cluster_.world();
@@ -315,8 +335,6 @@ class Run {
             const std::uint64_t count = steps_.conditions().fired(kind.value);
             if (count > 0) figures.faults.push_back(fmt::format("{} {}", kind.word, count));
         }
-        result_.skipped = cluster_.safety().skipped();
-        result_.void_reason = void_reason(cluster_);
         result_.seed = options_.seed;
         result_.raft = options_.raft;
         result_.known = cluster_.safety().findings().ignored();
@@ -366,6 +384,7 @@ void ignore_known(RunResult& result, const std::set<std::string>& signatures) {
         if (is_known) result.known.insert(finding.signature);
         return is_known;
     });
+    exempt_known(result.known, result.exemptions);
     if (!result.known.empty() && result.verdict != Verdict::interrupted)
         result.verdict =
             result.findings.empty() ? Verdict::passed : result.findings.front().verdict;

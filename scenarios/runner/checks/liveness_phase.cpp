@@ -47,15 +47,15 @@ std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
     return cluster.membership().used_by(*leader).members() | NodeSet::of(*leader);
 }
 
-// Without PreVote, a voter with an old configuration raises its term, and some candidates don't
-// hear of it. They get its vote only if they time out twice before it does, which is rare.
-std::int64_t patience(const Setup& setup, const kv::Cluster& cluster) {
-    if (setup.raft.pre_vote) return 1;
+NodeSet voters_with_old_configurations(const kv::Cluster& cluster) {
     const NodeSet voters = cluster.configuration().voters();
+    NodeSet behind;
     for (const NodeId id : voters)
-        if (cluster.membership().used_by(id).voters() != voters) return 5;
-    return 1;
+        if (cluster.membership().used_by(id).voters() != voters) behind.insert(id);
+    return behind;
 }
+
+constexpr const char* usual_limit = "the usual time limit of recovery";
 
 }  // namespace
 
@@ -65,13 +65,81 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
       began_(cluster.world().now()),
-      deadline_(cluster.world().delays_end() +
-                time_to_recover(setup) * patience(setup, cluster) *
-                    static_cast<std::int64_t>(1 + administrator.open_requests())),
       chunk_(setup.raft.chunk),
       time_per_chunk_(time_per_chunk(setup)) {
+    set_deadline(setup);
     prepare(setup, seed);
     start_writes(seed);
+}
+
+void LivenessPhase::allow(const char* variant, std::string what, std::string reason) {
+    exemptions_.push_back({std::string("recovery.") + variant, std::move(what), std::move(reason)});
+}
+
+std::vector<Exemption> LivenessPhase::exemptions() const {
+    std::vector<Exemption> all = exemptions_;
+    if (!ever_stopped_.is_empty())
+        all.push_back({"recovery.removed_server",
+                       fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
+                       "without PreVote, a removed server can disrupt every leader"});
+    if (deadline() > deadline_)
+        all.push_back({"recovery.large_snapshot", usual_limit,
+                       fmt::format("a snapshot has several chunks, which adds {}",
+                                   to_text(deadline() - deadline_))});
+    return all;
+}
+
+void LivenessPhase::set_deadline(const Setup& setup) {
+    Duration limit = time_to_recover(setup);
+    // Without PreVote, a voter with an old configuration raises its term, and some candidates don't
+    // hear of it. They get its vote only if they time out twice before it does, which is rare.
+    if (const NodeSet behind = voters_with_old_configurations(cluster_);
+        !has_pre_vote_ && !behind.is_empty()) {
+        limit = limit * 5;
+        allow("old_configuration", usual_limit,
+              fmt::format("PreVote is off and the configuration of {} is old, which makes it five "
+                          "times as long",
+                          list_of(behind)));
+    }
+    const auto requests = static_cast<std::int64_t>(administrator_.open_requests());
+    if (requests > 0)
+        allow("open_requests", usual_limit,
+              fmt::format("requests were still open, which adds {}", to_text(limit * requests)));
+    const Time start = cluster_.world().delays_end();
+    if (start > began_)
+        allow("delays", usual_limit,
+              fmt::format("a fault still delayed messages or syncs, which adds {}",
+                          to_text(start - began_)));
+    deadline_ = start + limit * (1 + requests);
+}
+
+// Returns the servers that keep running with `liveness core`, and crashes the others.
+NodeSet LivenessPhase::choose_core(std::uint64_t seed) {
+    if (administrator_.open_requests() > 0)
+        allow("requests_given_up", "the open requests", "`liveness core` gives them up");
+    administrator_.give_up();
+    // During a change, no quorum is sure to suffice: a learner that doesn't know of its promotion
+    // can refuse each candidate, but never stands itself.
+    const char* demand = "recovery with only a majority";
+    if (cluster_.membership().is_changing()) {
+        allow("members_changing", demand, "the members were changing, so all servers ran");
+        return cluster_.servers();
+    }
+    if (applies_changes_late(cluster_)) {
+        allow("late_configuration", demand,
+              "this Raft switches configurations when it applies them, so all servers ran");
+        return cluster_.servers();
+    }
+    const NodeSet voters = cluster_.configuration().voters();
+    const NodeSet core =
+        sim::choose_nodes(voters - cluster_.world().lost_disks().all(), raft::majority_of(voters),
+                          Key(seed).with("closing core"));
+    const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
+    if (!rest.is_empty()) cluster_.world().inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
+    if (const NodeSet outside = cluster_.configuration().members() - core; !outside.is_empty())
+        allow("outside_core", "the recovery of " + list_of(outside),
+              "`liveness core` runs only a majority");
+    return core;
 }
 
 Time LivenessPhase::deadline() const {
@@ -85,19 +153,12 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     world.set_cause(cluster_.emitter().emit_step("closing", 0, kv::StepKind::closing));
     cluster_.abandon_operations();
     world.heal_everything();
-    NodeSet core = cluster_.servers();
+    const NodeSet core =
+        setup.liveness == LivenessScope::core ? choose_core(seed) : cluster_.servers();
     const sim::LostDisks& lost = world.lost_disks();
-    if (setup.liveness == LivenessScope::core) administrator_.give_up();
-    // During a change, no quorum is sure to suffice: a learner that doesn't know of its promotion
-    // can refuse each candidate, but never stands itself.
-    if (setup.liveness == LivenessScope::core && !cluster_.membership().is_changing() &&
-        !applies_changes_late(cluster_)) {
-        const NodeSet voters = cluster_.configuration().voters();
-        core = sim::choose_nodes(voters - lost.all(), raft::majority_of(voters),
-                                 Key(seed).with("closing core"));
-        const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
-        if (!rest.is_empty()) world.inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
-    }
+    if (!lost.all().is_empty())
+        allow("lost_disk", "the recovery of " + list_of(lost.all()),
+              "a server that has lost its disk may stay down");
     required_ = core - lost.all();
     const NodeSet down = core - cluster_.up() - lost.wiped;
     if (!down.is_empty()) world.inject(sim::OnMachines{down, Restart{}});
@@ -118,6 +179,7 @@ void LivenessPhase::stop_removed_servers() {
         if (needed.contains(id) && !is_dispensable) continue;
         required_.erase(id);
         stopped_.insert(id);
+        ever_stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
     }
     restart_stopped(wanted);
@@ -136,7 +198,11 @@ void LivenessPhase::start_writes(std::uint64_t seed) {
     if (ordinals.empty()) ordinals.push_back(cluster_.add_probe_client());
     // With a short expiry, clients that write at the same time end each other's sessions.
     const std::uint64_t expiry = cluster_.settings().session_expiry;
-    if (expiry > 0 && expiry < ordinals.size() * 2) ordinals.resize(1);
+    if (expiry > 0 && expiry < ordinals.size() * 2 && ordinals.size() > 1) {
+        ordinals.resize(1);
+        allow("one_writer", "a write by each client after recovery",
+              "sessions expire so soon that clients would end each other's");
+    }
     for (const std::uint32_t ordinal : ordinals) {
         ++open_writes_;
         write(ordinal, Key(seed).with("closing write").with(ordinal), 1);

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
 #include "scenarios/runner/verdict.hpp"
 
@@ -16,7 +19,8 @@ namespace whitewater::scenarios {
 // clients, a probe client writes.
 //
 // A server that has lost its disk may stay down, and is never in the quorum. All others must start.
-// Open requests of the administrator must take effect, except with `liveness core`.
+// Open requests of the administrator must take effect, except with `liveness core`. Wherever the
+// phase demands less than that, it notes an exemption.
 class LivenessPhase {
   public:
     // Starts the phase. The outcome of operations that are still open becomes unknown. `cluster`
@@ -37,8 +41,13 @@ class LivenessPhase {
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().
     Duration recovery() const { return cluster_.world().now() - began_; }
+    // Returns the allowances that the cluster has got so far.
+    std::vector<Exemption> exemptions() const;
 
   private:
+    void allow(const char* variant, std::string what, std::string reason);
+    void set_deadline(const Setup& setup);
+    NodeSet choose_core(std::uint64_t seed);
     void prepare(const Setup& setup, std::uint64_t seed);
     void restart_stopped(NodeSet wanted);
     void start_writes(std::uint64_t seed);
@@ -53,7 +62,9 @@ class LivenessPhase {
     Duration time_per_chunk_;
     NodeSet required_;  // the servers that must be up at the end
     NodeSet stopped_;   // by stop_removed_servers()
+    NodeSet ever_stopped_;
     std::uint32_t open_writes_ = 0;
+    std::vector<Exemption> exemptions_;
 };
 
 }  // namespace whitewater::scenarios

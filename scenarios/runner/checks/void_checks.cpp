@@ -27,29 +27,25 @@ NodeSet unaware_of_a_promotion(const kv::Membership& members) {
 
 // A learner never stands. If a lost leader has given it the best log, it also refuses its vote to
 // each candidate that counts it as a voter. So a majority that needs it may never elect anybody.
-std::string reason_for(const sim::LostDisks& lost, const kv::Membership& members) {
+std::optional<Exemption> exemption_for(const sim::LostDisks& lost, const kv::Membership& members) {
     if (lost.all().is_empty()) return {};
     const NodeSet intact = intact_despite(lost);
     if (members.is_met_by(intact - unaware_of_a_promotion(members))) return {};
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
     if (!lost.rotten.is_empty()) causes.push_back("rotten log: " + names_of(lost.rotten));
-    return fmt::format(
-        "no majority has intact disks ({}){}", fmt::join(causes, "; "),
-        members.is_met_by(intact) ? " without a learner that doesn't know of its promotion" : "");
+    const std::string reason =
+        fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "));
+    if (!members.is_met_by(intact)) return Exemption{"void.lost_disks", void_checks, reason};
+    return Exemption{"void.unaware_learner", void_checks,
+                     reason + " without a learner that doesn't know of its promotion"};
 }
 
-}  // namespace
-
-bool has_intact_majority(const kv::Cluster& cluster) {
-    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
+std::optional<Exemption> exemption_of(const kv::Cluster& cluster) {
+    return exemption_for(cluster.world().lost_disks(), cluster.membership());
 }
 
-std::string void_reason(const kv::Cluster& cluster) {
-    return reason_for(cluster.world().lost_disks(), cluster.membership());
-}
-
-std::string void_reason(const sim::Trace& trace) {
+std::optional<Exemption> exemption_of(const sim::Trace& trace) {
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
@@ -68,7 +64,29 @@ std::string void_reason(const sim::Trace& trace) {
               MachineFault(DiskRots{DiskRots::Area::snapshot})})
             if (text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
     }
-    return reason_for(lost, members);
+    return exemption_for(lost, members);
+}
+
+}  // namespace
+
+bool has_intact_majority(const kv::Cluster& cluster) {
+    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
+}
+
+std::string void_reason(const kv::Cluster& cluster) {
+    return exemption_of(cluster).value_or(Exemption{}).reason;
+}
+
+std::string void_reason(const sim::Trace& trace) {
+    return exemption_of(trace).value_or(Exemption{}).reason;
+}
+
+void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list) {
+    if (const auto exemption = exemption_of(cluster)) list.push_back(*exemption);
+}
+
+void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list) {
+    if (const auto exemption = exemption_of(trace)) list.push_back(*exemption);
 }
 
 std::string void_line(const std::string& reason) {

@@ -3,8 +3,10 @@
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>
+#include <vector>
 
 #include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/exemption.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {
@@ -20,7 +22,11 @@ bool has_intact_majority(const kv::Cluster& cluster);
 std::string void_reason(const kv::Cluster& cluster);
 std::string void_reason(const sim::Trace& trace);
 
-// Returns an indented line for a report, or "" if `reason` is empty.
+// Adds the exemption of these checks if they are void.
+void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list);
+void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list);
+
+// Returns an indented line for a report, or "" if `reason` is empty. Only older programs call it.
 std::string void_line(const std::string& reason);
 // Returns the void checks as a JSON list of {"check", "reason"}.
 nlohmann::ordered_json void_json(const std::string& reason);

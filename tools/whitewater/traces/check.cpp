@@ -42,6 +42,14 @@ JudgedTrace outcome_of(const sim::Trace& trace, const Judgement& judged) {
     return outcome;
 }
 
+std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
+    std::vector<scenarios::Exemption> list;
+    scenarios::exempt_void(trace, list);
+    exempt_skipped(judged.skipped, list);
+    exempt_known(judged.known, list);
+    return list;
+}
+
 void print_text(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
     const Judgement& judged = outcome.judged;
     const bool failed = !judged.findings.empty() || outcome.reported.has_value();
@@ -54,20 +62,19 @@ void print_text(const sim::Trace& trace, const std::string& file, const JudgedTr
         print_out("vacuous  {}  {}: the trace has no events, so nothing was checked\n", file, run);
         return;
     }
-    const std::string void_line = scenarios::void_line(scenarios::void_reason(trace));
+    const std::string exemptions = exemption_lines(exemptions_of(trace, judged));
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
         for (const Finding& each : judged.findings)
             print_out("  {}: {}: {}{}\n", name_of(each.verdict), each.name,
                       printable(each.sentence),
                       each.event == 0 ? "" : fmt::format(" (event {})", each.event));
-        print_lines(void_line + explanation);
+        print_lines(exemptions + explanation);
         return;
     }
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
               judged.observations, judged.operations, trace.records.size());
-    if (!judged.skipped.empty()) print_out("  {}\n", describe(judged.skipped));
-    print_lines(void_line);
+    print_lines(exemptions);
     if (outcome.reported)
         print_out(
             "  The trace shows no violation, but the run failed a check that needs more than its "
@@ -98,6 +105,7 @@ void print_json(const sim::Trace& trace, const std::string& file, const JudgedTr
                                     {"sentence", each.sentence},
                                     {"at_us", each.at.us},
                                     {"event", each.event}});
+    line["exemptions"] = exemptions_json(exemptions_of(trace, outcome.judged));
     line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
     line["void"] = scenarios::void_json(scenarios::void_reason(trace));
     line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);

@@ -67,6 +67,7 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
         Judgement judgement;
         judgement.findings = findings_of(offline.findings, verdict, trace);
         judgement.skipped = offline.findings.skipped();
+        judgement.known = offline.findings.ignored();
         judgement.observations = offline.observations;
         judgement.operations = offline.history.size();
         if (explain == ExplainMode::with_explanation)

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct Judgement {
     std::vector<scenarios::Finding> findings;  // ranked: the first determines the verdict
     kv::Explanation explanation;               // empty unless requested
     std::vector<raft::SkippedCheck> skipped;   // checks that lacked evidence
+    std::set<std::string> known;               // findings that the run ignored
     std::uint64_t observations = 0;
     std::uint64_t operations = 0;
 };
