@@ -43,7 +43,7 @@ class SecretiveRaft final : public raft::Consensus {
 
 constexpr const char* one_write = "nodes 3\nawait leader within 2s\nc1 put x 1 -> ok\n";
 constexpr const char* skipped_line =
-    "  checked: 28 of 29; not checked: counts_votes_sent (counted votes are unknown)\n";
+    "  exempt: counts_votes_sent, because counted votes are unknown\n";
 
 struct SecretiveRun {
     SecretiveRun() {
@@ -71,7 +71,7 @@ TEST(SkippedChecks, AreListedWithTheResultOfARun) {
 
 TEST(SkippedChecks, AreNotMentionedIfThereAreNone) {
     const scenarios::RunResult result = scenarios::play(one_write);
-    EXPECT_EQ(details(result).find("checked"), std::string::npos) << details(result);
+    EXPECT_EQ(details(result).find("exempt"), std::string::npos) << details(result);
 }
 
 TEST(SkippedChecks, AreTheSameInTheTrace) {

@@ -1,4 +1,5 @@
 // Generates random traces that violate no invariant.
+#include "sim/trace/names.hpp"
 #include "tests/sim/trace/samples.hpp"
 
 namespace whitewater::sim {
@@ -65,6 +66,12 @@ Schema any_schema() {
     const int lists = *rc::gen::inRange(0, 4);
     for (int i = 0; i < lists; ++i) schema.labels.push_back({*any_name(), *any_names()});
     schema.fields = *any_names();
+    std::uint8_t key = 0;
+    for (const char* name : {"index", "role", "sch\xC3\xB6n", "from", "to", "\"quoted\""}) {
+        key += small_number<std::uint8_t>(40);
+        const auto type = static_cast<DetailType>(small_number<std::uint8_t>(6));
+        schema.details.push_back({DetailKey{key++}, name, type, *any_name()});
+    }
     return schema;
 }
 
@@ -83,6 +90,30 @@ Record any_record(Seq seq, Time time) {
     record.a = *any_number();
     record.b = *any_number();
     return record;
+}
+
+void add_details(Trace& trace, const Names& names) {
+    const auto any_set = [] {
+        return NodeSet::of(node(small_number<std::uint32_t>(63) + 1)) |
+               NodeSet::first(small_number<std::uint32_t>(3));
+    };
+    DetailList details;
+    for (const Schema::DetailRow& row : trace.schema.details) {
+        if (!names.of(trace.records.back().kind).may_have(row.key) || *rc::gen::inRange(0, 3) > 0)
+            continue;
+        if (row.type == DetailType::flag)
+            details.add(row.key, small_number<int>(2));
+        else if (row.type == DetailType::node)
+            details.add(row.key, any_address().value);
+        else if (row.type == DetailType::nodes)
+            details.add(row.key, any_set() | NodeSet::of(client(63)));
+        else if (row.type == DetailType::groups)
+            details.add(row.key,
+                        std::vector{any_set(), NodeSet::first(small_number<std::uint32_t>(2))});
+        else
+            details.add(row.key, *any_number());
+    }
+    trace.add_details(trace.records.size(), details.view());
 }
 
 void add_facts(Trace& trace, Seq seq) {
@@ -107,6 +138,7 @@ rc::Gen<Trace> any_trace() {
         trace.fingerprint = *any_number();
         trace.verdict = *any_text();
         trace.schema = any_schema();
+        const Names names(trace.schema);
         add_facts(trace, 0);
         const auto events = *rc::gen::inRange<std::size_t>(0, 20);
         Time time{0};
@@ -114,6 +146,7 @@ rc::Gen<Trace> any_trace() {
             time = time + Duration{*rc::gen::inRange<std::int64_t>(0, 100'000)};
             trace.records.push_back(any_record(seq, time));
             if (*rc::gen::inRange(0, 3) == 0) trace.add_text(seq, *any_text());
+            add_details(trace, names);
             add_facts(trace, seq);
         }
         return trace;

@@ -83,7 +83,7 @@ TEST(DamagedTrace, NamesTheDamagedChunk) {
 
 std::string error_reading_version(const std::string& other) {
     std::string header = header_json(small_trace());
-    const std::string version = "\"version\":3";
+    const std::string version = "\"version\":4";
     header.replace(header.find(version), version.size(), "\"version\":" + other);
     Bytes bytes;
     Writer writer(bytes);
@@ -97,10 +97,10 @@ std::string error_reading_version(const std::string& other) {
 TEST(DamagedTrace, RefusesAnotherVersionOfTheFormat) {
     EXPECT_EQ(error_reading_version("9"),
               "x.trace: this trace is in version 9 of the format, written by Whitewater 0.1.0; "
-              "this Whitewater reads versions 2 and 3: use a newer one\n");
+              "this Whitewater reads versions 2 to 4: use a newer one\n");
     EXPECT_EQ(error_reading_version("1"),
               "x.trace: this trace is in version 1 of the format, written by Whitewater 0.1.0; "
-              "this Whitewater reads versions 2 and 3: run its scenario again\n");
+              "this Whitewater reads versions 2 to 4: run its scenario again\n");
 }
 
 TEST(DamagedTrace, SaysThatATransferInTextModeDamagedIt) {
@@ -167,9 +167,9 @@ TEST(DamagedTrace, RefusesALongTextThatIsNotStored) {
     source.add_text(2, text);
     FieldState none;
     const Bytes columns = encode_chunk(source, {{1, 2, 0, 2}, 0, 0}, none);
-    // The chunk ends with 2 references, the size of the last column, and the size of the text.
-    const std::size_t references = columns.size() - text.size() - 1 - 4 - 2;
-    const std::size_t size = columns.size() - text.size() - 1;
+    // The chunk ends with 2 references, the column with the text, and 3 empty columns.
+    const std::size_t size = columns.size() - 12 - text.size() - 1;
+    const std::size_t references = size - 4 - 2;
     const auto error = [&](std::size_t at, std::uint8_t value) {
         Bytes damaged = columns;
         damaged[at] = value;

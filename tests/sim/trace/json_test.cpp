@@ -112,9 +112,9 @@ TEST(TraceJson, NamesTheLineWhereTheFileIsCutOff) {
 }
 
 TEST(TraceJson, RefusesANewerFormat) {
-    EXPECT_EQ(error_reading(small_text_with("\"version\":3", "\"version\":4")),
-              "x.jsonl:1: this trace is in version 4 of the format, written by Whitewater 0.1.0; "
-              "this Whitewater reads versions 2 and 3: use a newer one\n");
+    EXPECT_EQ(error_reading(small_text_with("\"version\":4", "\"version\":5")),
+              "x.jsonl:1: this trace is in version 5 of the format, written by Whitewater 0.1.0; "
+              "this Whitewater reads versions 2 to 4: use a newer one\n");
 }
 
 TEST(TraceJson, RefusesAForeignFile) {

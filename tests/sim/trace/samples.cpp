@@ -26,6 +26,12 @@ auto fields_of(const Schema::KindRow& k) {
 auto fields_of(const Schema::LabelList& l) {
     return std::tuple(l.name, l.words);
 }
+auto fields_of(const Detail& d) {
+    return d;
+}
+auto fields_of(const Schema::DetailRow& d) {
+    return std::tuple(d.key, d.name, d.type, d.words);
+}
 
 template <class Row>
 std::string difference_of(const char* what, const std::vector<Row>& one,
@@ -52,6 +58,8 @@ std::string difference(const Trace& one, const Trace& other) {
          {difference_of("schema kinds", one.schema.kinds, other.schema.kinds),
           difference_of("schema labels", one.schema.labels, other.schema.labels),
           difference_of("records", one.records, other.records),
+          difference_of("schema details", one.schema.details, other.schema.details),
+          difference_of("details", one.details, other.details),
           difference_of("facts", one.facts, other.facts),
           difference_of("texts", one.texts, other.texts)}) {
         if (!found.empty()) return found;

@@ -165,8 +165,9 @@ TEST(Mermaid, DrawsMessagesNotesAndLosses) {
         return std::find(diagram.lines.begin(), diagram.lines.end(), line) != diagram.lines.end();
     };
     EXPECT_TRUE(has("    participant c1"));
-    EXPECT_TRUE(has("    n1-xn3: 0.200167s append_entries term 1 up to 3 lost: rule"));
-    EXPECT_TRUE(has("    n3->>n1: 0.184991s append_entries_reply term 1 up to 1"));
+    EXPECT_TRUE(has(
+        "    n1-xn3: 0.200167s append_entries term 1 up to 3^1 after 2^1, commit 2 lost: rule"));
+    EXPECT_TRUE(has("    n3->>n1: 0.184991s append_entries_reply term 1: accepted up to 1"));
     EXPECT_EQ(diagram.lines.front(), "sequenceDiagram");
 }
 

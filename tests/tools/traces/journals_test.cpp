@@ -118,10 +118,10 @@ TEST(Journals, CanBeCutOffAnywhereAfterTheHeader) {
 TEST(Journals, OfAnotherVersionAreRefusedAsSuch) {
     const Written one(1, 1, 0);
     Bytes bytes(one.writer.bytes().begin(), one.writer.bytes().end());
-    bytes[7] = 2;
+    bytes[7] = 3;
     const Result<sim::Journal> journal = sim::read_journal(bytes, "j");
     ASSERT_FALSE(journal);
-    EXPECT_NE(journal.errors()[0].message.find("in version 2 of the format"), std::string::npos);
+    EXPECT_NE(journal.errors()[0].message.find("in version 3 of the format"), std::string::npos);
 }
 
 }  // namespace

@@ -118,9 +118,9 @@ TEST(DamagedTraces, AreRefusedIfTruncatedJsonLines) {
 
 TEST(DamagedTraces, AreRefusedIfNewerOrOfAnotherFormat) {
     std::string newer = sim::to_jsonl(trace_of_run("nodes 1\nawait leader within 5s\n"));
-    const std::string version = "\"version\":3";
-    newer.replace(newer.find(version), version.size(), "\"version\":4");
-    expect_refused(as_bytes(newer), "in version 4 of the format");
+    const std::string version = "\"version\":4";
+    newer.replace(newer.find(version), version.size(), "\"version\":5");
+    expect_refused(as_bytes(newer), "in version 5 of the format");
     expect_refused({}, "the file is empty");
     expect_refused(as_bytes("\x7F"
                             "ELF\x02\x01"),

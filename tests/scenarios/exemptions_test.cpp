@@ -1,0 +1,137 @@
+// Tests that a result lists whatever didn't count, and nothing else.
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/runner/report.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+std::string exemption_ids(const RunResult& result) {
+    std::string ids;
+    for (const Exemption& each : result.exemptions) ids += (ids.empty() ? "" : " ") + each.id;
+    return ids;
+}
+
+std::string exemptions_of(const std::string& scenario) {
+    const RunResult result = play(scenario);
+    EXPECT_EQ(complaint(result), "") << scenario;
+    return exemption_ids(result);
+}
+
+// Only n3 has the promotion of n4.
+const std::string open_promotion =
+    "nodes 3\nlearners 1\nelect n3\nawait converged within 2s\nisolate n3\n"
+    "promote n4 for 10ms\nwait 20ms\n";
+
+// Our Raft, but it says that it doesn't use a configuration as soon as it has it.
+class LateRaft final : public raft::Consensus {
+  public:
+    explicit LateRaft(const raft::Settings& settings)
+        : self_(settings.self), server_(kv::our_raft(settings)) {}
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        server_->start(now, disk, effects);
+        raft::Observation hidden;
+        hidden.kind = raft::ObservationKind::unreported;
+        hidden.node = self_;
+        hidden.detail = static_cast<std::uint8_t>(raft::Evidence::configurations);
+        effects.observations.insert(effects.observations.begin(), hidden);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        server_->step(now, input, effects);
+    }
+    raft::Committed committed(raft::Index index) const override {
+        return server_->committed(index);
+    }
+
+  private:
+    NodeId self_;
+    std::unique_ptr<raft::Consensus> server_;
+};
+
+TEST(Exemptions, AreAbsentIfEverythingCounts) {
+    EXPECT_EQ(exemptions_of("nodes 3\nclients 3\nelect n1\ncrash n1\nwait 1s\n"), "");
+}
+
+TEST(Exemptions, NameLostDisks) {
+    const std::string start = "nodes 3\nelect n1\nc1 put x 1 -> ok\n";
+    EXPECT_EQ(exemptions_of(start + "wipe n2\n"), "recovery.lost_disk");
+    EXPECT_EQ(exemptions_of(start + "wipe n2 n3\n"), "void.lost_disks");
+    EXPECT_EQ(exemptions_of(open_promotion + "drop append_entries from n2 to n1\nelect n2\n"
+                                             "wait 50ms\nwipe n2\nheal\nwait 1s\n"),
+              "recovery.lost_disk void.unaware_learner");
+}
+
+TEST(Exemptions, NameWhatTheScenarioLeavesOut) {
+    EXPECT_EQ(exemptions_of("nodes 3\nliveness off\nwait 1s\n"), "not_checked.recovery");
+    EXPECT_EQ(exemptions_of("nodes 3\nliveness core\nwait 1s\n"), "recovery.outside_core");
+}
+
+TEST(Exemptions, SayWhenTheCoreIsEverybody) {
+    EXPECT_EQ(exemptions_of("liveness core\n" + open_promotion), "recovery.members_changing");
+    RunOptions options;
+    options.consensus = [](const raft::Settings& settings) {
+        return std::make_unique<LateRaft>(settings);
+    };
+    const std::string ids = exemption_ids(play("nodes 3\nliveness core\nwait 1s\n", options));
+    EXPECT_TRUE(ids.starts_with("recovery.late_configuration not_checked.")) << ids;
+}
+
+TEST(Exemptions, NameOpenRequests) {
+    const std::string steps = "nodes 3\nspares 1\nelect n1\nadd n4\n";
+    EXPECT_EQ(exemptions_of(steps), "recovery.open_requests");
+    EXPECT_NE(exemption_ids(play("liveness core\n" + steps)).find("recovery.requests_given_up"),
+              std::string::npos);
+}
+
+TEST(Exemptions, NameEachExtensionOfTheTimeLimit) {
+    EXPECT_EQ(exemptions_of("nodes 3\nelect n1\nslow n1 -> n2 by 5s\nwait 100ms\n"),
+              "recovery.delays");
+    EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\nelect n1\nc1 put x 1 -> ok\nsnapshot n1\n"),
+              "recovery.large_snapshot");
+    EXPECT_EQ(exemptions_of("raft pre-vote off\n" + open_promotion), "recovery.old_configuration");
+}
+
+TEST(Exemptions, SayIfOnlyOneClientWrites) {
+    EXPECT_EQ(exemptions_of("nodes 3\nclients 2\nraft session-expiry 3\nwait 1s\n"),
+              "recovery.one_writer");
+    EXPECT_EQ(exemptions_of("nodes 3\nclients 1\nraft session-expiry 1\nwait 1s\n"), "");
+}
+
+TEST(Exemptions, NameARemovedServerThatWasStopped) {
+    EXPECT_EQ(
+        exemptions_of("nodes 3\nraft pre-vote off\nelect n1\nisolate n3\nremove n3\nwait 1s\n"),
+        "recovery.removed_server");
+}
+
+TEST(Exemptions, NameAServerWhoseLatePacketsWereDropped) {
+    EXPECT_EQ(exemptions_of("nodes 3\nelect n1\nhold any from n3 to n1\nwait 100ms\nremove n3\n"
+                            "wait 1s\nwipe n3\nadd n3\nwait 1s\nrelease\nwait 1s\n"),
+              "recovery.earlier_life");
+}
+
+TEST(Exemptions, NameKnownFindings) {
+    RunOptions options;
+    options.known = {"expect: expect leaders = 2", "limit"};
+    const RunResult result = play("nodes 3\nwait 1s\nexpect leaders = 2\n", options);
+    EXPECT_EQ(result.verdict, Verdict::passed);
+    ASSERT_EQ(result.exemptions.size(), 1U);
+    EXPECT_TRUE(result.exemptions[0].id.starts_with("known.expect"));
+}
+
+TEST(Exemptions, AreInEveryFormOfTheResult) {
+    const TracedRun run("nodes 3\nelect n1\nwipe n2\n");
+    const std::string line =
+        "  exempt: the recovery of n2, because a server that has lost its disk may stay down\n";
+    EXPECT_NE(details(run.result).find(line), std::string::npos) << details(run.result);
+    const auto json = nlohmann::json::parse(to_json(run.scenario, run.result, "", nullptr));
+    EXPECT_EQ(json["exemptions"][0]["id"], "recovery.lost_disk");
+    const TracedRun failed("nodes 3\nliveness off\nwait 1s\nexpect leaders = 2\n");
+    EXPECT_NE(failure(failed.scenario, failed.result, "").find("exempt: recovery, because"),
+              std::string::npos);
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios

@@ -1,0 +1,84 @@
+// Tests that traces, `show`, and the exports have the content of messages.
+#include <gtest/gtest.h>
+
+#include "sim/trace/binary.hpp"
+#include "tests/scenarios/play.hpp"
+#include "tests/tools/support.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+
+namespace whitewater::tools {
+namespace {
+
+class MessageContent : public ::testing::Test {
+  protected:
+    void record(const std::string& scenario) {
+        const scenarios::TracedRun run(scenario);
+        EXPECT_EQ(complaint(run.result), "");
+        write_bytes(file_, sim::to_binary(run.trace));
+    }
+    void expect_shown(const std::vector<std::string>& parts) const {
+        const std::string out = result_of(show_command, {file_}).out;
+        for (const std::string& part : parts)
+            EXPECT_NE(out.find(part), std::string::npos) << part << "\n" << out;
+    }
+    std::string exported(const std::string& format) const {
+        return result_of(trace_command, {file_, "--to", format}).out;
+    }
+
+  private:
+    std::string file_ = temporary_file("trace");
+};
+
+constexpr const char* conflicting_logs =
+    "nodes 3\nlog n1 terms 1 1 3\nlog n2 terms 1 2 2 2\nelect n1\nawait converged within 1s\n";
+
+TEST_F(MessageContent, TellsARejectionFromAnAcknowledgement) {
+    record(conflicting_logs);
+    expect_shown(
+        {"n1 -> n2 request_vote term 4 up to 3^3\n",
+         "n2 -> n1 request_vote_reply term 4: granted\n",
+         "n1 -> n2 append_entries term 4 up to 4^4 after 3^3, commit 0\n",
+         "n2 -> n1 append_entries_reply term 4: rejected at 3, conflict (it has term 2 from 2",
+         "n3 -> n1 append_entries_reply term 4: rejected at 3, log too short (it ends at 0)",
+         "n1 -> n2 append_entries term 4 up to 4^4 after 1^1, commit 0\n",
+         "n2 -> n1 append_entries_reply term 4: accepted up to 4\n",
+         "up to 5^4 after 4^4, commit 4\n", "-> refused, try n1\n", "-> done\n"});
+}
+
+TEST_F(MessageContent, IsInEveryExport) {
+    record(conflicting_logs);
+    EXPECT_NE(exported("jsonl").find(
+                  R"("outcome":"rejected","reason":"conflict","next_index":2,"conflict_term":2})"),
+              std::string::npos);
+    for (const char* format : {"shiviz", "perfetto"})
+        EXPECT_NE(exported(format).find("rejected at 3, conflict"), std::string::npos) << format;
+    EXPECT_NE(exported("mermaid").find("accepted up to 5"), std::string::npos);
+}
+
+TEST_F(MessageContent, SaysWhyAVoteWasRefused) {
+    record(
+        "nodes 3\nraft pre-vote off\nlog n1 terms 1\nlog n2 terms 1 1\nlog n3 terms 1\nelect n1\n");
+    expect_shown({"n2 -> n1 request_vote_reply term 2: refused, log behind\n"});
+    record(
+        "nodes 3\nraft pre-vote off\nhold request_vote from all to all\nwait 2s\nrelease\nwait "
+        "1s\n");
+    expect_shown({": refused, stale term\n"});
+    record("nodes 3\nraft pre-vote off election 150ms..151ms\nliveness off\nwait 200ms\n");
+    expect_shown({"term 1: refused, already voted\n"});
+}
+
+TEST_F(MessageContent, SaysThatALeaderIsDeposed) {
+    record(
+        "nodes 3\nraft check-quorum off\nelect n1\nisolate n1\nelect n2\nheal\ncut n2 -> n1\nwait "
+        "1s\n");
+    expect_shown({"n3 -> n1 append_entries_reply term 2: rejected, stale term\n"});
+}
+
+TEST_F(MessageContent, HasTheOffsetsOfChunks) {
+    record("nodes 3\nraft chunk 40B keep 0\nelect n1\ncrash n3\nc1 put x 1 -> ok\nsnapshot n1\n");
+    expect_shown({"install_snapshot term 1 up to 2^1, bytes 40 to 80 of ",
+                  "install_snapshot_reply term 1 for offset 40: has 80 bytes\n"});
+}
+
+}  // namespace
+}  // namespace whitewater::tools
