@@ -17,18 +17,16 @@ function(install_targets component export)
 endfunction()
 
 install(CODE "set(root [[${PROJECT_SOURCE_DIR}]])" ALL_COMPONENTS)
+install(CODE "set(moved [[${PROJECT_BINARY_DIR}/moved]])" ALL_COMPONENTS)
 install(SCRIPT files.cmake ALL_COMPONENTS)
 function(install_folder component folder pattern destination)
-  cmake_parse_arguments(ARG "" "EXCEPT" "" ${ARGN})
-  install(CODE "install_files(${folder} [[${pattern}]] [[${ARG_EXCEPT}]] ${destination})"
-    COMPONENT ${component})
+  install(CODE "install_files(${folder} [[${pattern}]] ${destination})" COMPONENT ${component})
 endfunction()
 
-# The linearizability checker. The macro of sim/base/check.hpp would clash with other projects'.
+# The linearizability checker
 install_targets(linearizability checker whitewater_linearizability whitewater_base)
-install_folder(linearizability kv/linearizability [[\.hpp$]] include/whitewater/kv/linearizability)
-install_folder(linearizability sim/base [[\.hpp$]] include/whitewater/sim/base
-  EXCEPT [[^check\.hpp$]])
+set(checker_headers "^(kv/linearizability|sim/base)/")
+install(CODE "install_headers([[${checker_headers}]] ^$)" COMPONENT linearizability)
 # Programs that were written against a release keep working with all later ones.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake
   COMPATIBILITY AnyNewerVersion)
@@ -40,11 +38,7 @@ install(FILES whitewater-config.cmake
 install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
   whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
   whitewater_testing whitewater_budgets whitewater)
-foreach(folder sim raft kv scenarios)
-  install_folder(simulator ${folder} [[\.hpp$|/whitewater\.h$]] include/whitewater/${folder}
-    EXCEPT [[^(base|linearizability|bugs/weave)/]])
-endforeach()
-install(DIRECTORY ${PROJECT_BINARY_DIR}/moved/ DESTINATION include/whitewater COMPONENT simulator)
+install(CODE "install_headers(. [[${checker_headers}]])" COMPONENT simulator)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
   install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)
