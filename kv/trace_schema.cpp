@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "raft/consensus.hpp"
+#include "raft/safety/names.hpp"
 
 namespace whitewater::kv {
 
@@ -58,7 +59,7 @@ void add_kinds(std::vector<Row>& kinds) {
     kinds.push_back(row(TraceKind::read_served, "read_served", "index"));
     kinds.push_back(labeled(row(TraceKind::step, "step", "line"), "step"));
     kinds.push_back(row(TraceKind::converged, "converged"));
-    kinds.push_back(row(TraceKind::violation, "violation"));
+    kinds.push_back(labeled(row(TraceKind::violation, "violation", "ordinal"), "check"));
     kinds.push_back(row(TraceKind::proposed, "proposed", "index"));
     kinds.push_back(labeled(row(TraceKind::unreported, "unreported"), "evidence"));
     kinds.push_back(row(TraceKind::snapshot_taken, "snapshot_taken", "index", "state_hash"));
@@ -111,6 +112,17 @@ void set_words(sim::Schema& schema, const char* name, std::vector<std::string> w
 
 }  // namespace
 
+const sim::TraceFinding* finding_of(const sim::Trace& trace, const sim::Record& violation) {
+    std::string_view check;
+    for (const sim::Schema::LabelList& list : trace.schema.labels)
+        if (list.name == "check" && violation.label < list.words.size())
+            check = list.words[violation.label];
+    std::uint64_t ordinal = 0;
+    for (const sim::TraceFinding& finding : trace.findings)
+        if (finding.name == check && ++ordinal == violation.a) return &finding;
+    return nullptr;
+}
+
 sim::Schema trace_schema() {
     sim::Schema schema = sim::simulator_schema();
     add_kinds(schema.kinds);
@@ -148,6 +160,7 @@ sim::Schema trace_schema() {
     set_words(schema, "refusal",
               {"none", "stale_term", "already_voted", "log_behind", "before_joining",
                "log_too_short", "conflict"});
+    set_words(schema, "check", {raft::check_names().begin(), raft::check_names().end()});
     schema.fields = {"up",      "role",      "term",    "vote",  "leader",  "last",
                      "durable", "committed", "applied", "state", "deadline"};
     return schema;

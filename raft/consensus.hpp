@@ -237,7 +237,9 @@ struct Committed {
 struct ConsensusFailure {
     std::string name;        // of the finding: "invariant"
     std::string sentence;    // who did what
-    std::string relation{};  // if any, it follows the name in the signature
+    std::string relation{};  // only for old programs: it follows the name in the signature
+    std::string variant{};   // follows the name in the finding's ID, so it never changes
+    NodeId server{};         // the one that failed, if that is known
 };
 
 class Consensus {

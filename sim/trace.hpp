@@ -186,6 +186,28 @@ struct Schema {
 // lists "message" and "file".
 Schema simulator_schema();
 
+// One thing that went wrong in a run. Each list starts with its main item, and may be empty.
+struct TraceFinding {
+    struct Entry {
+        std::uint64_t index = 0;
+        std::uint64_t term = 0;  // 0: unknown
+        friend bool operator==(const Entry&, const Entry&) = default;
+    };
+
+    std::string verdict{};   // "safety"
+    std::string name{};      // "election_safety"
+    std::string id{};        // "election_safety.two_leaders"; only the check if a trace is older
+    std::string sentence{};  // only for people
+    Time at{};
+    Seq event = 0;           // where it was detected; 0: none
+    std::uint64_t line = 0;  // of the scenario's file; 0: none
+    std::vector<NodeId> servers{};
+    std::vector<Entry> entries{};
+    std::vector<Seq> events{};
+    std::vector<OperationId> operations{};
+    friend bool operator==(const TraceFinding&, const TraceFinding&) = default;
+};
+
 // A whole run in memory, with everything that a trace file holds.
 struct Trace {
     struct TextOf {
@@ -207,18 +229,19 @@ struct Trace {
 
     std::string version;             // of Whitewater
     std::string raft;                // "libmine 1.4.0, 5f0c21ab"; empty: the program's own
-    std::vector<std::string> known;  // signatures of violations that the run ignored
+    std::vector<std::string> known;  // the findings that the run ignored, as in --known
     std::string scenario;            // its text
     std::string scenario_file;
     std::uint64_t seed = 0;
     std::uint64_t fingerprint = 0;
-    std::string verdict;  // one line; empty while the run goes on
+    std::string verdict;  // one line for people; empty while the run goes on
     Schema schema;
     std::vector<Record> records;               // records[i].seq == i + 1
     std::vector<Fact> facts;                   // by increasing seq
     std::vector<TextOf> texts;                 // by increasing seq; only events with text
     std::shared_ptr<SharedTexts> text_memory;  // copies share it; null: no texts yet
     std::vector<Detail> details{};             // by increasing seq and key
+    std::vector<TraceFinding> findings{};      // the first one sets the verdict; none: it passed
 };
 
 // A sink that adds everything to a Trace.

@@ -127,7 +127,11 @@ void Cluster::report_new_violations() {
     const std::vector<raft::Violation>& found = safety_.findings().all();
     for (; violations_reported_ < found.size(); ++violations_reported_) {
         const raft::Violation& violation = found[violations_reported_];
-        emitter_.emit_violation(fmt::format("{}: {}", violation.property, violation.sentence));
+        std::uint64_t ordinal = 1;
+        for (std::size_t i = 0; i < violations_reported_; ++i)
+            if (found[i].property == violation.property) ++ordinal;
+        emitter_.emit_violation(*raft::check_named(violation.property), ordinal,
+                                fmt::format("{}: {}", violation.property, violation.sentence));
     }
 }
 
@@ -151,6 +155,7 @@ void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& comman
     event.seq = world_.recorder().last();
     event.time = world_.now();
     event.node = node;
+    event.term = entry.term.value;
     event.a = entry.index.value;
     safety_.findings().add(raft::Check::exactly_once,
                            executed_again(command.client, *again, event));

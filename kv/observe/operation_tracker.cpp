@@ -17,15 +17,15 @@ std::uint32_t small(std::uint64_t number) {
 }  // namespace
 
 raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event) {
-    raft::Violation violation;
-    violation.property = "exactly_once";
-    violation.sentence =
+    raft::Violation violation = raft::violation_of(
+        raft::Check::exactly_once, "executed_again",
         fmt::format("operation {} of {} was executed again at index {}: a retry took effect twice",
-                    ordinal, name_of(client), event.a);
-    violation.signature = "exactly_once: a retry was executed again";
+                    ordinal, name_of(client), event.a));
     violation.at = event.time;
     violation.event = event.seq;
     violation.involved = {event.node};
+    violation.entries = {{raft::Term{event.term}, raft::Index{event.a}}};
+    violation.events = {event.seq};
     return violation;
 }
 
@@ -85,6 +85,18 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
 sim::Seq OperationTracker::answer_to(OperationId op) const {
     const std::optional<std::size_t> operation = history_.find(op);
     return operation ? services_[*operation].answer : 0;
+}
+
+sim::Record OperationTracker::result_of(OperationId op) const {
+    const std::optional<std::size_t> operation = history_.find(op);
+    if (!operation || services_[*operation].answer == 0) return {};
+    const Service& service = services_[*operation];
+    return {.seq = service.answer,
+            .time = history_.operations()[*operation].return_time,
+            .peer = node(service.by),
+            .term = service.term,
+            .op = op,
+            .a = service.index};
 }
 
 void OperationTracker::proposed(raft::EntryId entry, OperationId op) {

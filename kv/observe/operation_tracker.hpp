@@ -65,6 +65,8 @@ class OperationTracker {
 
     // Returns the event with which the client received the answer; 0 if there is none.
     sim::Seq answer_to(OperationId op) const;
+    // Returns that event's number, time, server, and entry. Its number is 0 if there is none.
+    sim::Record result_of(OperationId op) const;
 
     // Returns the checker that knows which operations took effect too early or too late.
     const RealTimeOrderChecker& real_time_order() const { return real_time_order_; }

@@ -144,7 +144,15 @@ sim::Seq TraceEmitter::emit_converged() {
 }
 
 sim::Seq TraceEmitter::emit_violation(std::string_view text) {
-    return timeline_.recorder.record(record(TraceKind::violation, nobody), {}, text);
+    return emit_violation({}, 0, text);
+}
+
+sim::Seq TraceEmitter::emit_violation(raft::Check check, std::uint64_t ordinal,
+                                      std::string_view text) {
+    sim::Record event = record(TraceKind::violation, nobody);
+    event.label = static_cast<std::uint8_t>(check);
+    event.a = ordinal;
+    return timeline_.recorder.record(std::move(event), {}, text);
 }
 
 }  // namespace whitewater::kv

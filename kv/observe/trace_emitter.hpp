@@ -8,6 +8,7 @@
 #include "kv/trace_schema.hpp"
 #include "raft/configuration_log.hpp"
 #include "raft/observation.hpp"
+#include "raft/safety/names.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::kv {
@@ -35,7 +36,9 @@ class TraceEmitter {
     sim::Seq emit_request(std::string_view text, RequestKind kind = {}, NodeSet who = {},
                           std::optional<Duration> lasting = {});
     sim::Seq emit_converged();
+    // `ordinal` counts the violations of this check, from 1. The first form leads to no finding.
     sim::Seq emit_violation(std::string_view text);
+    sim::Seq emit_violation(raft::Check check, std::uint64_t ordinal, std::string_view text);
 
   private:
     sim::Record record(TraceKind kind, NodeId node) const;

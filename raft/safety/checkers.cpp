@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "raft/safety/old_signatures.hpp"
+
 namespace whitewater::raft {
 
 void Checkers::observe(const Observation& o) {
@@ -67,15 +69,19 @@ const Checkers::Election* Checkers::election_in(Term term) const {
 }
 
 void Checkers::add_violation(Check check, ViolationDetails details) {
-    std::string name(name_of(check));
-    std::string signature = name + ": " + details.relation;
-    findings_.add(check, {.property = std::move(name),
-                          .severity = {},
-                          .sentence = std::move(details.sentence),
-                          .signature = std::move(signature),
-                          .at = now_,
-                          .event = event_,
-                          .involved = std::move(details.involved)});
+    Violation violation = violation_of(check, details.variant, std::move(details.sentence));
+    std::erase(details.involved, nobody);
+    details.involved.erase(std::unique(details.involved.begin(), details.involved.end()),
+                           details.involved.end());
+    if (!details.involved.empty())
+        violation.signature = old_signature(violation.id, server(details.involved.front()).role);
+    violation.at = now_;
+    violation.event = event_;
+    violation.involved = std::move(details.involved);
+    violation.entries = std::move(details.entries);
+    violation.events = {event_};
+    if (details.earlier_event != 0) violation.events.push_back(details.earlier_event);
+    findings_.add(check, std::move(violation));
 }
 
 // Keeps what is not committed, because later entries may still be compared with it.

@@ -18,6 +18,14 @@
 
 namespace whitewater::raft {
 
+struct ViolationDetails {
+    std::string sentence;
+    const char* variant = "";  // follows the name of the check in the ID, so it never changes
+    std::vector<NodeId> involved;
+    std::vector<EntryId> entries{};
+    std::uint64_t earlier_event = 0;  // the one that it conflicts with; 0: none or unknown
+};
+
 // Implements SafetyChecker with two kinds of methods. A method named after an event, such as
 // voted(), runs the checks that the event concerns and then records the event. A method named after
 // a check compares, reports a violation if there is one, and changes nothing else.
@@ -49,11 +57,20 @@ class Checkers {
         return findings_.is_skipped(check) ? 0 : comparisons_[static_cast<std::size_t>(check)];
     }
 
+    void count_comparison(Check check) { ++comparisons_[static_cast<std::size_t>(check)]; }
+    // Reports a violation of `check`. Calls `describe` for the details only if they will be kept.
+    template <class Describe>
+    void report(Check check, Describe describe) {
+        if (!findings_.has_room(check)) return findings_.count_only(check);
+        add_violation(check, describe());
+    }
+
   private:
     struct Election {
         Term term;
         NodeId leader;
         TermRuns log;  // the leader's log when it was elected, without the committed part
+        std::uint64_t event = 0;
     };
     // A write that succeeded according to the server that answered the client.
     struct AcknowledgedWrite {
@@ -64,11 +81,6 @@ class Checkers {
     struct KnownState {
         std::uint64_t hash = 0;
         NodeId first_server;
-    };
-    struct ViolationDetails {
-        std::string sentence;
-        std::string relation;  // becomes the signature, after the name of the check
-        std::vector<NodeId> involved;
     };
 
     // -- elections.cpp: terms, votes, leaders
@@ -162,19 +174,12 @@ class Checkers {
 
     // -- leases.cpp
     void leased(ObservedServer& s, Time end);
-    void exclusive_lease(const ObservedServer& s, const char* action);
+    void exclusive_lease(const ObservedServer& s, const char* variant, const char* action);
 
     // -- checkers.cpp
     // Returns the first election of that term, or nullptr if there was none.
     const Election* election_in(Term term) const;
     EntryId committed_at(Index index) const { return {committed_.term_at(index), index}; }
-    void count_comparison(Check check) { ++comparisons_[static_cast<std::size_t>(check)]; }
-    // Reports a violation of `check`. Calls `describe` for the details only if they will be kept.
-    template <class Describe>
-    void report(Check check, Describe describe) {
-        if (!findings_.has_room(check)) return findings_.count_only(check);
-        add_violation(check, describe());
-    }
     void add_violation(Check check, ViolationDetails details);
 
     std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID

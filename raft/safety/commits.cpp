@@ -24,7 +24,7 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
 
 void Checkers::extend_committed(const ObservedServer& s, EntryId entry) {
     leader_completeness_at_commit(s, entry);
-    exclusive_lease(s, "committed an entry");
+    exclusive_lease(s, "commit", "committed an entry");
     committed_.extend_from(s.log, entry.index);
     committed_in_.extend(s.term, entry.index);
     resolve_uncommitted_writes();
@@ -50,8 +50,9 @@ void Checkers::leader_completeness_at_election(const ObservedServer& s) {
                         name_of(s.self), s.term.value, text(required),
                         committed_in_.term_at(last).value,
                         TermRuns::first_difference(s.log, committed_).value, end_of(s.log)),
-            "elected without a committed entry",
-            {s.self}};
+            "at_election",
+            {s.self},
+            {required}};
     });
 }
 
@@ -68,8 +69,10 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
                             "term {} without it. The log of {} {}.",
                             name_of(s.self), text(entry), s.term.value, name_of(e->leader),
                             e->term.value, name_of(e->leader), end_of(e->log)),
-                "committed an entry that a later leader lacks",
-                {s.self, e->leader}};
+                "at_commit",
+                {s.self, e->leader},
+                {entry},
+                e->event};
         });
     }
 }
@@ -93,8 +96,9 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
                     "{}, leader of term {}, committed entry {} without a majority: of the voters "
                     "{}, {} had confirmed it as durable.",
                     name_of(s.self), s.term.value, text(entry), voters_in(members), only(holders)),
-                "a leader committed without a majority of durable acknowledgements",
-                {s.self}};
+                "acknowledgements",
+                {s.self},
+                {entry}};
     });
 }
 
@@ -110,8 +114,9 @@ void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry) {
                         "is from another term. A later leader can still overwrite it, even if a "
                         "majority has it.",
                         name_of(s.self), s.term.value, text(entry)),
-            "a leader committed an entry of another term by counting replicas",
-            {s.self}};
+            "other_term",
+            {s.self},
+            {entry}};
     });
 }
 
@@ -128,8 +133,9 @@ void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
         return {fmt::format("{}, a {}, advanced its commit index to entry {} before any leader had "
                             "committed {}.",
                             name_of(s.self), name_of(s.role), text(entry), committed),
-                "a server committed an entry before any leader did",
-                {s.self}};
+                "too_early",
+                {s.self},
+                {entry}};
     });
 }
 
@@ -142,8 +148,9 @@ bool Checkers::commit_within_log(const ObservedServer& s, EntryId entry) {
         return {fmt::format("{} advanced its commit index to entry {} without having it. Its log "
                             "{}.",
                             name_of(s.self), text(entry), end_of(s.log)),
-                "committed an entry that is not in its log",
-                {s.self}};
+                "missing_entry",
+                {s.self},
+                {entry}};
     });
     return false;
 }
@@ -155,7 +162,7 @@ void Checkers::monotonic_commit(const ObservedServer& s, Index index) {
     report(Check::monotonic_commit, [&]() -> ViolationDetails {
         return {fmt::format("{} lowered its commit index from {} to {}.", name_of(s.self),
                             s.commit.value, index.value),
-                "a commit index decreased",
+                "decreased",
                 {s.self}};
     });
 }

@@ -60,7 +60,7 @@ void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration&
         return {fmt::format("{} changed the voters from {} to {} in one step. A majority of each "
                             "can now decide without the other.",
                             name_of(s.self), voters_in(before), voters_in(s.configuration)),
-                "neighboring configurations have separate majorities",
+                "disjoint",
                 {s.self}};
     });
 }
@@ -74,8 +74,9 @@ void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId before) {
         return {fmt::format("{} began the configuration '{}' before the one in entry {} was "
                             "committed. Three configurations are now in use.",
                             name_of(s.self), describe(s.configuration), text(before)),
-                "a change began before the last one was committed",
-                {s.self}};
+                "not_committed",
+                {s.self},
+                {before}};
     });
 }
 
@@ -90,7 +91,7 @@ void Checkers::latest_configuration(const ObservedServer& s) {
             fmt::format("{} used the configuration '{}', but the latest one in its log and its "
                         "snapshot was '{}'. It may count the wrong servers.",
                         name_of(s.self), describe(s.configuration), describe(configuration_of(s))),
-            "a server used another configuration than the latest in its log",
+            "not_in_use",
             {s.self}};
     });
 }

@@ -38,8 +38,9 @@ void Checkers::resolve_uncommitted_writes() {
                         "A client was told in term {} that its write (entry {}) succeeded, but {} "
                         "was committed at that index. The write is lost.",
                         write.term.value, text(write.entry), text(committed_at(write.entry.index))),
-                    "another entry was committed in place of an acknowledged write",
-                    {}};
+                    "overwritten",
+                    {},
+                    {write.entry, committed_at(write.entry.index)}};
         });
         return true;
     });
@@ -55,8 +56,9 @@ void Checkers::durability_at_election(const ObservedServer& s) {
                 fmt::format("{} became leader of term {} without entry {}, a write that had been "
                             "acknowledged to a client.{}",
                             name_of(s.self), s.term.value, text(entry), remaining_copies(entry)),
-                "elected without an acknowledged write",
-                {s.self}};
+                "at_election",
+                {s.self},
+                {entry}};
         });
     };
     const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
@@ -83,8 +85,10 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
                         "A client was told in term {} that its write (entry {}) succeeded, but {} "
                         "had already become leader of term {} without it.",
                         write.term.value, text(write.entry), name_of(e->leader), e->term.value),
-                    "acknowledged a write that a later leader lacks",
-                    {e->leader}};
+                    "at_acknowledgement",
+                    {e->leader},
+                    {write.entry},
+                    e->event};
         });
         return;
     }
@@ -96,21 +100,23 @@ void Checkers::converged(NodeSet nodes) {
 
 // Durability, at the end of a run: every server's log and state contain all acknowledged writes.
 void Checkers::durability_at_convergence(const ObservedServer& s) {
-    const auto report_loss = [&](EntryId entry, const char* place) {
+    const auto report_loss = [&](EntryId entry, const char* variant, const char* place) {
         report(Check::durability, [&]() -> ViolationDetails {
             return {fmt::format(
                         "The cluster converged, but {}'s {} lacks entry {}, a write that had been "
                         "acknowledged to a client.",
                         name_of(s.self), place, text(entry)),
-                    fmt::format("the converged {} lacks an acknowledged write", place),
-                    {s.self}};
+                    variant,
+                    {s.self},
+                    {entry}};
         });
     };
     const auto require = [&](EntryId entry) {
         count_comparison(Check::durability);
-        if (!s.log.holds(entry)) return report_loss(entry, "log");
+        if (!s.log.holds(entry)) return report_loss(entry, "converged_log", "log");
         const bool is_state_known = findings_.has({Evidence::states});
-        if (is_state_known && s.applied < entry.index) report_loss(entry, "state");
+        if (is_state_known && s.applied < entry.index)
+            report_loss(entry, "converged_state", "state");
     };
     if (last_acknowledged_ > committed_.base()) require(committed_at(last_acknowledged_));
     for (const AcknowledgedWrite& write : uncommitted_) require(write.entry);
@@ -132,8 +138,9 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
                         "voters {}, {} had it on disk. A crash can lose it.",
                         is_node(by) ? name_of(by) : "A server", text(entry),
                         voters_in(own.configuration), only(holders)),
-            "a write was acknowledged before a majority had it on disk",
-            {by}};
+            "no_majority",
+            {by},
+            {entry}};
     });
 }
 

@@ -28,7 +28,7 @@ void Checkers::elected(ObservedServer& s) {
     if (election_in(s.term) != nullptr) return;
     const auto after = std::upper_bound(elections_.begin(), elections_.end(), s.term,
                                         [](Term t, const Election& e) { return t < e.term; });
-    elections_.insert(after, {s.term, s.self, s.log.tail(committed_.last().index)});
+    elections_.insert(after, {s.term, s.self, s.log.tail(committed_.last().index), event_});
 }
 
 // Election Safety (Figure 3.2): "at most one leader can be elected in a given term". Electing the
@@ -43,8 +43,10 @@ void Checkers::election_safety(const ObservedServer& s) {
             return {fmt::format("{} was elected leader of term {} twice. It may now send different "
                                 "entries with the same index and term.",
                                 name_of(s.self), s.term.value),
-                    "one server elected twice in one term",
-                    {s.self}};
+                    "elected_twice",
+                    {s.self},
+                    {},
+                    other->event};
         }
         const char* rival = server(other->leader).leads_in(s.term)
                                 ? "is still leader of that term"
@@ -52,8 +54,10 @@ void Checkers::election_safety(const ObservedServer& s) {
         return {fmt::format("{} became leader of term {}, but {} {}. A term can have only one "
                             "leader.",
                             name_of(s.self), s.term.value, name_of(other->leader), rival),
-                "two leaders in one term",
-                {s.self, other->leader}};
+                "two_leaders",
+                {s.self, other->leader},
+                {},
+                other->event};
     });
 }
 
@@ -73,7 +77,7 @@ void Checkers::quorum_recount_of_votes(const ObservedServer& s) {
                             "had given it a durable vote in that term.",
                             name_of(s.self), s.term.value, voters_in(members),
                             only(votes & members.voters())),
-                "a leader without a majority of durable votes",
+                "votes",
                 {s.self}};
     });
 }
@@ -98,7 +102,7 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
                             "that term. Both candidates may count its vote.",
                             name_of(s.self), name_of(vote.candidate), vote.term.value,
                             name_of(s.vote.candidate)),
-                "votes for two candidates in one term",
+                "two_votes",
                 {s.self, s.vote.candidate, vote.candidate}};
     });
 }
@@ -115,7 +119,7 @@ void Checkers::counts_votes_sent(const ObservedServer& s, NodeId voter, Term ter
                            : fmt::format("but that vote was for term {}", term.value);
         return {fmt::format("{}, a candidate in term {}, counted a vote from {}, {}.",
                             name_of(s.self), s.term.value, name_of(voter), why),
-                "a candidate counted a vote that was not sent to it in its term",
+                "not_sent",
                 {s.self, voter}};
     });
 }
@@ -129,7 +133,7 @@ void Checkers::monotonic_term(const ObservedServer& s, Term term) {
         return {fmt::format("{} went back from term {} to term {}. It may now vote again in a term "
                             "in which it has already voted.",
                             name_of(s.self), s.term.value, term.value),
-                "a server's term decreased",
+                "decreased",
                 {s.self}};
     });
 }

@@ -3,17 +3,34 @@
 
 #include <utility>
 
+#include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {
 
+Violation violation_of(Check check, std::string_view variant, std::string sentence) {
+    Violation violation;
+    violation.property = name_of(check);
+    violation.id = fmt::format("{}.{}", violation.property, variant);
+    violation.signature = old_signature(violation.id);
+    violation.sentence = std::move(sentence);
+    return violation;
+}
+
+std::set<std::string> excuses_for(std::string_view id, std::string_view signature,
+                                  const std::set<std::string>& known) {
+    std::set<std::string> excuses;
+    for (const std::string& word : known)
+        if (!word.empty() && (word == id || word == check_in(id) || word == signature))
+            excuses.insert(word);
+    return excuses;
+}
+
 void Findings::add(Check check, Violation violation) {
     CHECK(violation.property == name_of(check), "a violation of {} was added as one of {}",
           violation.property, name_of(check));
-    if (known_.contains(violation.signature)) {
-        ignored_.insert(std::move(violation.signature));
-        return;
-    }
+    std::set<std::string> excuses = excuses_for(violation.id, violation.signature, known_);
+    if (!excuses.empty()) return ignored_.merge(excuses);
     const bool is_kept = has_room(check);
     count_only(check);
     if (!is_kept) return;

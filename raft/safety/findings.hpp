@@ -7,11 +7,13 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "raft/safety/evidence.hpp"
 #include "raft/safety/names.hpp"
+#include "raft/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
@@ -24,11 +26,27 @@ struct Violation {
     std::string property;  // the name of the check: name_of(Check)
     Severity severity{};
     std::string sentence;   // who did what, and why that is wrong; one to three sentences
-    std::string signature;  // check and kind of failure, without names or numbers, to group by
+    std::string signature;  // what earlier versions printed in place of the ID
     Time at;
     std::uint64_t event = 0;       // the trace record where it was found
     std::vector<NodeId> involved;  // the servers in question, the main one first
+    // Names the kind of failure as `check.variant`. No rewording changes it.
+    std::string id{};
+    std::vector<EntryId> entries{};       // the main one first; a term of 0 is unknown
+    std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
 };
+
+// Returns a violation that has its names and its sentence.
+Violation violation_of(Check check, std::string_view variant, std::string sentence);
+
+// Returns the part of an ID before the dot.
+inline std::string_view check_in(std::string_view id) {
+    return id.substr(0, id.find('.'));
+}
+
+// Returns the words in `known` that excuse a finding: its ID, its check, or its old signature.
+std::set<std::string> excuses_for(std::string_view id, std::string_view signature,
+                                  const std::set<std::string>& known);
 
 // Counts all violations but keeps only the first few of each check, because a run can break a rule
 // a million times.
@@ -47,9 +65,9 @@ class Findings {
         if (!is_skipped(check)) ++counts_[static_cast<std::size_t>(check)];
     }
 
-    // Ignores violations with these signatures from now on. Others of the same check still count.
+    // Ignores the violations that these words excuse (see excuses_for), from now on.
     void ignore(std::set<std::string> signatures) { known_ = std::move(signatures); }
-    // Returns those of the signatures that were ignored at least once.
+    // Returns the words that excused a violation.
     const std::set<std::string>& ignored() const { return ignored_; }
 
     // Skips the checks that need this evidence, from now on.

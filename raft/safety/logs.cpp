@@ -84,8 +84,9 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     report(Check::leader_append_only, [&]() -> ViolationDetails {
         return {fmt::format("{}, {}, removed {} from its own log. A leader may only append.",
                             name_of(s.self), leadership_of(s), entries_from(s.log, index)),
-                "a leader removed its own entries",
-                {s.self}};
+                "removed_own_entries",
+                {s.self},
+                {entry_at(s.log, index)}};
     });
 }
 
@@ -117,9 +118,9 @@ void Checkers::log_matching(const ObservedServer& s, EntryId entry, const KnownE
                                other, name_of(s.self), text(entry));
         }
         return {what + " Logs that share an entry must be identical up to it.",
-                parents_differ ? "same entry, different term before it"
-                               : "same entry, different contents",
-                {s.self, known.first_server}};
+                parents_differ ? "different_predecessor" : "different_contents",
+                {s.self, known.first_server},
+                {entry}};
     });
 }
 
@@ -134,8 +135,9 @@ bool Checkers::contiguous_log(const ObservedServer& s, EntryId entry) {
             fmt::format("{} appended entry {} to its log, which {}. The next entry must have index "
                         "{}.",
                         name_of(s.self), text(entry), end_of(s.log), expected.value),
-            "a hole in a log",
-            {s.self}};
+            "gap",
+            {s.self},
+            {entry}};
     });
     return false;
 }
@@ -156,8 +158,9 @@ void Checkers::removes_only_conflicts(const ObservedServer& s, Index from) {
                             "too. The leader may already count on this copy.",
                             name_of(s.self), entries_from(s.log, from), name_of(leader.self),
                             s.term.value, text(removed)),
-                "removed entries that match the leader's log",
-                {s.self, leader.self}};
+                "matching_entries",
+                {s.self, leader.self},
+                {removed}};
     });
 }
 
@@ -170,8 +173,9 @@ void Checkers::keeps_committed(const ObservedServer& s, Index from) {
         return {fmt::format("{} removed {} from its log, although it knew that the log was "
                             "committed up to index {}.",
                             name_of(s.self), entries_from(s.log, from), s.commit.value),
-                "removed committed entries",
-                {s.self}};
+                "removed",
+                {s.self},
+                {entry_at(s.log, from)}};
     });
 }
 

@@ -1,61 +1,169 @@
-// The names of all checks, as they appear in verdicts, reports, and `must violate`.
+// The table of checks: what each is called, what it means, and what evidence it needs.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <span>
 #include <string_view>
 
+#include "raft/safety/evidence_set.hpp"
+
 namespace whitewater::raft {
 
-// Everything that is checked, in the order of reports. The printed name is that of the enumerator.
-enum class Check : std::uint8_t {
-    // Properties: what users rely on.
-    election_safety,       // §3.4, Figure 3.2: a term has at most one leader
-    leader_append_only,    // §3.5: a leader never overwrites or removes entries of its own log
-    log_matching,          // §3.5: logs that share an index and term are identical up to there
-    leader_completeness,   // §3.6: every later leader has every committed entry
-    state_machine_safety,  // §3.6.3: no two servers apply different commands at one index
-    durability,            // an acknowledged write is never lost
-    exactly_once,          // §6.3: a command takes effect once; reported by kv
-    linearizability,       // §6.3: the history is linearizable; reported by its own checker
+// Users rely on a property. A rule is how Raft keeps its properties.
+enum class CheckKind : std::uint8_t { property, rule };
 
-    // Rules: how Raft keeps these properties.
-    persisted_before_sent,  // §3.8: what a message promises is durable before the message is sent
-    quorum_recount,     // §3.4, §3.5: a majority elected each leader and has each committed entry
-    counts_votes_sent,  // §3.4: a candidate counts only votes sent to it in its term
-    match_is_acknowledged,        // §3.5: a match index is no higher than what was acknowledged
-    commits_own_term_only,        // §3.6.2: a leader counts replicas only for entries of its term
-    leader_commits_first,         // §3.5: no server commits an entry before a leader does
-    commit_within_log,            // §3.5: a server commits only entries that are in its log
-    apply_within_commit,          // Figure 3.1: lastApplied never passes commitIndex
-    acknowledged_before_durable,  // §3.5, §3.8: a majority has a write before its client is told
-    contiguous_log,               // §3.5: a log has no holes
-    removes_only_conflicts,       // §3.5: a follower keeps entries that match the leader's
-    keeps_committed,              // §3.6: a server never removes what it knows to be committed
-    durable_state_recovered,      // §3.8: a restart recovers everything that was durable
-    monotonic_term,               // §3.3: a term never decreases, even across restarts
-    monotonic_commit,             // Figure 3.1: commitIndex never decreases
-    monotonic_match,              // Figure 3.1: matchIndex never decreases
-    vote_once_per_term,           // §3.4: a server votes for at most one candidate per term
-    overlapping_quorums,          // §4.1: majorities of neighboring configurations share a server
-    one_change_at_a_time,         // §4.1: a configuration is committed before the next one begins
-    latest_configuration,         // §4.1: a server uses the latest configuration in its log
-    exclusive_lease,              // §6.4.1: no two servers have a lease at the same time
+struct CheckRow {
+    std::string_view name;  // in verdicts, IDs, and `must violate`
+    CheckKind kind{};
+    std::string_view section;  // of the dissertation; may be empty
+    std::string_view meaning;  // what must hold
+    // The evidence that it needs to compare anything and to never blame a correct server
+    EvidenceSet needs{};
+    EvidenceSet or_needs{};  // if not empty, this is enough, too
 };
 
-inline constexpr std::size_t check_count = 29;
+namespace check_table {
+
+using enum CheckKind;
+using enum Evidence;
+
+// Add new rows at the end, because the position of a row is part of the fingerprint.
+inline constexpr std::array rows = {
+    CheckRow{"election_safety", property, "§3.4", "a term has at most one leader",
+             EvidenceSet{roles}},
+    CheckRow{"leader_append_only", property, "§3.5",
+             "a leader never overwrites or removes entries of its own log",
+             EvidenceSet{roles, log}},
+    CheckRow{"log_matching", property, "§3.5",
+             "two logs that have an entry with the same index and term are identical up to it",
+             EvidenceSet{log}},
+    CheckRow{"leader_completeness", property, "§3.6",
+             "every leader has all entries that were committed in earlier terms", committed_log},
+    CheckRow{"state_machine_safety", property, "§3.6.3",
+             "all servers apply the same commands in the same order, and reach the same state",
+             EvidenceSet{states}, committed_log},
+    CheckRow{"durability", property, "", "a write that was acknowledged to a client is never lost",
+             committed_log},
+    CheckRow{"exactly_once", property, "§6.3",
+             "a command takes effect once, even if its client sends it again", EvidenceSet{states}},
+    CheckRow{"linearizability", property, "§6.3",
+             "each operation seems to take effect at one moment between its call and its answer"},
+    CheckRow{"persisted_before_sent", rule, "§3.8",
+             "the term, vote, or entries that a message promises are on disk before it is sent",
+             EvidenceSet{log, disk, votes_sent, acks_sent}},
+    CheckRow{"quorum_recount", rule, "§3.4, §3.5",
+             "Whitewater counts again: a majority really voted for each new leader, and really "
+             "acknowledged each entry that a leader commits. Only what was on disk counts",
+             EvidenceSet{roles, log, commits, disk, votes_sent, acks_sent, configurations}},
+    CheckRow{"counts_votes_sent", rule, "§3.4",
+             "a candidate counts only votes that were sent to it in its term, and no pre-votes",
+             EvidenceSet{roles, votes_sent, votes_received}},
+    CheckRow{"match_is_acknowledged", rule, "§3.5",
+             "a leader's match index for a follower is no higher than what that follower "
+             "acknowledged in this term",
+             EvidenceSet{roles, acks_sent, matches}},
+    CheckRow{"commits_own_term_only", rule, "§3.6.2",
+             "a leader commits by counting replicas only for entries of its own term",
+             committed_log},
+    CheckRow{"leader_commits_first", rule, "§3.5",
+             "no follower commits an entry before a leader has", committed_log},
+    CheckRow{"commit_within_log", rule, "§3.5", "a server commits only entries that are in its log",
+             EvidenceSet{log, commits}},
+    CheckRow{"apply_within_commit", rule, "Figure 3.1",
+             "a server applies only entries that it has committed", EvidenceSet{commits, states}},
+    CheckRow{"acknowledged_before_durable", rule, "§3.8",
+             "a majority has a write on disk before its client gets the answer",
+             EvidenceSet{log, disk, configurations}},
+    CheckRow{"contiguous_log", rule, "§3.5", "a log has no gaps", EvidenceSet{log}},
+    CheckRow{"removes_only_conflicts", rule, "§3.5",
+             "a follower removes only entries that conflict with the leader's",
+             EvidenceSet{roles, log}},
+    CheckRow{"keeps_committed", rule, "§3.6",
+             "a server never removes an entry that it knows to be committed",
+             EvidenceSet{log, commits}},
+    CheckRow{"durable_state_recovered", rule, "§3.8",
+             "a restarted server finds the vote and the entries that were on its disk",
+             EvidenceSet{log, disk, recovery}},
+    CheckRow{"monotonic_term", rule, "§3.3",
+             "a server's term never decreases, not even below the saved one after a restart"},
+    CheckRow{"monotonic_commit", rule, "Figure 3.1",
+             "a commit index never decreases while the server runs", EvidenceSet{commits}},
+    CheckRow{"monotonic_match", rule, "Figure 3.1",
+             "a match index never decreases until the next election", EvidenceSet{roles, matches}},
+    CheckRow{"vote_once_per_term", rule, "§3.4",
+             "a server votes for at most one candidate per term", EvidenceSet{votes}},
+    CheckRow{"overlapping_quorums", rule, "§4.1",
+             "each majority of a configuration shares a server with each majority of the next one",
+             EvidenceSet{log}},
+    CheckRow{"one_change_at_a_time", rule, "§4.1",
+             "a configuration is committed before the next change begins", committed_log},
+    CheckRow{"latest_configuration", rule, "§4.1",
+             "a server uses the latest configuration in its log", EvidenceSet{log, configurations}},
+    CheckRow{"exclusive_lease", rule, "§6.4.1",
+             "while one server has a lease, no other has one or commits an entry",
+             EvidenceSet{roles}},
+};
+
+}  // namespace check_table
+
+// The position of a row. A check needs no enumerator, because check_named() works at compile time.
+enum class Check : std::uint8_t {
+    election_safety,
+    leader_append_only,
+    log_matching,
+    leader_completeness,
+    state_machine_safety,
+    durability,
+    exactly_once,
+    linearizability,
+    persisted_before_sent,
+    quorum_recount,
+    counts_votes_sent,
+    match_is_acknowledged,
+    commits_own_term_only,
+    leader_commits_first,
+    commit_within_log,
+    apply_within_commit,
+    acknowledged_before_durable,
+    contiguous_log,
+    removes_only_conflicts,
+    keeps_committed,
+    durable_state_recovered,
+    monotonic_term,
+    monotonic_commit,
+    monotonic_match,
+    vote_once_per_term,
+    overlapping_quorums,
+    one_change_at_a_time,
+    latest_configuration,
+    exclusive_lease,
+};
+
+inline constexpr std::size_t check_count = check_table::rows.size();
 inline constexpr Check first_rule_check = Check::persisted_before_sent;
 
-std::string_view name_of(Check check);
-// Returns nullopt if no check has that name.
-std::optional<Check> check_named(std::string_view name);
-// Returns all names, properties first.
-std::span<const std::string_view> check_names();
-
-constexpr bool is_property(Check check) {
-    return check < first_rule_check;
+constexpr const CheckRow& row_of(Check check) {
+    return check_table::rows[static_cast<std::size_t>(check)];
 }
+constexpr std::string_view name_of(Check check) {
+    return row_of(check).name;
+}
+constexpr bool is_property(Check check) {
+    return row_of(check).kind == CheckKind::property;
+}
+
+// Returns nullopt if no check has that name.
+constexpr std::optional<Check> check_named(std::string_view name) {
+    for (std::size_t i = 0; i < check_count; ++i)
+        if (check_table::rows[i].name == name) return static_cast<Check>(i);
+    return std::nullopt;
+}
+
+// Returns all names, in the order of the table.
+std::span<const std::string_view> check_names();
 
 }  // namespace whitewater::raft

@@ -61,7 +61,7 @@ bool Checkers::persisted_before_sent(const ObservedServer& s, CastVote vote) {
                             "had term {} and {}. After a crash, it may vote again in term {}.",
                             name_of(s.self), name_of(vote.candidate), vote.term.value,
                             s.disk.term().value, vote_for(s.disk.vote()), vote.term.value),
-                "a vote was sent before it was durable",
+                "vote",
                 {s.self, vote.candidate}};
     });
     return false;
@@ -93,9 +93,9 @@ bool Checkers::persisted_before_sent(const ObservedServer& s, const Observation&
                             "{}. The leader may count a copy that {}.",
                             name_of(s.self), name_of(o.peer), o.term.value, match.value, why,
                             is_other_entry ? "doesn't exist" : "a crash can lose"),
-                is_other_entry ? "a server acknowledged entries that it doesn't have"
-                               : "an acknowledgement was sent before it was durable",
-                {s.self, o.peer}};
+                is_other_entry ? "other_entries" : "acknowledgement",
+                {s.self, o.peer},
+                {entry_at(s.log, match)}};
     });
     return false;
 }
@@ -121,13 +121,13 @@ void Checkers::persisted_before_sent(const ObservedServer& s, const SentMessage&
                                 "{}. After a crash, it may stand again in term {} with a shorter "
                                 "log, and count the same vote.",
                                 from, to, term, disk, term),
-                    "a candidate asked for votes before its term was durable",
+                    "vote_request",
                     {s.self, request.to}};
         return {fmt::format("{} sent {} a message as leader of term {} before that term was "
                             "durable: {}. After a crash, it may lead term {} again, with other "
                             "entries.",
                             from, to, term, disk, term),
-                "a leader sent a message before its term was durable",
+                "replication",
                 {s.self, request.to}};
     });
 }
@@ -144,8 +144,9 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
                             "acknowledged only entries up to index {} in that term.",
                             name_of(s.self), s.term.value, name_of(follower), match.value,
                             name_of(follower), sent.value),
-                "a match index is higher than what was acknowledged",
-                {s.self, follower}};
+                "too_high",
+                {s.self, follower},
+                {entry_at(s.log, match)}};
     });
 }
 
@@ -159,7 +160,7 @@ void Checkers::monotonic_match(const ObservedServer& s, NodeId follower, Index m
         return {fmt::format("{}, leader of term {}, lowered its match index for {} from {} to {}.",
                             name_of(s.self), s.term.value, name_of(follower), before.value,
                             match.value),
-                "a match index decreased",
+                "decreased",
                 {s.self, follower}};
     });
 }

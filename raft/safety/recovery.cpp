@@ -77,7 +77,7 @@ void Checkers::durable_state_recovered(const ObservedServer& s, CastVote vote) {
                             "durable. It may now vote twice in that term.",
                             name_of(s.self), vote.term.value, vote_for(vote.candidate),
                             name_of(s.disk.vote())),
-                "a restart forgot a durable vote",
+                "vote",
                 {s.self}};
     });
 }
@@ -92,8 +92,9 @@ void Checkers::durable_state_recovered(const ObservedServer& s) {
     report(Check::durable_state_recovered, [&]() -> ViolationDetails {
         return {fmt::format("{} restarted without entry {}, which had been durable. Its log {}.",
                             name_of(s.self), text(s.must_recover), end_of(s.log)),
-                "a restart lost durable entries",
-                {s.self}};
+                "entries",
+                {s.self},
+                {s.must_recover}};
     });
 }
 

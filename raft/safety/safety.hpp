@@ -44,7 +44,7 @@ struct SentMessage {
 //   - Hashes of log prefixes are equal if the prefixes are, and likewise for states.
 //
 // If you can't observe something about a server, report `unreported` before anything else. The
-// checks that need it are then skipped, for all servers. evidence.cpp lists what each check needs.
+// checks that need it are then skipped, for all servers. names.hpp lists what each check needs.
 //
 // Each check has a name (names.hpp) and, except for exactly_once and linearizability, a method
 // whose name starts with it. Beside the method are the words of the dissertation and the cost of

@@ -53,8 +53,9 @@ bool Checkers::state_machine_safety_of_snapshots(const ObservedServer& s, EntryI
                 : fmt::format("but {} had been committed there", text(committed_at(last.index)));
         return {
             fmt::format("{}'s snapshot ends with entry {}, {}.", name_of(s.self), text(last), why),
-            "a snapshot ends with an uncommitted entry",
-            {s.self}};
+            "snapshot_not_committed",
+            {s.self},
+            {last}};
     });
     return false;
 }
@@ -69,8 +70,9 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
         return {fmt::format("{}'s snapshot up to entry {} differs from the state that {} had after "
                             "that entry. A server that loads it will answer differently.",
                             name_of(s.self), text(o.entry), name_of(known->first_server)),
-                "a snapshot differs from the state at its index",
-                {s.self, known->first_server}};
+                "snapshot_differs",
+                {s.self, known->first_server},
+                {o.entry}};
     });
 }
 

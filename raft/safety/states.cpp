@@ -31,8 +31,9 @@ bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId 
             fmt::format("{} committed entry {}, but {} had already been committed at that index. "
                         "Servers may now apply different commands.",
                         name_of(s.self), text(entry_at(s.log, where)), text(committed_at(where))),
-            fmt::format("a {} committed a different entry", name_of(s.role)),
-            {s.self}};
+            "committed_other_entry",
+            {s.self},
+            {entry_at(s.log, where), committed_at(where)}};
     });
     return false;
 }
@@ -50,8 +51,9 @@ void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index inde
                      : fmt::format("without applying index {} first", expected.value);
         return {fmt::format("{} applied index {} {}. Its state no longer matches its log.",
                             name_of(s.self), index.value, what),
-                is_again ? "applied an index again" : "applied with a gap",
-                {s.self}};
+                is_again ? "applied_again" : "applied_with_gap",
+                {s.self},
+                {entry_at(s.log, index)}};
     });
 }
 
@@ -67,9 +69,9 @@ bool Checkers::state_machine_safety_of_entries(const ObservedServer& s, EntryId 
                                           : fmt::format("but {} had been committed at that index",
                                                         text(committed_at(entry.index)));
         return {fmt::format("{} applied entry {}, {}.", name_of(s.self), text(entry), why),
-                fmt::format("a {} applied {}", name_of(s.role),
-                            is_beyond ? "an uncommitted entry" : "a different entry"),
-                {s.self}};
+                is_beyond ? "applied_uncommitted" : "applied_other_entry",
+                {s.self},
+                {entry}};
     });
     return false;
 }
@@ -92,8 +94,9 @@ void Checkers::state_machine_safety_of_states(const ObservedServer& s, Index ind
         return {fmt::format("{}'s state after applying entry {} differs from {}. The same commands "
                             "must lead to the same state.",
                             name_of(s.self), text(committed_at(index)), other),
-                "same entries, different states",
-                {s.self, known.first_server}};
+                "different_states",
+                {s.self, known.first_server},
+                {committed_at(index)}};
     });
 }
 
@@ -104,8 +107,9 @@ void Checkers::apply_within_commit(const ObservedServer& s, Index index) {
     report(Check::apply_within_commit, [&]() -> ViolationDetails {
         return {fmt::format("{} applied index {}, but its commit index was only {}.",
                             name_of(s.self), index.value, s.commit.value),
-                "applied beyond its commit index",
-                {s.self}};
+                "too_early",
+                {s.self},
+                {entry_at(s.log, index)}};
     });
 }
 

@@ -113,15 +113,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     if (!result.raft.empty()) line["raft"] = result.raft;
     line["verdict"] = name_of(result.verdict);
     line["exit"] = exit_code(result.verdict);
-    line["findings"] = Json::array();
-    for (const Finding& finding : result.findings)
-        line["findings"].push_back({{"verdict", name_of(finding.verdict)},
-                                    {"name", finding.name},
-                                    {"sentence", finding.sentence},
-                                    {"signature", finding.signature},
-                                    {"at_us", finding.at.us},
-                                    {"event", finding.event},
-                                    {"line", finding.where.line}});
+    line["findings"] = findings_json(result.findings);
     line["warnings"] = result.warnings;
     line["exemptions"] = exemptions_json(result.exemptions);
     // These two repeat parts of the exemptions, for older programs.
@@ -142,6 +134,32 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["faults"] = figures.faults;
     if (explanation != nullptr) line["explanation"] = sentences_json(explanation->sentences);
     return line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
+    using Json = nlohmann::ordered_json;
+    Json list = Json::array();
+    for (const Finding& finding : findings) {
+        Json json = {{"verdict", name_of(finding.verdict)},
+                     {"name", finding.name},
+                     {"sentence", finding.sentence},
+                     {"signature", finding.signature},
+                     {"at_us", finding.at.us},
+                     {"event", finding.event},
+                     {"line", finding.where.line},
+                     {"id", finding.id},
+                     {"servers", Json::array()},
+                     {"entries", Json::array()},
+                     {"events", finding.events},
+                     {"operations", Json::array()}};
+        for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
+        for (const raft::EntryId entry : finding.entries)
+            json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
+        for (const OperationId op : finding.operations)
+            json["operations"].push_back(fmt::format("{:#x}", op.value));
+        list.push_back(std::move(json));
+    }
+    return list;
 }
 
 nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences) {

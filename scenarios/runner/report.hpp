@@ -34,6 +34,9 @@ std::string failure(const Scenario& scenario, const RunResult& result,
 std::string to_json(const Scenario& scenario, const RunResult& result, const std::string& version,
                     const kv::Explanation* explanation);
 
+// Returns the findings as a JSON list, each with all its fields.
+nlohmann::ordered_json findings_json(const std::vector<Finding>& findings);
+
 // Returns an explanation as a JSON list of {"text", "events"}.
 nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences);
 

@@ -12,6 +12,7 @@
 #include "scenarios/runner/checks/vacuity_check.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
@@ -180,7 +181,7 @@ class Run {
     void add(Verdict verdict, std::string name, std::string sentence) {
         Finding finding;
         finding.verdict = verdict;
-        finding.signature = name;
+        finding.id = finding.signature = name;
         finding.name = std::move(name);
         finding.sentence = std::move(sentence);
         finding.at = cluster_.world().now();
@@ -189,7 +190,8 @@ class Run {
     }
 
     void judge() {
-        judge_safety();
+        for (Finding& each : findings_of(cluster_.safety().findings()))
+            result_.findings.push_back(std::move(each));
         judge_failed_check();
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
@@ -224,28 +226,7 @@ class Run {
             fmt::format("at {}: {}", to_text(cluster_.world().now()), failure->what()));
     }
 
-    // The first violated property comes first. If there is none, the first violated rule does.
-    void judge_safety() {
-        const raft::Violation* first = cluster_.safety().findings().verdict();
-        if (first == nullptr) return;
-        result_.findings.push_back(finding_of(*first));
-        for (const raft::Violation& violation : cluster_.safety().findings().all())
-            if (&violation != first) result_.findings.push_back(finding_of(violation));
-    }
-
-    static Finding finding_of(const raft::Violation& violation) {
-        Finding finding;
-        finding.verdict = Verdict::safety;
-        finding.name = violation.property;
-        finding.sentence = violation.sentence;
-        finding.signature = violation.signature;
-        finding.at = violation.at;
-        finding.event = violation.event;
-        return finding;
-    }
-
-    // Describes where and by whom the first few conflicting operations were executed. The replay
-    // page parses this text.
+    // Describes where and by whom the first few conflicting operations were executed.
     std::string server_details(const linearizability::Violation& violation) const {
         constexpr std::size_t most = 3;
         const kv::OperationTracker& operations = cluster_.operations();
@@ -261,15 +242,11 @@ class Run {
         return details.empty() ? details : details + "]";
     }
 
-    // The finding's time and event are those of the wrong answer, not of the end of the run.
     void add_not_linearizable(const linearizability::Violation& violation) {
-        add(Verdict::not_linearizable, "linearizability",
-            violation.sentence + server_details(violation));
-        const kv::OperationTracker& operations = cluster_.operations();
-        const auto wrong = operations.history().find(violation.core.front());
-        Finding& finding = result_.findings.back();
-        finding.at = operations.history().operations()[*wrong].return_time;
-        finding.event = operations.answer_to(violation.core.front());
+        result_.findings.push_back(finding_of(
+            violation, [this](OperationId op) { return cluster_.operations().result_of(op); }));
+        result_.findings.back().sentence += server_details(violation);
+        result_.findings.back().signature = "linearizability";
     }
 
     void judge_history() {
@@ -370,10 +347,7 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
     activity().is_simulating = false;
     if (options.trace != nullptr) {
         options.trace->fingerprint = result.fingerprint;
-        options.trace->verdict = name_of(result.verdict);
-        if (!result.findings.empty())
-            options.trace->verdict += fmt::format(": {}: {}", result.findings.front().name,
-                                                  result.findings.front().sentence);
+        set_findings(*options.trace, result.findings);
     }
     return result;
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/types.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace.hpp"
@@ -41,13 +42,18 @@ struct Finding {
     Verdict verdict{};
     std::string name;       // what failed: "election_safety", "await", "invariant:raft/log.cpp"
     std::string sentence;   // what happened
-    std::string signature;  // groups equal failures, so it has no IDs, terms, or times
+    std::string signature;  // what earlier versions printed in place of the ID
     Time at;
     sim::Seq event = 0;  // the event at which it was detected
     Spot where;          // the part of the scenario that failed; line 0 if there is none
     // Names the kind of failure as `check.variant`, and never changes. Equal failures have equal
     // IDs.
     std::string id{};
+    // What is involved, each with the main one first. Any list may be empty.
+    std::vector<NodeId> servers{};
+    std::vector<raft::EntryId> entries{};  // a term of 0 is unknown
+    std::vector<sim::Seq> events{};
+    std::vector<OperationId> operations{};
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

@@ -15,7 +15,7 @@ template <class... Args>  // NOLINTNEXTLINE(readability-function-size): the macr
                                           fmt::format_string<const Args&...> text,
                                           const Args... args) {
     throw CheckFailure(project_path(file), line,
-                       fmt::format("{} [{}]", fmt::format(text, args...), condition));
+                       fmt::format("{} [{}]", fmt::format(text, args...), condition), condition);
 }
 
 }  // namespace whitewater

@@ -21,10 +21,14 @@ constexpr std::string_view project_root() {
 }  // namespace
 
 CheckFailure::CheckFailure(std::string file, int line, std::string sentence)
+    : CheckFailure(std::move(file), line, std::move(sentence), "") {}
+
+CheckFailure::CheckFailure(std::string file, int line, std::string sentence, std::string condition)
     : std::logic_error(fmt::format("{}:{}: {}", file, line, sentence)),
       file_(std::move(file)),
       line_(line),
-      sentence_(std::move(sentence)) {}
+      sentence_(std::move(sentence)),
+      condition_(std::move(condition)) {}
 
 std::string project_path(const char* file) {
     std::string_view path = file;

@@ -10,17 +10,21 @@ namespace whitewater {
 class CheckFailure : public std::logic_error {
   public:
     CheckFailure(std::string file, int line, std::string sentence);
+    CheckFailure(std::string file, int line, std::string sentence, std::string condition);
 
     // The source file of the check, relative to the project: "raft/log.cpp".
     const std::string& file() const { return file_; }
     int line() const { return line_; }
     // Says what is wrong, without the place. what() starts with the place: "raft/log.cpp:12: ...".
     const std::string& sentence() const { return sentence_; }
+    // The source text of the condition, which identifies the check. It may be empty.
+    const std::string& condition() const { return condition_; }
 
   private:
     std::string file_;
     int line_;
     std::string sentence_;
+    std::string condition_;
 };
 
 // Returns `file` (a __FILE__) relative to the project, so that messages don't depend on where the

@@ -23,6 +23,7 @@ TraceHeader head_of(const Trace& trace) {
     head.trace.seed = trace.seed;
     head.trace.fingerprint = trace.fingerprint;
     head.trace.verdict = trace.verdict;
+    head.trace.findings = trace.findings;
     head.trace.schema = trace.schema;
     return head;
 }

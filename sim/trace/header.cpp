@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/trace/json_text.hpp"
+#include "sim/trace/names.hpp"
 
 namespace whitewater::sim {
 
@@ -68,6 +69,38 @@ void append_schema(std::string& out, const Schema& schema) {
     out += "]}";
 }
 
+// Appends nothing if there are no items.
+template <class Item, class Append>
+void append_named_list(std::string& out, const char* key, const std::vector<Item>& items,
+                       Append append) {
+    for (const Item& item : items) {
+        out += &item == &items.front() ? fmt::format(",\"{}\":[", key) : ",";
+        append(out, item);
+    }
+    if (!items.empty()) out += ']';
+}
+
+void append_finding(std::string& out, const TraceFinding& finding) {
+    append_string(out += "{\"verdict\":", finding.verdict);
+    append_named_string(out, "name", finding.name);
+    append_named_string(out, "id", finding.id);
+    append_named_string(out, "sentence", finding.sentence);
+    out += fmt::format(R"(,"time":{},"event":{},"line":{})", finding.at.us, finding.event,
+                       finding.line);
+    append_named_list(out, "servers", finding.servers,
+                      [](std::string& to, NodeId id) { append_string(to, name_of(id)); });
+    append_named_list(out, "entries", finding.entries,
+                      [](std::string& to, TraceFinding::Entry entry) {
+                          append_number(to += "{\"index\":", entry.index);
+                          append_number(to += ",\"term\":", entry.term);
+                          to += '}';
+                      });
+    append_named_list(out, "events", finding.events, append_number);
+    append_named_list(out, "operations", finding.operations,
+                      [](std::string& to, OperationId op) { append_hex(to, op.value); });
+    out += '}';
+}
+
 // -- Reading --------------------------------------------------------------------------------------
 
 // Reads values from JSON objects and remembers the first that is missing or has the wrong type.
@@ -87,6 +120,9 @@ class FieldReader {
         if (found != object.end() && found->is_array()) return *found;
         report(key);
         return empty_list_;
+    }
+    const Json& optional_list(const Json& object, const char* key) {
+        return object.contains(key) ? list(object, key) : empty_list_;
     }
     std::vector<std::string> strings(const Json& object, const char* key) {
         std::vector<std::string> result;
@@ -147,13 +183,37 @@ Schema schema_in(const Json& header, FieldReader& fields) {
     for (const Json& list : fields.list(*found, "labels"))
         schema.labels.push_back({fields.string(list, "name"), fields.strings(list, "words")});
     schema.fields = fields.strings(*found, "fields");
-    if (!found->contains("details")) return schema;
-    for (const Json& row : fields.list(*found, "details")) {
+    for (const Json& row : fields.optional_list(*found, "details")) {
         const std::optional<Schema::DetailRow> detail = detail_row_in(row);
         if (!detail) fields.report("details");
         schema.details.push_back(detail.value_or(Schema::DetailRow{}));
     }
     return schema;
+}
+
+TraceFinding finding_in(const Json& json, FieldReader& fields) {
+    TraceFinding finding{.verdict = fields.string(json, "verdict"),
+                         .name = fields.optional_string(json, "name"),
+                         .id = fields.optional_string(json, "id"),
+                         .sentence = fields.optional_string(json, "sentence"),
+                         .at = Time{static_cast<std::int64_t>(fields.number(json, "time"))},
+                         .event = fields.number(json, "event"),
+                         .line = fields.number(json, "line")};
+    const auto number = [&fields](const Json& item) {
+        if (!number_in(item)) fields.report("findings");
+        return number_in(item).value_or(0);
+    };
+    for (const Json& name : fields.optional_list(json, "servers")) {
+        finding.servers.push_back(address_named(string_in(name).value_or("")).value_or(nobody));
+        if (!is_node(finding.servers.back())) fields.report("servers");
+    }
+    for (const Json& entry : fields.optional_list(json, "entries"))
+        finding.entries.push_back({fields.number(entry, "index"), fields.number(entry, "term")});
+    for (const Json& event : fields.optional_list(json, "events"))
+        finding.events.push_back(number(event));
+    for (const Json& op : fields.optional_list(json, "operations"))
+        finding.operations.push_back({number(op)});
+    return finding;
 }
 
 struct Counts {
@@ -182,6 +242,7 @@ std::string header_of(const Trace& trace, Counts counts) {
     append_hex(out, trace.fingerprint);
     out += ",\"verdict\":";
     append_string(out, trace.verdict);
+    append_named_list(out, "findings", trace.findings, append_finding);
     out += fmt::format(",\"events\":{},\"facts\":{},\"texts\":{},\"scenario\":", counts.events,
                        counts.facts, counts.texts);
     append_string(out, trace.scenario);
@@ -232,12 +293,15 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     result.trace.seed = fields.number(header, "seed");
     result.trace.fingerprint = fields.number(header, "fingerprint");
     result.trace.verdict = fields.string(header, "verdict");
+    for (const Json& finding : fields.optional_list(header, "findings"))
+        result.trace.findings.push_back(finding_in(finding, fields));
     result.events = fields.number(header, "events");
     result.facts = fields.number(header, "facts");
     result.texts = fields.number(header, "texts");
     result.trace.scenario = fields.string(header, "scenario");
     result.trace.schema = schema_in(header, fields);
     if (version < 4 && !result.trace.schema.details.empty()) fields.report("details");
+    if (version < 4 && !result.trace.findings.empty()) fields.report("findings");
     if (!fields.bad_key().empty())
         return error(fmt::format("the header's \"{}\" is missing or not what it should be",
                                  fields.bad_key()));

@@ -113,6 +113,16 @@ Broken in_detail_rows(const Schema& schema, const Names& names) {
     return {};
 }
 
+Broken in_findings(const Trace& trace) {
+    const auto is_missing = [&trace](Seq seq) { return seq == 0 || seq > trace.records.size(); };
+    for (const TraceFinding& finding : trace.findings)
+        if (finding.event > trace.records.size() ||
+            std::any_of(finding.events.begin(), finding.events.end(), is_missing))
+            return fmt::format("a finding names an event that is not among the {} events",
+                               trace.records.size());
+    return {};
+}
+
 Broken in_schema(const Schema& schema) {
     for (std::size_t i = 1; i < schema.kinds.size(); ++i) {
         if (schema.kinds[i].kind <= schema.kinds[i - 1].kind)
@@ -130,7 +140,8 @@ std::optional<std::string> violated_invariant(const Trace& trace) {
     if (Broken broken = in_records(trace)) return broken;
     if (Broken broken = in_details(trace, names)) return broken;
     if (Broken broken = in_facts(trace)) return broken;
-    return in_texts(trace);
+    if (Broken broken = in_texts(trace)) return broken;
+    return in_findings(trace);
 }
 
 }  // namespace whitewater::sim

@@ -12,14 +12,8 @@ std::string report_json(const ReplayReport& report) {
     Ordered json;
     json["verdict"] = name_of(report.verdict);
     json["exit"] = exit_code(report.verdict);
-    json["findings"] = Ordered::array();
-    for (const scenarios::Finding& finding : report.findings)
-        json["findings"].push_back({{"verdict", name_of(finding.verdict)},
-                                    {"name", finding.name},
-                                    {"sentence", finding.sentence},
-                                    {"time", finding.at.us},
-                                    {"event", finding.event},
-                                    {"line", finding.where.line}});
+    json["findings"] = scenarios::findings_json(report.findings);
+    for (Ordered& finding : json["findings"]) finding["time"] = Ordered(finding["at_us"]);
     json["explanation"] = scenarios::sentences_json(report.explanation);
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);

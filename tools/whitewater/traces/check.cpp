@@ -98,14 +98,8 @@ void print_json(const sim::Trace& trace, const std::string& file, const JudgedTr
     line["verdict"] = name_of(outcome.finding.verdict);
     line["exit"] = exit_code(outcome.finding.verdict);
     line["verdict_of_run"] = trace.verdict;
-    line["findings"] = Ordered::array();
-    for (const Finding& each : outcome.judged.findings)
-        line["findings"].push_back({{"verdict", name_of(each.verdict)},
-                                    {"name", each.name},
-                                    {"sentence", each.sentence},
-                                    {"at_us", each.at.us},
-                                    {"event", each.event}});
     line["exemptions"] = exemptions_json(exemptions_of(trace, outcome.judged));
+    line["findings"] = scenarios::findings_json(outcome.judged.findings);
     line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
     line["void"] = scenarios::void_json(scenarios::void_reason(trace));
     line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);

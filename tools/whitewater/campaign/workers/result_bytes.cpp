@@ -1,6 +1,9 @@
 // Writes and reads each field of a result, in the order of the struct.
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 
+#include <algorithm>
+#include <type_traits>
+
 #include "sim/base/check.hpp"
 
 namespace whitewater::tools {
@@ -34,13 +37,32 @@ std::int64_t read_signed(Reader& from) {
     return static_cast<std::int64_t>(from.u64());
 }
 
+// A worker is the same program, so plain values can travel as they are in memory.
+template <class Item>
+void write_items(const std::vector<Item>& items, Writer& to) {
+    static_assert(std::has_unique_object_representations_v<Item>);
+    to.blob({reinterpret_cast<const std::uint8_t*>(items.data()), items.size() * sizeof(Item)});
+}
+
+template <class Item>
+void read_items(std::vector<Item>& items, Reader& from) {
+    const ByteView bytes = from.blob();
+    items.resize(bytes.size() / sizeof(Item));
+    std::copy_n(bytes.begin(), items.size() * sizeof(Item),
+                reinterpret_cast<std::uint8_t*>(items.data()));
+}
+
 void write_finding(const Finding& finding, Writer& to) {
     to.u8(static_cast<std::uint8_t>(finding.verdict));
-    write_texts({finding.name, finding.sentence, finding.signature}, to);
+    write_texts({finding.name, finding.sentence, finding.signature, finding.id}, to);
     to.u64(bits(finding.at.us));
     to.u64(finding.event);
     for (const int number : {finding.where.line, finding.where.column, finding.where.length})
         to.u64(bits(number));
+    write_items(finding.servers, to);
+    write_items(finding.entries, to);
+    write_items(finding.events, to);
+    write_items(finding.operations, to);
 }
 
 Finding read_finding(Reader& from) {
@@ -50,10 +72,15 @@ Finding read_finding(Reader& from) {
     finding.name = texts[0];
     finding.sentence = texts[1];
     finding.signature = texts[2];
+    finding.id = texts[3];
     finding.at.us = read_signed(from);
     finding.event = from.u64();
     for (int* number : {&finding.where.line, &finding.where.column, &finding.where.length})
         *number = static_cast<int>(read_signed(from));
+    read_items(finding.servers, from);
+    read_items(finding.entries, from);
+    read_items(finding.events, from);
+    read_items(finding.operations, from);
     return finding;
 }
 

@@ -6,6 +6,7 @@
 #include <exception>
 #include <optional>
 
+#include "scenarios/runner/findings.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/campaign/workers/death_finding.hpp"
@@ -65,9 +66,7 @@ Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions&
         try {
             run(scenarios[assignment.scenario], recorded);
         } catch (const EndOfRecording&) {
-            const scenarios::Finding finding = finding_of(death);
-            trace.verdict =
-                fmt::format("{}: {}: {}", name_of(finding.verdict), finding.name, finding.sentence);
+            scenarios::set_findings(trace, {finding_of(death)});
         }
         trace.version = WHITEWATER_VERSION;
         return recording.file(trace);

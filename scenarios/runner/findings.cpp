@@ -1,0 +1,117 @@
+// Converts between violations, findings, and the findings of a trace.
+#include "scenarios/runner/findings.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/safety/old_signatures.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+Finding finding_of(const raft::Violation& violation) {
+    Finding finding = make_finding(Verdict::safety, violation.id, violation.sentence);
+    finding.name = violation.property;
+    finding.signature = violation.signature;
+    finding.at = violation.at;
+    finding.event = violation.event;
+    finding.servers = violation.involved;
+    finding.entries = violation.entries;
+    finding.events = violation.events;
+    return finding;
+}
+
+template <class Item>
+void add_once(std::vector<Item>& items, Item item) {
+    if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
+}
+
+}  // namespace
+
+Finding make_finding(Verdict verdict, std::string id, std::string sentence) {
+    Finding finding;
+    finding.verdict = verdict;
+    finding.name = raft::check_in(id);
+    finding.sentence = std::move(sentence);
+    finding.signature = raft::old_signature(id);
+    finding.id = std::move(id);
+    return finding;
+}
+
+std::vector<Finding> findings_of(const raft::Findings& violations) {
+    std::vector<Finding> findings;
+    for (const raft::Violation& each : violations.all())
+        findings.insert(&each == violations.verdict() ? findings.begin() : findings.end(),
+                        finding_of(each));
+    return findings;
+}
+
+Finding finding_of(const linearizability::Violation& violation,
+                   const std::function<sim::Record(OperationId)>& result_of) {
+    Finding finding =
+        make_finding(Verdict::not_linearizable, "linearizability.no_order", violation.sentence);
+    const sim::Record wrong = result_of(violation.core.front());
+    finding.at = wrong.time;
+    finding.event = wrong.seq;
+    finding.operations = violation.core;
+    finding.operations.resize(violation.core.size() - violation.superseded_count);
+    for (const OperationId op : finding.operations) {
+        const sim::Record answer = result_of(op);
+        if (answer.seq != 0) finding.events.push_back(answer.seq);
+        if (is_node(answer.peer)) add_once(finding.servers, answer.peer);
+        if (answer.term != 0) add_once(finding.entries, {{answer.term}, {answer.a}});
+    }
+    return finding;
+}
+
+void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
+    trace.verdict = findings.empty()
+                        ? name_of(Verdict::passed)
+                        : fmt::format("{}: {}: {}", name_of(findings.front().verdict),
+                                      findings.front().name, findings.front().sentence);
+    trace.findings.clear();
+    for (const Finding& each : findings) {
+        trace.findings.push_back({name_of(each.verdict),
+                                  each.name,
+                                  each.id,
+                                  each.sentence,
+                                  each.at,
+                                  each.event,
+                                  static_cast<std::uint64_t>(each.where.line),
+                                  each.servers,
+                                  {},
+                                  each.events,
+                                  each.operations});
+        for (const raft::EntryId entry : each.entries)
+            trace.findings.back().entries.push_back({entry.index.value, entry.term.value});
+    }
+}
+
+std::vector<Finding> findings_of(const sim::Trace& trace) {
+    std::vector<Finding> findings;
+    for (const sim::TraceFinding& each : trace.findings) {
+        const std::optional<Verdict> verdict = verdict_named(each.verdict);
+        if (!verdict) continue;
+        findings.push_back({*verdict,
+                            each.name,
+                            each.sentence,
+                            raft::old_signature(each.id),
+                            each.at,
+                            each.event,
+                            {},
+                            each.id,
+                            each.servers,
+                            {},
+                            each.events,
+                            each.operations});
+        findings.back().where.line = static_cast<int>(each.line);
+        for (const sim::TraceFinding::Entry entry : each.entries)
+            findings.back().entries.push_back({{entry.term}, {entry.index}});
+    }
+    return findings;
+}
+
+}  // namespace whitewater::scenarios

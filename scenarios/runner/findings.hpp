@@ -1,0 +1,32 @@
+// Makes findings from what the checkers report, and stores them in traces.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "kv/linearizability/checker.hpp"
+#include "raft/safety/findings.hpp"
+#include "scenarios/runner/verdict.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns a finding whose name and signature follow from its ID, which is `check.variant`.
+Finding make_finding(Verdict verdict, std::string id, std::string sentence);
+
+// Returns the violations, first the one that names the verdict.
+std::vector<Finding> findings_of(const raft::Findings& violations);
+
+// Returns the finding for a history without a linearization. Its time and event are those of the
+// wrong answer. `result_of` returns the answer to an operation, or an event with the number 0.
+Finding finding_of(const linearizability::Violation& violation,
+                   const std::function<sim::Record(OperationId)>& result_of);
+
+// Gives the trace its findings and the line of its verdict. REQUIRES: they are ranked.
+void set_findings(sim::Trace& trace, const std::vector<Finding>& findings);
+
+// Returns the findings in the trace's header, except those with an unknown verdict.
+std::vector<Finding> findings_of(const sim::Trace& trace);
+
+}  // namespace whitewater::scenarios
