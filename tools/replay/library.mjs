@@ -1,15 +1,63 @@
-// Gives the page the texts of its runs and bugs: an esbuild plugin for the module `scenario-library`.
+// Gives the page its runs and planted bugs: an esbuild plugin for the module `scenario-library`.
+// src/start/library.d.ts describes the module.
 import { readFileSync, readdirSync } from 'node:fs';
 
 const library = new URL('../../scenarios/library/', import.meta.url);
-// Each folder whose files the page shows, and how their names end.
-const shown = [['demos', '.scenario'], ['bug_demos', '.scenario'], ['bugs', '.bug']];
+const rooms = JSON.parse(readFileSync(new URL('src/start/rooms.json', import.meta.url), 'utf8'));
 
-// Returns the texts by path below scenarios/library, such as "demos/figure_8.scenario".
-export function texts() {
-  return Object.fromEntries(shown.flatMap(([folder, ending]) =>
-    readdirSync(new URL(folder, library)).filter((name) => name.endsWith(ending)).sort()
-      .map((name) => [`${folder}/${name}`, readFileSync(new URL(`${folder}/${name}`, library), 'utf8')])));
+// Returns the files of a folder of the library as [name without the ending, text].
+function filesIn(folder, ending) {
+  return readdirSync(new URL(folder, library)).filter((file) => file.endsWith(ending)).sort()
+    .map((file) => [
+      file.slice(0, -ending.length), readFileSync(new URL(`${folder}/${file}`, library), 'utf8')]);
+}
+
+const kinds = { '-': 'correct', '+': 'broken', '#': 'comment' };
+
+// Reads the changes of a .bug file, which stand below the path of each source file.
+function changesIn(paragraphs) {
+  const changes = [];
+  for (const lines of paragraphs.map((paragraph) => paragraph.split('\n'))) {
+    if (/^\w[\w/]*\.cpp$/.test(lines[0])) changes.push({ file: lines.shift(), lines: [] });
+    else changes.at(-1).lines.push({ kind: 'context', text: '…' });
+    changes.at(-1).lines.push(...lines.map((line) => ({
+      kind: kinds[line[0]] ?? 'context',
+      text: line[0] === '#' ? `//${line.slice(1)}` : line.slice(2),
+    })));
+  }
+  return changes;
+}
+
+// Reads a .bug file. Returns undefined if it has no title, and throws if a field is wrong.
+export function bugFrom(name, text) {
+  const [head, ...paragraphs] = text.trim().split(/\n{2,}/);
+  const lines = head.replace(/\n# {2,}/g, ' ').matchAll(/^# ([a-z ]+): +(.*)/gm);
+  const fields = new Map([...lines].map(([, key, value]) => [key, value]));
+  if (!fields.has('title')) return undefined;
+  const field = (key, form = /.+/, example = 'TEXT') => {
+    const match = form.exec(fields.get(key) ?? '');
+    if (match) return match;
+    throw new Error(`scenarios/library/bugs/${name}.bug: expected "# ${key}: ${example}"`);
+  };
+  const ids = rooms.map(({ id }) => id).join('|');
+  const [, room, place = '1000'] = field('room', new RegExp(`^(${ids})(?: (\\d+))?$`), ids);
+  return {
+    name, title: field('title')[0], rule: field('rule')[0], text: field('bug')[0],
+    consequence: field('leads to')[0], sources: field('seen in')[0], chip: field('label')[0],
+    room, place: Number(place), menu: Number(field('menu', /^\d*$/, '8')[0]),
+    time: 1000 * field('fails at', /^(\d+)ms$/, '423ms')[1], changes: changesIn(paragraphs),
+  };
+}
+
+function contents() {
+  const scenarios = Object.fromEntries(['demos', 'bug_demos'].flatMap((folder) =>
+    filesIn(folder, '.scenario').map(([name, text]) => [`${folder}/${name}`, text])));
+  const planted = filesIn('bugs', '.bug').flatMap(([name, text]) => bugFrom(name, text) ?? []);
+  for (const { name } of planted) {
+    if (!scenarios[`bug_demos/${name}`])
+      throw new Error(`scenarios/library/bug_demos/${name}.scenario is missing`);
+  }
+  return JSON.stringify({ scenarios, rooms, planted: planted.sort((a, b) => a.place - b.place) });
 }
 
 export const scenarioLibrary = {
@@ -17,6 +65,6 @@ export const scenarioLibrary = {
   setup(build) {
     build.onResolve({ filter: /^scenario-library$/ }, ({ path }) => ({ path, namespace: path }));
     build.onLoad({ filter: /./, namespace: 'scenario-library' },
-      () => ({ contents: JSON.stringify(texts()), loader: 'json' }));
+      () => ({ contents: contents(), loader: 'json' }));
   },
 };

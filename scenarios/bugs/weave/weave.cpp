@@ -6,10 +6,19 @@
 // OUTPUT/planted_bugs.cpp with the names of all bugs. So raft/ reads like the paper, and programs
 // that need no bugs link the sources as they are.
 //
-// A bug file begins with a comment that describes the bug and names its source:
+// A bug file begins with a comment, which this program ignores. The page (tools/replay/library.mjs)
+// reads its fields, and leaves out a file without a title. An indented line continues a field.
 //
-//     # A voter only compares the lengths of the logs.
-//     # openraft a48a3282
+//     # title:    what the broken code does
+//     # rule:     what correct code does, and why
+//     # bug:      why the broken code is wrong
+//     # leads to: the harm, in a few words
+//     # seen in:  the implementations that had the bug
+//     # label:    a few words that follow "Bug:" above a run
+//     # room:     an ID of tools/replay/src/start/rooms.json, and optionally the place in that room
+//     # menu:     optional: the place in the menu "Add a bug"
+//     # fails at: when its scenario in bug_demos fails, rounded up: 1074ms
+//     # also violates: optional: checks other than its scenario's, which a test confirms
 //
 //     raft/election.cpp
 //     - is_up_to_date(m.last, log_.last())

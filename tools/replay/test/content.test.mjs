@@ -4,12 +4,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { bugFrom } from '../library.mjs';
 import { engine } from './engine.mjs';
 import { out, root, whitewater } from './support.mjs';
 
 const {
-  bugs, bugNamed, listed, healthy, busy, runs, groups, readTrace, Run, parseReport, conflictOf,
-} = await engine(['start/bugs', 'start/runs', 'start/museum_rules', 'watch/words/conflict']);
+  bugs, bugNamed, listed, healthy, busy, runs, readTrace, Run, parseReport, conflictOf,
+} = await engine(['start/bugs', 'start/runs', 'watch/words/conflict']);
 
 const folder = join(out, 'content');
 mkdirSync(folder, { recursive: true });
@@ -98,23 +99,52 @@ test('each planted bug is described once', () => {
     .filter((file) => file.endsWith('.bug') && file !== 'guards.bug')
     .map((file) => file.slice(0, -4));
   assert.deepEqual(bugs.map(({ name }) => name).sort(), planted.sort());
-  assert.deepEqual(groups.flatMap(({ rules }) => Object.keys(rules)).sort(), planted);
   for (const { changes, name, run, ...words } of bugs) {
-    for (const part of ['title', 'consequence', 'text', 'chip', 'sources'])
+    for (const part of ['title', 'rule', 'consequence', 'text', 'chip', 'sources'])
       assert.match(words[part], /\S/, `${name}: ${part}`);
     assert.match(run.scenario, new RegExp(`^mutation +${name}$`, 'm'));
     const kinds = changes.flatMap(({ lines }) => lines.map(({ kind }) => kind));
     assert.ok(kinds.includes('correct') || kinds.includes('broken'), name);
   }
-  assert.equal(listed, 7);
+  assert.deepEqual(listed.map(({ menu }) => menu), [1, 2, 3, 4, 5, 6, 7]);
   assert.equal(bugNamed('no_such_bug'), undefined);
 });
 
-test('each bug names the sources in its .bug file', () => {
-  for (const { name, sources } of bugs) {
-    const text = readFileSync(join(root, `scenarios/library/bugs/${name}.bug`), 'utf8');
-    const source = text.split('\n\n', 1)[0].split('\n').at(-1);
-    for (const reference of source.match(/#\d+|\b(?=\w*\d)[0-9a-f]{6,}\b/g) ?? [])
-      assert.ok(sources.includes(reference), `${name}: ${reference}`);
-  }
+const bugFile = `# title:    Count wrong
+# rule:     A majority is
+#           more than half.
+# bug:      Half counts: <b>.
+# leads to: two leaders
+# seen in:  a test
+# label:    half counts
+# room:     elections 3
+# fails at: 12ms
+# A remark.
+
+raft/a.cpp
+- a
++ b
+`;
+
+test('a .bug file gives the page all that it says about the bug', () => {
+  assert.deepEqual(bugFrom('half', bugFile), {
+    name: 'half', title: 'Count wrong', rule: 'A majority is more than half.',
+    text: 'Half counts: <b>.', consequence: 'two leaders', sources: 'a test', chip: 'half counts',
+    room: 'elections', place: 3, menu: 0, time: 12_000,
+    changes: [{
+      file: 'raft/a.cpp', lines: [{ kind: 'correct', text: 'a' }, { kind: 'broken', text: 'b' }],
+    }],
+  });
+});
+
+test('the page leaves out a .bug file without a title', () => {
+  assert.equal(bugFrom('old', '# A bug.\n# etcd #1\n\nraft/a.cpp\n- a\n+ b\n'), undefined);
+});
+
+test('a missing or wrong field of a .bug file is an error that names both', () => {
+  const changed = (from, to) => () => bugFrom('half', bugFile.replace(from, to));
+  assert.throws(changed('# label', '# lable'), /bugs\/half\.bug: expected "# label: TEXT"/);
+  assert.throws(changed('elections', 'votes'), /half\.bug: expected "# room: elections\|disks/);
+  assert.throws(changed('12ms', 'soon'), /half\.bug: expected "# fails at: 423ms"/);
+  assert.throws(changed('# A remark.', '# menu: yes'), /half\.bug: expected "# menu: 8"/);
 });

@@ -1,4 +1,4 @@
-// The menu “Add a bug”: seven bugs, what they lead to, and the line that was wrong.
+// The menu “Add a bug”: a few bugs, what they lead to, and the line that was wrong.
 import { h } from '../drawing/dom.js';
 import { type Bug, bugs, listed } from './bugs.js';
 import { shortDiffOf } from './diff.js';
@@ -14,9 +14,9 @@ const gap = 8; // px between the menu and its opener
 
 export class BugMenu {
   private readonly line = h('code');
-  private readonly items = bugs.slice(0, listed).map((bug) => this.item(bug));
+  private readonly items = listed.map((bug) => this.item(bug));
   private readonly dialog: HTMLDialogElement;
-  private chosen = bugs[0];
+  private chosen = listed[0];
 
   constructor(private readonly host: BugMenuHost) {
     const form = h('form', {
@@ -89,7 +89,7 @@ export class BugMenu {
     this.chosen = bug;
     this.line.textContent = `mutation ${bug.name}`;
     this.items.forEach((item, i) => {
-      const isChosen = bugs[i] === bug;
+      const isChosen = listed[i] === bug;
       item.classList.toggle('s-chosen', isChosen);
       item.querySelector('input')!.checked = isChosen;
       item.querySelector<HTMLElement>('.s-bug-more')!.hidden = !isChosen;

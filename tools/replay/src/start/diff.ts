@@ -1,6 +1,7 @@
 // Shows a bug as a diff: − before the correct lines, + before the broken ones.
+import type { BugLine } from 'scenario-library';
 import { h } from '../drawing/dom.js';
-import type { Bug, BugLine } from './bugs.js';
+import type { Bug } from './bugs.js';
 
 const signs = { correct: '−', broken: '+', context: ' ', comment: ' ' };
 const names: Record<string, string> = { correct: 'correct', broken: 'bug' };

@@ -1,10 +1,10 @@
 // The museum of bugs: the wrong line of each, what correct code does, and a run that fails.
+import { type Room, rooms } from 'scenario-library';
 import { h } from '../drawing/dom.js';
 import { type Bug, bugNamed, bugs } from './bugs.js';
 import { linkTo } from './cards.js';
 import { type PictureHost, Pictures } from './cards_pictures.js';
 import { diffOf } from './diff.js';
-import { type BugGroup, groups } from './museum_rules.js';
 import type { StartRun } from './runs.js';
 
 export interface MuseumHost extends PictureHost {
@@ -51,7 +51,7 @@ export class Museum {
       this.problem,
       h('div', { class: 's-rooms' },
         this.contents(),
-        h('div', {}, ...groups.map((group) => this.room(group)))));
+        h('div', {}, ...rooms.map((room) => this.room(room)))));
   }
 
   private contents(): HTMLElement {
@@ -59,9 +59,9 @@ export class Museum {
     return h('nav', { class: 's-contents', 'aria-label': 'Bugs' },
       h('details', { open: isWide },
         h('summary', {}, `All ${bugs.length} bugs`),
-        h('div', {}, ...groups.map((group) => h('div', {},
-          h('p', {}, group.title),
-          h('ul', {}, ...bugsOf(group).map((bug) =>
+        h('div', {}, ...rooms.map((room) => h('div', {},
+          h('p', {}, room.title),
+          h('ul', {}, ...bugsOf(room).map((bug) =>
             h('li', {}, this.linkToBug(bug, bug.title)))))))));
   }
 
@@ -72,20 +72,20 @@ export class Museum {
     return link;
   }
 
-  private room(group: BugGroup): HTMLElement {
-    const id = `s-room-${group.id}`;
+  private room(room: Room): HTMLElement {
+    const id = `s-room-${room.id}`;
     return h('section', { 'aria-labelledby': id, class: 's-room' },
-      h('h2', { id }, group.title),
-      h('p', { class: 's-principle' }, group.text),
-      ...bugsOf(group).map((bug) => this.exhibit(bug, group.rules[bug.name])));
+      h('h2', { id }, room.title),
+      h('p', { class: 's-principle' }, room.text),
+      ...bugsOf(room).map((bug) => this.exhibit(bug)));
   }
 
-  private exhibit(bug: Bug, rule: string): HTMLElement {
+  private exhibit(bug: Bug): HTMLElement {
     return h('article', { class: 's-exhibit', id: `bug=${bug.name}`, tabindex: -1 },
       h('div', { class: 's-exhibit-words' },
         h('h3', {}, bug.title, ' ', this.linkToBug(bug, '#', `Link to “${bug.title}”`)),
         h('dl', {},
-          h('dt', {}, 'Correct'), h('dd', {}, rule),
+          h('dt', {}, 'Correct'), h('dd', {}, bug.rule),
           h('dt', {}, 'The bug'), h('dd', {}, bug.text),
           h('dt', {}, 'It leads to'), h('dd', { class: 's-consequence' }, bug.consequence),
           h('dt', {}, 'It was in'), h('dd', {}, bug.sources))),
@@ -110,6 +110,6 @@ function goTo(name: string): void {
   exhibit.focus({ preventScroll: true });
 }
 
-function bugsOf({ rules }: BugGroup): Bug[] {
-  return Object.keys(rules).map((name) => bugNamed(name)).filter((bug) => bug !== undefined);
+function bugsOf({ id }: Room): Bug[] {
+  return bugs.filter(({ room }) => room === id);
 }

@@ -1,6 +1,5 @@
 // The runs of the start page. Their scenarios are in demos/ and bug_demos/ of the library.
-import library from 'scenario-library';
-import { bugTexts } from './bug_texts.js';
+import { planted, scenarios } from 'scenario-library';
 
 export interface StartRun {
   id: string; // in the URL
@@ -24,12 +23,18 @@ export interface RunText {
 // Returns the run of a scenario, such as "demos/split_brain".
 export function runOf(path: string, { bug, kind = 'ring', text, time, title }: RunText): StartRun {
   const id = path.split('/').pop()!;
-  const scenario = library[`${path}.scenario`];
+  const scenario = scenarios[path];
   const [, seed = '1'] = /^seed\s+(\d+)/m.exec(scenario) ?? [];
   return {
     id, title, text, file: `${id}.scenario`, scenario, seed, picture: { time, kind },
     ...(bug === undefined ? {} : { bug }),
   };
+}
+
+// Returns the run of a planted bug, with the moment at which it fails.
+function runWith(bug: string, title: string, text: string): StartRun {
+  const { time } = planted.find(({ name }) => name === bug)!;
+  return runOf(`bug_demos/${bug}`, { title, text, time, bug });
 }
 
 export const healthy = runOf('demos/healthy', {
@@ -75,12 +80,7 @@ export const runs: StartRun[] = [
     title: 'One-way link', text: 'One server hears nobody and keeps asking for votes.',
     time: 1_092_000,
   }),
-  runOf('bug_demos/vote_before_persist', {
-    title: 'Two leaders in one term', text: 'A server forgets its vote and votes again.',
-    time: bugTexts.vote_before_persist.time, bug: 'vote_before_persist',
-  }),
-  runOf('bug_demos/read_local_leader', {
-    title: 'Stale read', text: 'A deposed leader returns an old value.',
-    time: bugTexts.read_local_leader.time, bug: 'read_local_leader',
-  }),
+  runWith('vote_before_persist', 'Two leaders in one term',
+    'A server forgets its vote and votes again.'),
+  runWith('read_local_leader', 'Stale read', 'A deposed leader returns an old value.'),
 ];
