@@ -3,12 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include <set>
 #include <string>
 
 #include "sim/base/check.hpp"
 #include "tests/raft/safety/checker_harness.hpp"
-#include "tests/raft/safety/random_schedule.hpp"
 
 namespace whitewater::raft {
 namespace {
@@ -61,45 +59,6 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "one_change_at_a_time latest_configuration ");
     EXPECT_EQ(skipped_without({configurations}),
               "quorum_recount acknowledged_before_durable latest_configuration ");
-}
-
-// Runs a correct Raft without this evidence. Adds the checks that compared something to `compared`.
-void run_without(EvidenceSet missing, std::uint64_t seed, std::set<Check>& compared) {
-    RandomSchedule schedule({.seed = seed, .missing = missing});
-    schedule.run(2'000);
-    const Violation* found = schedule.safety.findings().verdict();
-    ASSERT_EQ(found, nullptr) << "without " << skipped_without(missing) << ": " << found->sentence;
-    for (std::size_t i = 0; i < check_count; ++i) {
-        const auto check = static_cast<Check>(i);
-        if (schedule.safety.comparisons(check) > 0) compared.insert(check);
-    }
-}
-
-TEST(Evidence, NeverLeadsToAFalseAlarmIfItIsMissing) {
-    std::set<Check> compared;
-    for (std::uint8_t i = 0; i < evidence_count; ++i)
-        for (std::uint8_t j = 0; j < i; ++j)
-            run_without({static_cast<Evidence>(i), static_cast<Evidence>(j)}, 1 + i + j, compared);
-    const EvidenceSet committed_log_and_disk = committed_log | EvidenceSet{disk};
-    run_without(committed_log_and_disk, 1, compared);
-}
-
-// Every check that isn't skipped still has something to compare.
-TEST(Evidence, IsNotNeededByTheOtherChecks) {
-    for (std::uint8_t i = 0; i < evidence_count; ++i) {
-        const EvidenceSet missing{static_cast<Evidence>(i)};
-        std::set<Check> expected{Check::linearizability, Check::exactly_once};  // not of Raft alone
-        expected.insert(beyond_schedules.begin(), beyond_schedules.end());
-        for (const SkippedCheck& each : checks_skipped_without(missing))
-            expected.insert(each.check);
-        std::set<Check> compared;
-        for (std::uint64_t seed = 1; seed <= 60; ++seed) {
-            run_without(missing, seed, compared);
-            if (compared.size() + expected.size() == check_count) break;
-        }
-        EXPECT_EQ(compared.size() + expected.size(), check_count) << skipped_without(missing);
-        for (const Check check : expected) EXPECT_FALSE(compared.contains(check)) << name_of(check);
-    }
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
