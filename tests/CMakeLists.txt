@@ -42,8 +42,7 @@ else()
   whitewater_skipped(Tree.IsFormatted source "clang-format-14 is missing")
 endif()
 
-# tools/dev/break_checkers takes too long for a test. This only checks that its mutants still exist.
-whitewater_script(Tree.BreakCheckersKnowsTheCheckers source COMMAND tools/dev/break_checkers --list)
+# Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(lint source COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)

@@ -1,4 +1,4 @@
-"""Lists every small change to a C++ source: one operator, one constant, or one statement."""
+"""Lists small changes to a C++ source: of an operator, a constant, a statement, or a condition."""
 
 import dataclasses
 import re
@@ -9,8 +9,8 @@ OPENING, CLOSING = set("([{"), set(")]}")
 ENDS_EXPRESSION = {",", ";", "=", "+=", "-=", "|=", "?", ":", "return"}
 
 # The formatter puts spaces around these operators, but not around the brackets of templates.
-OPERATORS = {"<": "<=", "<=": "<", ">": ">=", ">=": ">", "==": "!=", "!=": "==",
-             "&&": "||", "||": "&&", "+": "-", "-": "+"}
+BOUNDS = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
+OPERATORS = BOUNDS | {"==": "!=", "!=": "==", "&&": "||", "||": "&&", "+": "-", "-": "+"}
 WORDS = {"min": "max", "max": "min", "true": "false", "false": "true"}
 # An assignment, a call, or an increment, but not a declaration.
 STATEMENT = re.compile(r"(?!return\b|if\b|for\b|while\b|switch\b|else\b|case\b|std::\w+<)"
@@ -45,6 +45,7 @@ class Source:
         self.tokens = [t for t in TOKEN.finditer(self.text) if not t[0].startswith(("//", "#"))]
         self.words = [t[0] for t in self.tokens]
         self.partner = {}
+        self.names = set()
         unclosed = []
         for i, word in enumerate(self.words):
             if word in OPENING:
@@ -54,27 +55,19 @@ class Source:
                 self.partner[self.partner[i]] = i
 
     def changes(self):
-        i, names = 0, set()
+        i = 0
         while i < len(self.words):
             # The compiler evaluates the first, and the second is no part of the algorithm.
             if self.words[i] in ("constexpr", "CHECK"):
                 i = self.end_of_declaration(i)
             else:
-                for change in self.changes_at(i):
-                    while change.key() in names:
-                        change.ordinal += 1
-                    names.add(change.key())
-                    yield change
+                yield from self.changes_at(i)
             i += 1
 
     def changes_at(self, i):
         word, token = self.words[i], self.tokens[i]
-        is_spaced = self.text[token.start() - 1] == " " and self.text[token.end()].isspace()
-        if (word in OPERATORS and is_spaced) or word in WORDS:
-            first, last = self.end_of_expression(i, -1), self.end_of_expression(i, 1)
-            added = (self.text[self.tokens[first].start():token.start()] + (OPERATORS | WORDS)[word]
-                     + self.text[token.end():self.tokens[last].end()])
-            yield self.change(first, last, added)
+        if (word in OPERATORS and self.is_spaced(i)) or word in WORDS:
+            yield self.swap(self.end_of_expression(i, -1), self.end_of_expression(i, 1), i)
         if word == "if" and "=" not in self.words[i:self.partner[i + 1]]:
             first, last = i + 2, self.partner[i + 1] - 1
             yield self.change(first, last, f"!({self.between(first, last)})")
@@ -82,6 +75,64 @@ class Source:
             last = self.end_of_expression(i, 1, {";"}) + 1
             if self.words[last] == ";":
                 yield self.change(i, last, "")
+
+    def changes_of_conditions(self, before=()):
+        """Yields the changes of each `if` and of each value of a local boolean.
+
+        If `before` names functions, only the conditions count that come before a call of one
+        of them, in the same function and not within such a call.
+        """
+        booleans = {self.words[i + 1] for i, word in enumerate(self.words) if word == "bool"}
+        for first, last in self.bodies():
+            calls = [i for i in range(first, last) if self.words[i] in before
+                     and self.words[i + 1] == "("]
+            for i in range(first, max(calls, default=first) if before else last):
+                if any(call < i < self.partner[call + 1] for call in calls):
+                    continue
+                if self.words[i] == "if":
+                    yield from self.changes_of_condition(i + 2, self.partner[i + 1] - 1)
+                elif self.words[i] in booleans and self.words[i + 1] == "=":
+                    yield from self.changes_of_condition(i + 2, self.end_of_expression(i, 1, {";"}))
+
+    def changes_of_condition(self, first, last):
+        """Makes the condition constant, leaves out an operand of && or ||, or moves a bound."""
+        if self.between(first, last) in WORDS:
+            return
+        yield from (self.change(first, last, constant) for constant in ("true", "false"))
+        ends = [self.end_of_expression(first - 1, 1, {"&&", "||", ";"})]
+        while ends[-1] < last:
+            ends.append(self.end_of_expression(ends[-1] + 1, 1, {"&&", "||", ";"}))
+        operands = [self.between(a + 2, b) for a, b in zip([first - 2, *ends], ends)]
+        for i in range(len(operands) if len(operands) > 1 else 0):
+            rest = operands[:i] + operands[i + 1:]
+            yield self.change(first, last, f" {self.words[ends[0] + 1]} ".join(rest))
+        for i in range(first, last):
+            if self.words[i] in BOUNDS and self.is_spaced(i):
+                yield self.swap(first, last, i)
+
+    def replacement(self, removed, added):
+        """Returns the change of an expression that occurs exactly once."""
+        words = TOKEN.findall(removed)
+        places = [i for i in range(len(self.words)) if self.words[i:i + len(words)] == words]
+        if len(places) != 1:
+            raise SystemExit(f"{self.file} has this {len(places)} times, not once: {removed}")
+        return self.change(places[0], places[0] + len(words) - 1, added)
+
+    def bodies(self):
+        """Yields the braces around each function that ends in the first column."""
+        for i, token in enumerate(self.tokens):
+            if self.text[token.start() - 1:token.end() + 1] == "\n}\n":
+                yield self.partner[i], i
+
+    def is_spaced(self, i):
+        token = self.tokens[i]
+        return self.text[token.start() - 1] == " " and self.text[token.end()].isspace()
+
+    def swap(self, first, last, i):
+        """Returns the change of token i, in the expression from `first` to `last`."""
+        head = self.text[self.tokens[first].start():self.tokens[i].start()]
+        tail = self.text[self.tokens[i].end():self.tokens[last].end()]
+        return self.change(first, last, head + (OPERATORS | WORDS)[self.words[i]] + tail)
 
     def begins_statement(self, i):
         is_indented = self.text[self.tokens[i].start() - 1] == " "
@@ -110,5 +161,10 @@ class Source:
             context -= 1
         start = self.tokens[first].start()
         functions = re.findall(r"^[\w\[][^(\n]*?(\w+)\(", self.text[:start], re.MULTILINE)
-        return Change(self.file, self.text.count("\n", 0, start) + 1, "".join(functions[-1:]),
-                      self.text[self.tokens[context].start():start], self.between(first, last), added)
+        change = Change(self.file, self.text.count("\n", 0, start) + 1, "".join(functions[-1:]),
+                        self.text[self.tokens[context].start():start], self.between(first, last),
+                        added)
+        while change.key() in self.names:
+            change.ordinal += 1
+        self.names.add(change.key())
+        return change
