@@ -68,7 +68,7 @@ class Source:
         word, token = self.words[i], self.tokens[i]
         if (word in OPERATORS and self.is_spaced(i)) or word in WORDS:
             yield self.swap(self.end_of_expression(i, -1), self.end_of_expression(i, 1), i)
-        if word == "if" and "=" not in self.words[i:self.partner[i + 1]]:
+        if self.words[i:i + 2] == ["if", "("] and "=" not in self.words[i:self.partner[i + 1]]:
             first, last = i + 2, self.partner[i + 1] - 1
             yield self.change(first, last, f"!({self.between(first, last)})")
         if self.begins_statement(i) and STATEMENT.match(self.text, token.start()):
@@ -89,7 +89,7 @@ class Source:
             for i in range(first, max(calls, default=first) if before else last):
                 if any(call < i < self.partner[call + 1] for call in calls):
                     continue
-                if self.words[i] == "if":
+                if self.words[i:i + 2] == ["if", "("]:
                     yield from self.changes_of_condition(i + 2, self.partner[i + 1] - 1)
                 elif self.words[i] in booleans and self.words[i + 1] == "=":
                     yield from self.changes_of_condition(i + 2, self.end_of_expression(i, 1, {";"}))
