@@ -134,7 +134,7 @@ struct World::State : Timeline {
     void apply(const MachineFault& fault, Host& host, std::uint64_t ordinal);
     void undo(const MachineFault& fault, Host& host, std::uint64_t ordinal);
 
-    // -- Faults of disks (disk_faults.cpp) --------------------------------------------------------
+    // -- Faults of disks (disk/faults.cpp) --------------------------------------------------------
     // These three apply the faults in force to one I/O action, and count that they acted.
     // Returns how many bytes are written before the write fails, or nullopt if it succeeds.
     std::optional<std::size_t> fail_write(Host& host, std::uint8_t file, std::uint64_t offset,

@@ -46,7 +46,8 @@ endif()
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(lint source COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
-whitewater_script(bugs/weave bugs COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
+whitewater_script(bugs/weave bugs
+  COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
 
 # The README and the manual
 whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)

@@ -68,7 +68,7 @@ class Disk {
         std::uint64_t survived = 0;  // how many of them are left
     };
     // Keeps some of the unsynced bytes and makes them durable. `style` decides which
-    // (disk_crash.hpp). The bytes of a sync in progress count as unsynced.
+    // (crash.hpp). The bytes of a sync in progress count as unsynced.
     std::vector<Loss> crash(CrashStyle style);
 
     Bytes read(std::uint8_t file) const;          // includes unsynced writes

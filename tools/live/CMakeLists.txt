@@ -34,7 +34,8 @@ list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|.*reader|file|json)\\.cpp$")
 list(REMOVE_ITEM sources ${originals})
 add_library(simulator STATIC ${sources} ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/tools/whitewater/traces/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp deflate.cpp)
+  ${root}/tools/whitewater/traces/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp
+  deflate.cpp)
 target_include_directories(simulator PUBLIC ${root})
 target_include_directories(simulator SYSTEM PUBLIC ${CMAKE_BINARY_DIR}/include)
 # A fixed separator keeps locales out of the module.
