@@ -26,16 +26,28 @@ add_custom_command(OUTPUT weave DEPENDS ${weave} COMMAND c++ -std=c++20 ${weave}
 add_custom_command(OUTPUT ${woven} DEPENDS weave ${bugs} ${originals}
   COMMAND ./weave ${root} ${CMAKE_BINARY_DIR}/woven ${bugs})
 
-# A library, so that the module contains only what it uses.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
   ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp)
 list(FILTER sources EXCLUDE REGEX
-  "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|.*reader|file|json)\\.cpp$")
+  "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|json_reader|file|json)\\.cpp$")
 list(REMOVE_ITEM sources ${originals})
-add_library(simulator STATIC ${sources} ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/tools/whitewater/traces/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp
-  deflate.cpp)
+list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
+  ${root}/tools/whitewater/traces/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp)
+
+# The sources are compiled in a few units, so that they share the work on headers and templates.
+# CMake must know the number of units before tools/dev/unite runs, so some will be empty.
+file(GLOB unite CONFIGURE_DEPENDS ${root}/tools/dev/unite/*.cpp)
+add_custom_command(OUTPUT unite DEPENDS ${unite} COMMAND c++ -std=c++20 -I${root} ${unite} -o unite)
+set(unit_count 24)
+foreach(number RANGE 1 ${unit_count})
+  list(APPEND units ${CMAKE_BINARY_DIR}/unit.${number}.cpp)
+endforeach()
+add_custom_command(OUTPUT ${units} DEPENDS ${CMAKE_BINARY_DIR}/unite ${sources}
+  COMMAND ${CMAKE_BINARY_DIR}/unite ${CMAKE_BINARY_DIR}/unit ${unit_count} ${sources}
+  DEPFILE ${CMAKE_BINARY_DIR}/unit.d WORKING_DIRECTORY ${root} COMMENT "Uniting the sources")
+
+add_library(simulator STATIC ${units} deflate.cpp)
 target_include_directories(simulator PUBLIC ${root})
 target_include_directories(simulator SYSTEM PUBLIC ${CMAKE_BINARY_DIR}/include)
 # A fixed separator keeps locales out of the module.
@@ -50,4 +62,4 @@ target_link_libraries(whitewater simulator)
 # Deep searches of the linearizability checker need the stack.
 target_link_options(whitewater PRIVATE -Os -fwasm-exceptions --no-entry -sSTANDALONE_WASM
   -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=4194304
-  -sEXPORTED_FUNCTIONS=_whitewater_request,_whitewater_run)
+  -sEXPORTED_FUNCTIONS=_whitewater_request,_whitewater_run,_whitewater_open)
