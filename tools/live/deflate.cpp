@@ -1,12 +1,17 @@
-// Writes the zlib format without compression, because the page reads the trace at once.
+// Writes the zlib format without compression, because the page reads the trace at once. For
+// reading, the page inflates the chunks.
 #include "sim/trace/deflate.hpp"
 
 #include <algorithm>
 #include <array>
 
+#include "tools/live/inflated_chunks.hpp"
+
 namespace whitewater::sim {
 
 namespace {
+
+ByteView supplied;  // the inflated chunks that are not read yet
 
 constexpr std::size_t largest_block = 65'535;  // bytes in a stored block (RFC 1951, 3.2.4)
 
@@ -60,6 +65,13 @@ Bytes deflated(ByteView bytes) {
     return result;
 }
 
+std::optional<Bytes> inflated(ByteView /*bytes*/, std::uint64_t size) {
+    if (size > supplied.size()) return std::nullopt;
+    const ByteView chunk = supplied.first(static_cast<std::size_t>(size));
+    supplied = supplied.subspan(chunk.size());
+    return Bytes(chunk.begin(), chunk.end());
+}
+
 std::uint32_t crc32_of(ByteView bytes) {
     static constexpr std::array<std::uint32_t, 256> table = crc_table();
     std::uint32_t crc = ~std::uint32_t{0};
@@ -68,3 +80,7 @@ std::uint32_t crc32_of(ByteView bytes) {
 }
 
 }  // namespace whitewater::sim
+
+void whitewater::live::supply_inflated(ByteView chunks) {
+    sim::supplied = chunks;
+}

@@ -1,11 +1,12 @@
-// The simulator as a WebAssembly module, for the replay page. The caller writes the scenario and
-// the file's name to memory, calls run(), and reads the answer from memory.
+// The simulator as a WebAssembly module, for the replay page. The caller writes a request to
+// memory, calls whitewater_run() or whitewater_open(), and reads the answer from memory.
 #include <fmt/format.h>
 
 #include <cstdint>
 #include <exception>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/trace/binary.hpp"
+#include "tools/live/inflated_chunks.hpp"
 #include "tools/whitewater/report/replay_report.hpp"
 #include "tools/whitewater/traces/judge.hpp"
 
@@ -36,8 +38,11 @@ struct Answer {
 };
 
 struct Request {
-    std::string text;  // the scenario, followed by the name of its file
-    std::size_t scenario_size = 0;
+    std::string_view first() const { return std::string_view(text).substr(0, first_size); }
+    std::string_view second() const { return std::string_view(text).substr(first_size); }
+
+    std::string text;  // of two parts
+    std::size_t first_size = 0;
     std::uint64_t seed = 1;
     std::optional<Time> until;
     bool should_explain = false;
@@ -85,9 +90,7 @@ void simulate(const scenarios::Scenario& scenario) {
 }
 
 void run() {
-    const std::string_view text = request.text;
-    const auto scenario = scenarios::parse(text.substr(0, request.scenario_size),
-                                           std::string(text.substr(request.scenario_size)));
+    const auto scenario = scenarios::parse(request.first(), std::string(request.second()));
     if (!scenario) {
         answer.problems = problems_json(scenario.errors());
         return;
@@ -97,36 +100,56 @@ void run() {
     if (missing.empty()) simulate(scenario.value());
 }
 
+void open() {
+    supply_inflated(as_bytes(request.second()));
+    const Result<sim::Trace> trace = sim::from_binary(as_bytes(request.first()), "trace");
+    if (!trace) throw std::runtime_error(trace.errors().front().message);
+    answer.trace = to_binary(trace.value());
+    const auto judged = tools::judge(trace.value(), "trace", tools::ExplainMode::with_explanation);
+    if (!judged) throw std::runtime_error(judged.errors().front().message);
+    answer.report = report_json(tools::report_of(trace.value(), judged.value()));
+}
+
+// Returns the parts of the answer that `work` writes.
+const Part* answer_of(void (&work)()) {
+    answer = {};
+    try {
+        work();
+    } catch (const std::exception& failure) {
+        answer.failure = failure.what();
+    }
+    const std::string_view texts[] = {as_text(ByteView(answer.trace)), answer.report,
+                                      answer.fingerprint, answer.problems, answer.failure};
+    for (std::size_t i = 0; i < std::size(texts); ++i)
+        answer.parts[i] = {texts[i].data(), texts[i].size()};
+    return answer.parts;
+}
+
 }  // namespace
 
 }  // namespace whitewater::live
 
 using namespace whitewater;
 
-// Returns where to write the next request's text: `scenario_size` bytes for the scenario, then
-// `file_size` bytes for the name of its file.
-extern "C" char* whitewater_request(std::size_t scenario_size, std::size_t file_size) {
-    live::request.text.assign(scenario_size + file_size, '\0');
-    live::request.scenario_size = scenario_size;
+// Returns where to write the two parts of the next request, one after the other.
+extern "C" char* whitewater_request(std::size_t first_size, std::size_t second_size) {
+    live::request.text.assign(first_size + second_size, '\0');
+    live::request.first_size = first_size;
     return live::request.text.data();
 }
 
-// Runs the request and returns the parts of the answer. They are valid until the next request.
+// Runs a scenario and returns the parts of the answer. They are valid until the next request.
 // Simulates up to `until` microseconds, or until the scenario is over if that is negative.
+// The request is the scenario and the name of its file.
 extern "C" const live::Part* whitewater_run(std::uint64_t seed, std::int64_t until, int explain) {
     live::request.seed = seed;
     live::request.until = until < 0 ? std::nullopt : std::optional(Time{until});
     live::request.should_explain = explain != 0;
-    live::answer = {};
-    try {
-        live::run();
-    } catch (const std::exception& failure) {
-        live::answer.failure = failure.what();
-    }
-    live::Answer& answer = live::answer;
-    const std::string_view texts[] = {as_text(ByteView(answer.trace)), answer.report,
-                                      answer.fingerprint, answer.problems, answer.failure};
-    for (std::size_t i = 0; i < std::size(texts); ++i)
-        answer.parts[i] = {texts[i].data(), texts[i].size()};
-    return answer.parts;
+    return live::answer_of(live::run);
+}
+
+// Answers with a recorded trace in today's format, and with its report. The request is a binary
+// trace of any known format, and its chunks after inflating.
+extern "C" const live::Part* whitewater_open() {
+    return live::answer_of(live::open);
 }

@@ -2,11 +2,11 @@
 // without a trace begins with the start page.
 import { byId } from './drawing/dom.js';
 import { Damage } from './engine/damage.js';
-import { readTrace } from './engine/read.js';
 import { Run } from './engine/run.js';
 import { stateHash } from './engine/state_hash.js';
 import { escapeUnsafe } from './engine/text.js';
 import type { App } from './investigate/app.js';
+import { noReport, openRecording } from './live/recording.js';
 import { Mistakes } from './live/session_run.js';
 import { Simulator } from './live/simulator.js';
 import type { Opening } from './page/frame.js';
@@ -46,10 +46,12 @@ function fail(problem: unknown): void {
 }
 
 // Returns the recorded run in `bytes`.
-async function openingOf(bytes: Uint8Array, report: string): Promise<Opening> {
-  const trace = await readTrace(bytes, (share) => {
+async function openingOf(simulator: Simulator, bytes: Uint8Array, given: string): Promise<Opening> {
+  const recorded = { bytes, report: given };
+  const { report, trace, warning } = await openRecording(simulator, recorded, (share) => {
     byId('loading-share').textContent = `${Math.round(share * 100)}%`;
   });
+  if (warning) showToast(escapeUnsafe(warning), { name: 'Close', run: () => {} });
   const { header } = trace;
   const file = escapeUnsafe(header.scenario_file).split('/').pop()!;
   const name = file.replace(/\.scenario$/, '').replaceAll('_', ' ');
@@ -79,10 +81,10 @@ function prepare(run: Run): void {
   for (const part of parts) (window.requestIdleCallback ?? setTimeout)(() => void part());
 }
 
-// Returns the run in a trace, which has no report, or in a scenario.
+// Returns the run in a trace or in a scenario.
 async function openingOfFile(simulator: Simulator, file: File): Promise<Opening> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  if (!/\.(scenario|txt)$/.test(file.name)) return openingOf(bytes, '{}');
+  if (!/\.(scenario|txt)$/.test(file.name)) return openingOf(simulator, bytes, noReport);
   const scenario = new TextDecoder().decode(bytes);
   const { problems } = await simulator.run({ scenario, file: file.name, until: 0 });
   if (problems.length > 0) throw new Damage(new Mistakes(problems).describe(file.name));
@@ -128,7 +130,7 @@ async function begin(): Promise<void> {
   } catch {
     throw new Damage('this page is cut off or damaged: its trace is not valid base64');
   }
-  await show(simulator, await openingOf(bytes, byId('story').textContent!));
+  await show(simulator, await openingOf(simulator, bytes, byId('story').textContent!));
 }
 
 // The trace comes after this script, so the script can report that the page is cut off.

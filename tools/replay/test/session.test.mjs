@@ -275,6 +275,16 @@ test('a recorded run can be edited if the simulator repeats it', async () => {
   assert.equal(other.readOnlyReason, refusal.problem);
 });
 
+test('a recorded run can be edited if only its fingerprint differs', async () => {
+  const { trace } = await simulator.run({ scenario: idle, file: 'x.scenario' });
+  const run = new live.Run(await live.readTrace(trace));
+  run.trace.header.fingerprint = '0x1234';
+  const { problem } = await (await begin(idle, '1', { run })).act('crash n1', 100_000);
+  assert.equal(problem, undefined);
+  const refusal = await (await begin(idle, '2', { run })).act('crash n1', 100_000);
+  assert.match(refusal.problem, /doesn’t repeat it/);
+});
+
 test('a prepared gesture has the same effect, and an outdated preparation has none', async () => {
   const [plain, prepared] = [await begin(idle), await begin(idle)];
   for (const session of [plain, prepared]) await session.show(900_000);

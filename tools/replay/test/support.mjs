@@ -1,6 +1,6 @@
 // Shared by the page's tests: runs of the simulator, and a browser to open them in.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createRequire } from 'node:module';
@@ -16,8 +16,17 @@ export const out = process.env.PAGE_OUT ?? join(build, 'page');
 mkdirSync(out, { recursive: true });
 
 const library = (name) => join(root, 'scenarios/library', `${name}.scenario`);
-// Returns a recorded run.
+// Returns a recorded run, which has an old format.
 export const canonical = (name) => join(root, 'tests/tools/replay/runs', `${name}.trace`);
+
+// Returns the bytes of a recorded run in today's format.
+export function converted(name) {
+  const file = join(out, `${name}.${process.pid}.trace`);
+  execFileSync(whitewater, ['trace', canonical(name), '--to', 'binary', '-o', file], { stdio: 'pipe' });
+  const bytes = readFileSync(file);
+  rmSync(file);
+  return bytes;
+}
 
 // Ten runs with different kinds of faults: scenario and seed.
 export const tenRuns = [

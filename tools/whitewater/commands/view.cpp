@@ -42,18 +42,10 @@ int view_one(const std::string& file, const std::string& page) {
     if (!trace) return report_errors(trace.errors());
     const Result<Judgement> judged = judge(trace.value(), file, ExplainMode::with_explanation);
     if (!judged) return report_errors(judged.errors());
-    ReplayReport report;
-    report.findings = judged.value().findings;
-    if (report.findings.empty())
-        if (const auto finding = finding_of_header(trace.value()))
-            report.findings.push_back(*finding);
-    report.explanation = judged.value().explanation.sentences;
     report_refuted_steps(judged.value().explanation, file);
-    if (!report.findings.empty()) report.verdict = report.findings.front().verdict;
-    // The page contains the trace in binary form.
-    const Bytes binary =
-        sim::is_binary_trace(bytes.value()) ? bytes.value() : sim::to_binary(trace.value());
-    write_page(replay_page(binary, report), page);
+    // The page gets the binary form in today's format, so it has nothing to convert.
+    const ReplayReport report = report_of(trace.value(), judged.value());
+    write_page(replay_page(sim::to_binary(trace.value()), report), page);
     return 0;
 }
 

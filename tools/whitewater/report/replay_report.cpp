@@ -7,6 +7,16 @@
 
 namespace whitewater::tools {
 
+ReplayReport report_of(const sim::Trace& trace, const Judgement& judgement) {
+    ReplayReport report;
+    report.findings = judgement.findings;
+    if (report.findings.empty())
+        if (const auto finding = finding_of_header(trace)) report.findings.push_back(*finding);
+    report.explanation = judgement.explanation.sentences;
+    if (!report.findings.empty()) report.verdict = report.findings.front().verdict;
+    return report;
+}
+
 std::string report_json(const ReplayReport& report) {
     using Ordered = nlohmann::ordered_json;
     Ordered json;

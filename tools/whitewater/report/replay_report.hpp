@@ -6,6 +6,7 @@
 
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/runner/verdict.hpp"
+#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools {
 
@@ -17,6 +18,9 @@ struct ReplayReport {
     std::vector<kv::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
 };
+
+// Returns the report about a recorded run.
+ReplayReport report_of(const sim::Trace& trace, const Judgement& judgement);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings`, each with `verdict`, `name`, `sentence`, `time` in

@@ -8,10 +8,11 @@ import { checkIndices } from './indices.js';
 import { WideList } from './numbers.js';
 import { Events, Facts, type Trace } from './trace.js';
 
+export type Progress = (share: number) => Promise<void> | void;
+
 // Returns the trace in `bytes`, or throws Damage. Calls `progress` with the share read so far and
 // waits for it, so that the page can stay responsive.
-export async function readTrace(
-  bytes: Uint8Array, progress: (share: number) => Promise<void> | void = () => {}): Promise<Trace> {
+export async function readTrace(bytes: Uint8Array, progress: Progress = () => {}): Promise<Trace> {
   checkMagic(bytes);
   const { header, end } = readHeader(bytes);
   const directory = readDirectory(bytes, end);
@@ -34,7 +35,7 @@ export async function readTrace(
 
 async function readChunks(
   bytes: Uint8Array, headerEnd: number, directory: Entry[], trace: Trace,
-  progress: (share: number) => Promise<void> | void): Promise<void> {
+  progress: Progress): Promise<void> {
   const state = new Float64Array(256 * 256);
   let offset = headerEnd;
   let firstFact = 0;
@@ -59,6 +60,18 @@ async function readChunks(
     firstFact += entry.facts;
     await progress((i + 1) / directory.length);
   }
+}
+
+// Returns the columns of each chunk, for a reader that can't inflate.
+export async function inflatedChunks(bytes: Uint8Array): Promise<Uint8Array[]> {
+  const chunks: Uint8Array[] = [];
+  let offset = readHeader(bytes).end;
+  for (const entry of readDirectory(bytes, offset)) {
+    if (entry.offset !== offset) throw new Damage('a chunk does not continue the previous one');
+    chunks.push(await inflated(bytes, entry));
+    offset += entry.size;
+  }
+  return chunks;
 }
 
 async function inflated(bytes: Uint8Array, entry: Entry): Promise<Uint8Array> {

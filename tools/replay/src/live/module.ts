@@ -1,10 +1,15 @@
-// Runs scenarios in the simulator, which is a WebAssembly module. Needs no browser.
+// Runs scenarios and opens traces in the simulator, a WebAssembly module. Needs no browser.
 export interface RunRequest {
   scenario: string;
   file: string; // the scenario's file name
   seed?: string; // decimal; 1 unless given
   until?: number; // simulate exactly up to this time (µs), without a liveness phase
   explain?: boolean; // explain a failure in the report
+}
+
+export interface OpenRequest {
+  trace: Uint8Array; // a binary trace in any format that Whitewater has written
+  chunks: Uint8Array[]; // its chunks, inflated
 }
 
 // A mistake in the scenario. Lines and columns start at 1; 0 stands for the whole file.
@@ -24,14 +29,17 @@ export interface RunAnswer {
 }
 
 export interface Module {
-  // Throws an error if the simulator itself fails. The next run works again.
+  // These throw an error if the simulator itself fails. The next request works again.
   run(request: RunRequest): RunAnswer;
+  // Returns the trace in today's format and its report, or throws an error if it is damaged.
+  open(request: OpenRequest): RunAnswer;
 }
 
 interface Exports {
   memory: WebAssembly.Memory;
   _initialize(): void;
-  whitewater_request(scenarioSize: number, fileSize: number): number;
+  whitewater_request(firstSize: number, secondSize: number): number;
+  whitewater_open(): number;
   whitewater_run(seed: bigint, until: bigint, explain: number): number;
 }
 
@@ -52,14 +60,15 @@ export function moduleOf(compiled: WebAssembly.Module): Module {
     return exports;
   };
 
-  const write = (exports: Exports, request: RunRequest): void => {
-    const encoder = new TextEncoder();
-    const scenario = encoder.encode(request.scenario);
-    const file = encoder.encode(request.file);
-    const start = exports.whitewater_request(scenario.length, file.length);
+  // A request has two parts. The second may come in pieces.
+  const write = (exports: Exports, [first, ...second]: Uint8Array[]): void => {
+    const size = second.reduce((sum, piece) => sum + piece.length, 0);
+    let at = exports.whitewater_request(first.length, size);
     const memory = new Uint8Array(exports.memory.buffer);
-    memory.set(scenario, start);
-    memory.set(file, start + scenario.length);
+    for (const piece of [first, ...second]) {
+      memory.set(piece, at);
+      at += piece.length;
+    }
   };
 
   const answerOf = (exports: Exports, address: number): RunAnswer => {
@@ -74,18 +83,21 @@ export function moduleOf(compiled: WebAssembly.Module): Module {
     };
   };
 
-  const run = (request: RunRequest): RunAnswer => {
+  const ask = (request: Uint8Array[], call: (exports: Exports) => number): RunAnswer => {
     const exports = current ?? instantiate();
-    current = undefined; // after a trap, the next run starts with a new instance
+    current = undefined; // after a trap, the next request starts with a new instance
     write(exports, request);
-    const until = request.until === undefined ? -1 : Math.floor(request.until);
-    const address = exports.whitewater_run(
-      BigInt(request.seed ?? 1), BigInt(until), request.explain ? 1 : 0);
-    const answer = answerOf(exports, address);
+    const answer = answerOf(exports, call(exports));
     if (exports.memory.buffer.byteLength <= largestMemory) current = exports;
     return answer;
   };
-  return { run };
+
+  return {
+    run: ({ explain, file, scenario, seed = '1', until = -1 }) =>
+      ask([scenario, file].map((text) => new TextEncoder().encode(text)), (exports) =>
+        exports.whitewater_run(BigInt(seed), BigInt(Math.floor(until)), explain ? 1 : 0)),
+    open: ({ chunks, trace }) => ask([trace, ...chunks], (exports) => exports.whitewater_open()),
+  };
 }
 
 export async function loadModule(bytes: Uint8Array): Promise<Module> {

@@ -1,13 +1,16 @@
 // Runs the simulator in a worker, so that the page stays responsive.
-import { compile, moduleOf, type RunAnswer, type RunRequest } from './module.js';
+import { compile, moduleOf, type OpenRequest, type RunAnswer, type RunRequest } from './module.js';
 
 export type { Problem, RunAnswer, RunRequest } from './module.js';
 
 const longestRun = 10_000; // ms without an answer, after which the worker is stopped
+const longestOpening = 30_000; // the same for a trace, which may be much longer than a live run
 const longestOutdatedRun = 100; // the same if nobody waits for the answer anymore
 
+type Request = RunRequest | OpenRequest;
+
 interface Job {
-  request: RunRequest;
+  request: Request;
   isOutdated: boolean; // its promise was rejected
   resolve(answer: RunAnswer): void;
   reject(reason: unknown): void;
@@ -19,17 +22,17 @@ type Reply = { answer: RunAnswer } | { failure: string };
 // The worker's script. The page has no other file, so the script comes from the text of functions.
 function work(load: typeof moduleOf): void {
   let module: ReturnType<typeof moduleOf>;
-  onmessage = ({ data }: MessageEvent<WebAssembly.Module | RunRequest>) => {
+  onmessage = ({ data }: MessageEvent<WebAssembly.Module | Request>) => {
     if (data instanceof WebAssembly.Module) {
       module = load(data);
       return;
     }
     const send = postMessage as (reply: unknown, transfer?: Transferable[]) => void;
     try {
-      const answer = module.run(data);
+      const answer = 'trace' in data ? module.open(data) : module.run(data);
       send({ answer }, [answer.trace.buffer]);
     } catch (problem) {
-      send({ failure: String(problem) });
+      send({ failure: problem instanceof Error ? problem.message : String(problem) });
     }
   };
 }
@@ -59,6 +62,14 @@ export class Simulator {
   // Rejects with an AbortError as soon as `signal` says that the request is outdated, and with
   // another error if the simulator fails or doesn't answer.
   run(request: RunRequest, signal?: AbortSignal): Promise<RunAnswer> {
+    return this.ask(request, signal);
+  }
+
+  open(request: OpenRequest): Promise<RunAnswer> {
+    return this.ask(request);
+  }
+
+  private ask(request: Request, signal?: AbortSignal): Promise<RunAnswer> {
     return new Promise((resolve, reject) => {
       const job: Job = { request, isOutdated: false, resolve, reject };
       if (signal?.aborted) return reject(signal.reason);
@@ -88,14 +99,14 @@ export class Simulator {
       return this.finish({ failure: `this browser can't run the simulator: ${problem}` });
     }
     if (job.isOutdated) return this.finish({ failure: 'outdated' });
-    this.limit(longestRun);
+    this.limit('trace' in job.request ? longestOpening : longestRun);
     this.worker!.postMessage(job.request);
   }
 
   private limit(time: number): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(
-      () => this.stop(`the simulator gave no answer within ${longestRun / 1_000} seconds`), time);
+      () => this.stop(`the simulator gave no answer within ${time / 1_000} seconds`), time);
   }
 
   // Stops the worker. The next request starts another one.
