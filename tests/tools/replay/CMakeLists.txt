@@ -12,7 +12,7 @@ set_tests_properties(page/packages PROPERTIES
   LABELS page FIXTURES_SETUP page_packages TIMEOUT 300 SKIP_RETURN_CODE 77)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
-    watch watch_panels places pictures membership links)
+    watch watch_panels places pictures membership links details recording)
   add_test(NAME page/${part} COMMAND ${replay}/test/run ${part})
   set_tests_properties(page/${part} PROPERTIES
     LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 SKIP_RETURN_CODE 77

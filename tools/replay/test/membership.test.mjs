@@ -31,7 +31,7 @@ function centerOfWrite(run) {
 const joint = await play('membership/a_joint_change_needs_the_new_majority');
 
 test('a joint configuration needs both majorities', () => {
-  const configuration = new Configuration('n1 n2 n3 -> n1 n4 n5, learners n6', 0, []);
+  const configuration = new Configuration({ oldVoters: [1, 2, 3], voters: [1, 4, 5], learners: [6] }, 0, []);
   assert.ok(configuration.isQuorum([1, 2, 4]));
   assert.ok(!configuration.isQuorum([1, 2, 3, 6, 7]));
   assert.ok(!configuration.isQuorum([1, 4, 5, 6, 7]));

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
-import { canonical, out, overprints, whitewater } from './support.mjs';
+import { converted, out, overprints, whitewater } from './support.mjs';
 
 const stage = (name) => `watch/stage/${name}`;
 const { drawStage, drawThumbnail, dark, electionTimer, flightsAt, layOutStage, light, linkAt, messageTime, momentAt,
@@ -14,7 +14,8 @@ const { drawStage, drawThumbnail, dark, electionTimer, flightsAt, layOutStage, l
     'engine/election_timer', 'watch/moment', 'drawing/theme']);
 
 const read = async (file) => new Run(await readTrace(new Uint8Array(readFileSync(file))));
-const stranded = await read(canonical('stranded_leader'));
+const recorded = async (name) => new Run(await readTrace(new Uint8Array(converted(name))));
+const stranded = await recorded('stranded_leader');
 const wide = { width: 984, height: 772, style: 'wide' };
 const sizes = [wide, { width: 946, height: 652, style: 'wide' }, { width: 390, height: 464, style: 'phone' },
   { width: 420, height: 368, style: 'embed' }];
@@ -280,7 +281,7 @@ test('an open menu fades everything but its server', () => {
 });
 
 test('no text overlaps other text or leaves the stage', async () => {
-  const runs = [stranded, ...await Promise.all(['weather', 'power_cut', 'two_leaders'].map((name) => read(canonical(name))))];
+  const runs = [stranded, ...await Promise.all(['weather', 'power_cut', 'two_leaders'].map(recorded))];
   for (const run of runs) for (const size of sizes) for (let i = 0; i <= 20; ++i) {
     const time = (timeOf(run, run.last) * i) / 20;
     const { words } = drawn(run, time, run.faults.groups(run.seqAt(time)).length ? {} : { center }, size).pen;
@@ -291,7 +292,7 @@ test('no text overlaps other text or leaves the stage', async () => {
 });
 
 test('thumbnails have no text, and show the ring or the logs', async () => {
-  const run = await read(canonical('power_cut'));
+  const run = await recorded('power_cut');
   const marks = (kind, time) => {
     const pen = new Recorder();
     drawThumbnail(pen, dark, momentAt(run, time), { width: 258, height: 120, kind });

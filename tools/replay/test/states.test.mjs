@@ -5,14 +5,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
-import { canonical, out, whitewater } from './support.mjs';
+import { canonical, converted, out, whitewater } from './support.mjs';
 
 const {
   readTrace, Run, Landmarks, timelineOf, eventText, parseReport, spellEntries, entriesIn,
 } = await engine(['engine/entry_names']);
 
 const traceOf = (file) => readTrace(new Uint8Array(readFileSync(file)));
-const recorded = async (name) => new Run(await traceOf(canonical(name)));
+const recorded = async (name) => new Run(await readTrace(new Uint8Array(converted(name))));
 
 // Returns the run of a scenario.
 async function runOf(name, scenario) {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { axeFindings, browser, canonical, draws, out, settled } from './support.mjs';
+import { axeFindings, browser, converted, draws, out, settled } from './support.mjs';
 import { borrowTab } from './tabs.mjs';
 
 const file = join(out, 'watch_panels.html');
@@ -66,7 +66,7 @@ async function open(name, { width = 1440, height = 900, scheme = 'light', hasTou
   page.on('pageerror', (error) => errors.push(error.stack));
   await page.goto(`file://${file}`);
   await page.evaluate((theme) => (document.documentElement.dataset.theme = theme), scheme);
-  await page.evaluate(([data, more]) => begin(data, more), [readFileSync(canonical(name)).toString('base64'), options]);
+  await page.evaluate(([data, more]) => begin(data, more), [converted(name).toString('base64'), options]);
   const show = async (state) => {
     await page.evaluate((patch) => show(patch), state);
     await settled(page);

@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
 import { simulator } from './simulator.mjs';
-import { canonical, root } from './support.mjs';
+import { converted, root } from './support.mjs';
 
 const {
   readTrace, Run, parseReport, captionsOf, Narrator, Clock, isIdle, centerAt, stepsOf, conflictOf,
-  howItHappened, answerOf, faultWords, effectOf, propertyAccount, ruleAccount, violationOf,
+  howItHappened, answerOf, effectOf, propertyAccount, ruleAccount, violationOf,
 } = await engine(['clock', 'words/captions', 'words/narrator', 'words/center', 'words/steps',
-  'words/conflict', 'words/causes', 'words/answer', 'words/fault_words', 'words/phrases', 'words/violation',
+  'words/conflict', 'words/causes', 'words/answer', 'words/phrases', 'words/violation',
   'words/property_accounts', 'words/rule_accounts'].map((name) => `watch/${name}`));
 
 const names = ['healthy_election', 'stranded_leader', 'two_leaders', 'lost_write', 'stale_read',
   'crashed_leader', 'power_cut', 'weather'];
 const runs = new Map(await Promise.all(names.map(async (name) =>
-  [name, new Run(await readTrace(new Uint8Array(readFileSync(canonical(name)))))])));
+  [name, new Run(await readTrace(new Uint8Array(converted(name))))])));
 const none = (run) => parseReport('{}', run);
 const seconds = (time) => (time / 1e6).toFixed(3);
 
@@ -184,26 +184,6 @@ test('a step without effect is marked', () => {
     JSON.stringify({ verdict: 'vacuous', findings: [{ ...finding, line: 12 }] }), run);
   const marked = stepsOf(run, report).filter(({ hasNoEffect }) => hasNoEffect);
   assert.deepEqual(marked.map(({ line }) => line), [12]);
-});
-
-test('every fault has plain words', () => {
-  const words = {
-    'partition n1 n5 | n2 n3 n4': 'The network is partitioned',
-    'partition n1 | n2 n3 n4 n5': 'n1 is cut off from the others',
-    'cut n2 <-> n1 n2 n3 n4 n5': 'n2 is isolated',
-    'cut n2 <-> n3': 'The link between n2 and n3 is cut',
-    'cut n1 n2 n3 n4 -> n5': 'n5 doesn’t hear the other servers anymore',
-    'slow n2 <-> n3 by 50ms': 'Messages between n2 and n3 take 50\u202fms longer',
-    'drop any from n2 to n3 20%': 'One message in five from n2 to n3 is lost',
-    'drop any from n2 n3 to n2 n3 20%': 'One message in five between n2 and n3 is lost',
-    'drop reply from n1 to c1 for 1s': 'All replies from n1 to c1 are lost for 1\u202fs',
-    'heal': 'The network is healed', 'heal n2': 'The links of n2 are healed',
-    'crash n1 losing after send #1': 'n1 crashes right after its next message',
-    'crash all tearing': 'All five servers crash', 'restart n1': 'n1 restarts',
-    'pause n1 for 1s': 'n1 pauses for 1\u202fs', 'clock n2 drift 5%': 'n2’s clock runs 5% too fast',
-    'clock n2 -200ms': 'n2’s clock jumps 200\u202fms back', 'put x 1': '',
-  };
-  for (const [fault, expected] of Object.entries(words)) assert.equal(faultWords(fault, 5), expected);
 });
 
 test('two leaders: who voted twice, and how it happened', () => {

@@ -1,13 +1,20 @@
 // Shapes that distinguish roles and messages without color.
-import type { Sort } from '../engine/messages.js';
+import type { Shape } from '../engine/messages.js';
 import type { Pen, Style } from './pen.js';
 
 // Draws a vote as a diamond, entries as a square, a heartbeat as a dot, a snapshot as a triangle,
-// and client traffic as a chevron. Replies are hollow.
+// and client traffic as a chevron. Replies are hollow. A refusal is a circle with a slash.
 export function messageShape(
-  pen: Pen, sort: Sort, x: number, y: number, size: number, color: string, paper: string,
-  isReply: boolean): void {
+  pen: Pen, { isRefusal, isReply, sort }: Shape, x: number, y: number, size: number, color: string,
+  paper: string): void {
   const style: Style = isReply ? { fill: paper, stroke: color, width: 1.3 } : { fill: color };
+  if (isRefusal) {
+    const radius = Math.max(size * 0.6, 4.5);
+    const reach = radius * Math.SQRT1_2;
+    pen.circle(x, y, radius, { ...style, width: 1.6 });
+    pen.line(x - reach, y + reach, x + reach, y - reach, { stroke: color, width: 1.6 });
+    return;
+  }
   const r = size / 2;
   const d = r * 1.2;
   if (sort === 'vote') pen.poly([x, y - d, x + d, y, x, y + d, x - d, y], style);

@@ -1,6 +1,7 @@
 // Finds the configuration that a server uses after any event, and counts majorities in it.
-import { addressesIn } from './faults.js';
+import type { Details } from './details.js';
 import type { Kinds } from './kinds.js';
+import { nameOf } from './names.js';
 import { lastUpTo } from './rows.js';
 import type { Seq, Trace } from './trace.js';
 
@@ -9,7 +10,7 @@ interface Source {
   trace: Trace;
   kinds: Kinds;
   servers: number[];
-  text(seq: Seq): string;
+  details: Details;
   isUp(node: number, seq: Seq): boolean;
   role(node: number, seq: Seq): string;
   value(node: number, field: string, seq: Seq): number;
@@ -23,6 +24,12 @@ export const among = (nodes: number[], others: number[]) =>
 export const without = (nodes: number[], others: number[]) =>
   nodes.filter((node) => !others.includes(node));
 
+interface Members {
+  voters: number[];
+  oldVoters: number[]; // only during a joint change
+  learners: number[];
+}
+
 export class Configuration {
   readonly sets: number[][]; // the voters; if it is joint, the old ones and then the new ones
   readonly voters: number[];
@@ -33,17 +40,27 @@ export class Configuration {
   readonly isPlain: boolean; // any majority of all servers decides
   readonly noun: string; // what sentences call the voters
 
-  // Parses "n1 n2 n3 -> n1 n4 n5, learners n6". `seq` is the event with that text, or 0.
-  constructor(readonly text: string, readonly seq: Seq, servers: number[]) {
-    const [voters, learners = ''] = text.split(', learners ');
-    this.sets = voters.split(' -> ', 2).map(addressesIn);
+  // `seq` is the event that names these members, or 0.
+  constructor({ learners, oldVoters, voters }: Members, readonly seq: Seq, servers: number[]) {
+    this.sets = oldVoters.length > 0 ? [oldVoters, voters] : [voters];
     this.voters = [...new Set(this.sets.flat())];
     this.newVoters = this.sets.at(-1)!;
-    this.learners = without(addressesIn(learners), this.voters);
+    this.learners = without(learners, this.voters);
     this.members = [...this.voters, ...this.learners];
     this.isJoint = this.sets.length > 1;
     this.isPlain = !this.isJoint && without(servers, this.voters).length === 0;
     this.noun = this.isPlain ? 'servers' : 'voters';
+  }
+
+  // Returns "n1 n2 n3 -> n1 n4 n5, learners n6".
+  get text(): string {
+    const names = (nodes: number[]) => nodes.map(nameOf).join(' ');
+    const learners = this.learners.length > 0 ? `, learners ${names(this.learners)}` : '';
+    return this.sets.map(names).join(' -> ') + learners;
+  }
+
+  equals(other: Configuration): boolean {
+    return [...this.sets, this.learners].join('|') === [...other.sets, other.learners].join('|');
   }
 
   // Returns the position of the first set in which `nodes` are no majority, or -1.
@@ -87,15 +104,18 @@ export class Configurations {
     const { a, node, term } = run.trace.events;
     for (const seq of run.kinds.of('configured', 'members', 'recovered'))
       (this.changes[node[seq]] ??= []).push(seq);
-    for (const seq of run.kinds.of('configured', 'members')) {
-      const configuration = new Configuration(run.text(seq), seq, run.servers);
+    // Only the simulator can convert the configurations of an old trace.
+    for (const seq of run.details.exist ? run.kinds.of('configured', 'members') : []) {
+      const [voters, oldVoters, learners] =
+        ['voters', 'old_voters', 'learners'].map((name) => run.details.nodes(seq, name));
+      const configuration = new Configuration({ voters, oldVoters, learners }, seq, run.servers);
       const entry = `${a[seq]} ${term[seq]}`;
       this.parsed.set(seq, configuration);
       if (!this.byEntry.has(entry)) this.byEntry.set(entry, configuration);
     }
     this.isFixed = this.parsed.size === 0;
     this.first = this.inEntry(0, 0) ??
-      new Configuration(run.servers.map((server) => `n${server}`).join(' '), 0, run.servers);
+      new Configuration({ voters: run.servers, oldVoters: [], learners: [] }, 0, run.servers);
   }
 
   // Returns the configuration that a server uses after `seq`.

@@ -13,6 +13,11 @@ export class Details {
     for (const row of trace.header.schema.details ?? []) this.rows.set(row[1], row);
   }
 
+  // False for a trace in an old format.
+  get exist(): boolean {
+    return this.rows.size > 0;
+  }
+
   // These three return undefined if the event doesn't have the detail. number() also returns an
   // address. It reads a number of 2^63 or more as negative.
   number(seq: Seq, name: string): number | undefined {

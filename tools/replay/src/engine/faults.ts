@@ -1,40 +1,84 @@
 // Finds the faults that were active at any event.
-import { addressOf } from './names.js';
+import type { Details } from './details.js';
 import type { Kinds } from './kinds.js';
-import { bytesToText, printable } from './text.js';
 import type { Seq, Trace } from './trace.js';
 
+// The part of a Run that this index reads.
+interface Source {
+  trace: Trace;
+  kinds: Kinds;
+  details: Details;
+  label(seq: Seq): string;
+  printableText(seq: Seq): string;
+}
+
+// tools/docs/traces.md says which kinds have which details.
 export interface Fault {
   on: Seq;
   off: Seq; // 0: active until the end of the run, or instantaneous
-  text: string; // "partition n1 n2 | n3 n4 n5"
-  verb: string;
+  kind: string; // "partition"
+  text: string; // only for display: "partition n1 n2 | n3 n4 n5"
   lasts: boolean;
+  nodes: number[];
+  groups: number[][];
+  from: number[];
+  to: number[];
+  isBothWays: boolean;
+  messages: string; // their kind, or "any"
+  nth: number; // 0: each
+  share: number; // percent
+  rate: number; // percent
+  by: number; // µs
+  before: string | undefined; // the I/O action at which it happens, as is the next
+  after: string | undefined;
 }
 
 // Faults that happen at one instant, so nothing ends them.
-const instantaneous = new Set(['heal', 'crash', 'restart', 'resume', 'release']);
+const instantaneous = new Set(['heal', 'release', 'crash', 'crash_at', 'restart', 'resume', 'wipe',
+  'meta_rots', 'log_rots', 'snapshot_rots', 'disk_mends', 'clock_mends', 'other']);
+
+function faultAt(run: Source, on: Seq): Fault {
+  const { details } = run;
+  const kind = run.label(on);
+  return {
+    on, off: 0, kind, text: run.printableText(on), lasts: !instantaneous.has(kind),
+    nodes: details.nodes(on, 'nodes'), groups: details.groups(on, 'groups'),
+    from: details.nodes(on, 'from'), to: details.nodes(on, 'to'),
+    isBothWays: details.flag(on, 'both_ways') ?? false,
+    messages: details.word(on, 'messages') ?? 'any', nth: details.number(on, 'nth') ?? 0,
+    share: (details.number(on, 'share_ppm') ?? 1e6) / 1e4,
+    rate: (details.number(on, 'rate_ppm') ?? 0) / 1e4, by: details.number(on, 'by_us') ?? 0,
+    before: details.word(on, 'before'), after: details.word(on, 'after'),
+  };
+}
 
 export class Faults {
   readonly all: Fault[] = [];
-  private readonly heals: Fault[] = []; // of some nodes; a heal of all links ends the faults
+  private readonly heals: Fault[] = []; // one without nodes ends the faults instead
+  private readonly byEvent = new Map<Seq, Fault>();
   private known = { seq: -1, active: [] as Fault[], groups: [] as number[][] };
 
-  constructor(trace: Trace, kinds: Kinds) {
-    const { events, texts } = trace;
+  constructor(run: Source) {
+    const { a } = run.trace.events;
     const byOrdinal = new Map<number, Fault>();
-    for (const seq of kinds.of('fault_on')) {
-      const text = printable(bytesToText(texts.get(seq)));
-      const verb = text.split(' ', 1)[0];
-      const fault = { on: seq, off: 0, text, verb, lasts: !instantaneous.has(verb) };
+    for (const seq of run.kinds.of('fault_on')) {
+      const fault = faultAt(run, seq);
       this.all.push(fault);
-      if (text.startsWith('heal ')) this.heals.push(fault);
-      byOrdinal.set(events.a[seq], fault);
+      this.byEvent.set(seq, fault);
+      if (fault.kind === 'heal') this.heals.push(fault);
+      byOrdinal.set(a[seq], fault);
     }
-    for (const seq of kinds.of('fault_off')) {
-      const fault = byOrdinal.get(events.a[seq]);
-      if (fault && fault.off === 0) fault.off = seq;
+    for (const seq of run.kinds.of('fault_off')) {
+      const fault = byOrdinal.get(a[seq]);
+      if (!fault || fault.off !== 0) continue;
+      fault.off = seq;
+      fault.lasts ||= fault.kind === 'other';
     }
+  }
+
+  // Returns the fault that begins with this event, if any.
+  at(on: Seq): Fault | undefined {
+    return this.byEvent.get(on);
   }
 
   // Returns the faults that are active after `seq`, oldest first.
@@ -51,8 +95,7 @@ export class Faults {
   // Returns the nodes whose links were healed between the start of a fault and `seq`. The fault
   // stays active for the other links.
   healedNodes(fault: Fault, seq: Seq): number[] {
-    return this.heals.filter(({ on }) => on > fault.on && on <= seq)
-      .flatMap(({ text }) => addressesIn(text));
+    return this.heals.filter(({ on }) => on > fault.on && on <= seq).flatMap(({ nodes }) => nodes);
   }
 
   // Returns the groups of the partition that is active after `seq`, or [] if there is none. A
@@ -65,18 +108,20 @@ export class Faults {
   private stateAt(seq: Seq): { seq: Seq; active: Fault[]; groups: number[][] } {
     if (this.known.seq === seq) return this.known;
     const active = this.all.filter((f) => f.lasts && f.on <= seq && (f.off === 0 || f.off > seq));
-    const partition = active.filter((fault) => fault.verb === 'partition').at(-1);
+    const partition = active.filter((fault) => fault.kind === 'partition').at(-1);
     const healed = partition ? this.healedNodes(partition, seq) : [];
-    const groups = (partition ? groupsOf(partition) : [])
+    const groups = (partition?.groups ?? [])
       .map((group) => group.filter((node) => !healed.includes(node)))
       .filter((group) => group.length > 0);
     return (this.known = { seq, active, groups });
   }
 }
 
-// Returns the groups of a partition. REQUIRES: `fault` is one.
-export function groupsOf(fault: Fault): number[][] {
-  return fault.text.split('|').map(addressesIn);
+// Returns the nodes that a cut isolates. They are at both of its ends: "cut n1 <-> n1 n2 n3".
+export function isolatedBy({ from, isBothWays, kind, to }: Fault): number[] {
+  if (kind !== 'cut' || !isBothWays) return [];
+  if (from.every((node) => to.includes(node))) return from;
+  return to.every((node) => from.includes(node)) ? to : [];
 }
 
 // Returns the highest number of faults that were active at the same time.
@@ -87,9 +132,4 @@ export function maxConcurrent(faults: Fault[]): number {
   for (const [, change] of changes.sort(([a, x], [b, y]) => a - b || x - y))
     most = Math.max(most, (active += change));
   return most;
-}
-
-// Returns the addresses of the nodes that a text names.
-export function addressesIn(text: string): number[] {
-  return text.split(' ').map(addressOf).filter((address) => address !== 0);
 }

@@ -1,5 +1,5 @@
 // Finds the state of each link after any event, and the fault that causes it.
-import { addressesIn, type Fault, type Faults, groupsOf } from './faults.js';
+import { type Fault, type Faults, isolatedBy } from './faults.js';
 import type { Seq } from './trace.js';
 
 // A link has one direction. Messages on it arrive in time, never, sometimes, or late.
@@ -44,8 +44,8 @@ export class Links {
 // sim/network/faults.cpp.
 function ruleOf(fault: Fault, healed: number[]): Rule | undefined {
   const isHealed = (from: number, to: number) => healed.includes(from) || healed.includes(to);
-  if (fault.verb === 'partition') {
-    const groups = groupsOf(fault);
+  if (fault.kind === 'partition') {
+    const { groups } = fault;
     const isIn = (node: number) => groups.some((group) => group.includes(node));
     const areTogether = (from: number, to: number) =>
       groups.some((group) => group.includes(from) && group.includes(to));
@@ -54,48 +54,23 @@ function ruleOf(fault: Fault, healed: number[]): Rule | undefined {
         isIn(from) && isIn(to) && !areTogether(from, to) && !isHealed(from, to),
     };
   }
-  const found = linksIn(fault.text);
-  if (!found) return undefined;
-  const { isBothWays, state } = found;
-  let { from: left, to: right } = found;
-  // An isolated node is at both ends: "cut n1 <-> n1 n2 n3". Only its own heal reconnects it.
-  const isInside = (inner: number[], outer: number[]) =>
-    fault.verb === 'cut' && isBothWays && inner.every((node) => outer.includes(node));
-  if (!isInside(left, right) && isInside(right, left)) [left, right] = [right, left];
-  const isIsolation = isInside(left, right);
-  if (isIsolation) left = left.filter((node) => !healed.includes(node));
+  const state = stateOf(fault);
+  if (!state) return undefined;
+  // Only its own heal reconnects an isolated node.
+  const isolated = isolatedBy(fault);
+  const isIsolation = isolated.length > 0;
+  const left = isIsolation ? isolated.filter((node) => !healed.includes(node)) : fault.from;
+  const right = isolated === fault.to ? fault.from : fault.to;
   return {
     state, fault, covers: (from, to) => (isIsolation || !isHealed(from, to)) &&
       ((left.includes(from) && right.includes(to)) ||
-        (isBothWays && left.includes(to) && right.includes(from))),
+        (fault.isBothWays && left.includes(to) && right.includes(from))),
   };
 }
 
-interface Found {
-  state: LinkState;
-  from: number[];
-  to: number[];
-  isBothWays: boolean;
-}
-
-// Parses "cut n1 <-> n2 n3", "slow n1 -> n2 by 50ms", and "drop any from n1 to n2 20%".
-function linksIn(text: string): Found | undefined {
-  const between = /^(cut|slow) (.*?) (<?->) (.*?)(?: by .*)?$/.exec(text);
-  if (between) {
-    const [, verb, from, arrow, to] = between;
-    return {
-      state: verb === 'cut' ? 'cut' : 'slow', isBothWays: arrow === '<->',
-      from: addressesIn(from), to: addressesIn(to),
-    };
-  }
-  const rule =
-    /^(drop|damage|delay|hold) (\S+)( #\d+)? from (.*?) to ((?:[nc]\d+ ?)+)(.*)$/.exec(text);
-  if (!rule) return undefined;
-  const [, verb, kind, nth, from, to, share] = rule;
-  const losesAll = kind === 'any' && !nth && !share;
-  const loss = losesAll ? 'cut' : 'lossy';
-  return {
-    state: verb === 'drop' || verb === 'damage' ? loss : 'slow', isBothWays: false,
-    from: addressesIn(from), to: addressesIn(to),
-  };
+function stateOf({ kind, messages, nth, share }: Fault): LinkState | undefined {
+  if (kind === 'drop' || kind === 'damage')
+    return messages === 'any' && nth === 0 && share === 100 ? 'cut' : 'lossy';
+  if (kind === 'slow' || kind === 'delay' || kind === 'hold') return 'slow';
+  return kind === 'cut' ? 'cut' : undefined;
 }

@@ -1,9 +1,12 @@
 // Finds the messages in flight at any event, and how each message ended.
+import type { Details } from './details.js';
 import type { Kinds } from './kinds.js';
 import type { Names } from './names.js';
 import type { Events, Seq } from './trace.js';
 
 const interval = 4096; // a list of the messages in flight is stored once per this many events
+
+const refusals = new Set(['refused', 'rejected', 'busy', 'expired']);
 
 export class Messages {
   // By the event that sent the message: its first delivery or its loss, or 0 if neither happened.
@@ -15,7 +18,9 @@ export class Messages {
   private readonly append: number;
   private readonly emptyAppend: number;
 
-  constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds) {
+  constructor(
+    private readonly events: Events, private readonly names: Names, kinds: Kinds,
+    private readonly details: Details) {
     this.end = new Uint32Array(events.count + 1);
     this.send = names.kind('send');
     this.drop = names.kind('drop');
@@ -35,7 +40,7 @@ export class Messages {
       smallest = Math.min(smallest, events.b[send]);
       largest = Math.max(largest, events.b[send]);
     });
-    // Messages without entries are the smallest of their kind.
+    // Without details, only the size shows that a message has no entries.
     this.emptyAppend = smallest === largest ? -1 : smallest;
   }
 
@@ -66,24 +71,40 @@ export class Messages {
     return found;
   }
 
-  // Returns the sort of a message, which determines how it is drawn, and whether it is a reply.
-  shape(send: Seq): { sort: Sort; isReply: boolean } {
+  // Returns what a reply says, such as "granted", or undefined if the trace doesn't know.
+  outcome(send: Seq): string | undefined {
+    return this.details.word(send, 'outcome');
+  }
+
+  shape(send: Seq): Shape {
     const word = this.names.labelWord(this.send, this.events.label[send]);
     const isReply = word.endsWith('reply');
-    if (word.includes('vote')) return { sort: 'vote', isReply };
-    if (word.includes('snapshot')) return { sort: 'snapshot', isReply };
-    if (word === 'request' || word === 'reply') return { sort: 'client', isReply };
-    if (word === 'append_entries')
-      return { sort: this.events.b[send] === this.emptyAppend ? 'heartbeat' : 'entries', isReply };
-    if (word === 'append_entries_reply') {
-      // A reply has the sort of its request.
-      const asked = this.events.msg[this.events.cause[send]];
-      const sort = asked !== 0 && this.events.kind[asked] === this.send &&
-        this.events.label[asked] === this.append ? this.shape(asked).sort : 'entries';
-      return { sort, isReply };
+    const isRefusal = isReply && refusals.has(this.outcome(send) ?? '');
+    return { sort: this.sortOf(send, word), isReply, isRefusal };
+  }
+
+  private sortOf(send: Seq, word: string): Sort {
+    const { a, b, cause, kind, label, msg } = this.events;
+    if (word.includes('snapshot')) return 'snapshot';
+    if (word === 'request' || word === 'reply') return 'client';
+    if (word === 'append_entries') {
+      const previous = this.details.number(send, 'prev_index');
+      const isEmpty = previous === undefined ? b[send] === this.emptyAppend : previous === a[send];
+      return isEmpty ? 'heartbeat' : 'entries';
     }
-    return { sort: 'vote', isReply };
+    if (word !== 'append_entries_reply') return 'vote';
+    // A reply has the sort of its request.
+    const asked = msg[cause[send]];
+    const isKnown = asked !== 0 && kind[asked] === this.send && label[asked] === this.append;
+    return isKnown ? this.sortOf(asked, 'append_entries') : 'entries';
   }
 }
 
 export type Sort = 'vote' | 'entries' | 'heartbeat' | 'snapshot' | 'client';
+
+// How a message is drawn.
+export interface Shape {
+  sort: Sort;
+  isReply?: boolean;
+  isRefusal?: boolean;
+}

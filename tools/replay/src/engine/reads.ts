@@ -39,7 +39,7 @@ export function readAt(run: Run, landmarks: Landmarks, at: Seq): Read | undefine
   const missed = missedWrites(run, landmarks, { ahead, key, seq });
   const newerLeader = findNewerLeader(run, node, seq);
   const blocking = run.faults.activeAt(seq)
-    .filter(({ verb }) => verb === 'partition' || verb === 'cut');
+    .filter(({ kind }) => kind === 'partition' || kind === 'cut');
   const isReachable = newerLeader === 0 ||
     run.links.at(nodes[newerLeader], node, seq).state !== 'cut';
   return {

@@ -16,7 +16,7 @@ import { Operations } from './operations.js';
 import { countUpTo, Rows } from './rows.js';
 import { Snapshots } from './snapshots.js';
 import { Stores } from './stores.js';
-import { bytesToText } from './text.js';
+import { bytesToText, printable } from './text.js';
 import type { Seq, Trace } from './trace.js';
 
 // The state of a server after some event. The log of a stopped server is the one on its disk.
@@ -71,8 +71,8 @@ export class Run {
     this.logs = new Logs(events, this.names, this.kinds);
     this.crashedLogs = new CrashedLogs(events, this.names, this.kinds);
     this.operations = new Operations(trace, this.names, this.kinds);
-    this.messages = new Messages(events, this.names, this.kinds);
-    this.faults = new Faults(trace, this.kinds);
+    this.messages = new Messages(events, this.names, this.kinds, this.details);
+    this.faults = new Faults(this);
     this.links = new Links(this.faults);
     this.causes = new Causes(events);
     this.byNode = Rows.byColumn(events.node, 256, 1);
@@ -115,6 +115,21 @@ export class Run {
 
   text(seq: Seq): string {
     return bytesToText(this.trace.texts.get(seq));
+  }
+
+  printableText(seq: Seq): string {
+    return printable(this.text(seq));
+  }
+
+  // Returns the word for an event's label, or "other" if the trace has none.
+  label(seq: Seq): string {
+    const { kind, label } = this.trace.events;
+    return this.names.word(this.names.kinds[kind[seq]]?.label, label[seq]) ?? 'other';
+  }
+
+  // Returns true for a step of this kind, such as "chaos".
+  isStep(seq: Seq, kind: string): boolean {
+    return this.kindName(seq) === 'step' && this.label(seq) === kind;
   }
 
   kindName(seq: Seq): string {

@@ -1,6 +1,7 @@
 // Describes events in one sentence each.
 import { formatDuration, formatTime, reformatTimes } from './time_format.js';
 import { spellEntries } from './entry_names.js';
+import { contentWords, replyWords } from './message_words.js';
 import { nameOf } from './names.js';
 import type { Run } from './run.js';
 import { printable, quotedWord } from './text.js';
@@ -42,15 +43,14 @@ interface Event {
   b: number;
   text: string;
   op: string;
-  about: string; // the contents of a message, in parentheses
 }
 
 const phrases: Record<string, Phrase> = {
   timer_fired: (e) => `${e.node}’s timer fires`,
-  send: (e) => `${e.node} sends ${e.label} to ${e.peer}${e.about}`,
+  send: (e) => `${e.node} sends ${e.label} to ${e.peer}${aboutText(e)}`,
   deliver: (e) =>
-    `${e.node} receives ${e.label} from ${e.peer}${e.about}${e.b > 0 ? ', a duplicate' : ''}`,
-  drop: (e) => `${e.label} from ${e.node} to ${e.peer} is lost${e.about}: ${lossText(e)}`,
+    `${e.node} receives ${e.label} from ${e.peer}${aboutText(e)}${e.b > 0 ? ', a duplicate' : ''}`,
+  drop: (e) => `${e.label} from ${e.node} to ${e.peer} is lost${aboutText(e)}: ${lossText(e)}`,
   disk_write: (e) => `${e.node} writes ${e.b} bytes to its ${e.label} file without syncing yet`,
   sync_begun: (e) => `${e.node} starts to sync its ${e.label} file`,
   sync_done: (e) => `${e.node} has synced its ${e.label} file: ${e.a} more bytes are durable`,
@@ -93,7 +93,7 @@ const phrases: Record<string, Phrase> = {
   result: (e) => e.label === 'timeout' ? `${e.node}’s ${e.op} times out: its outcome is unknown`
     : `${e.node} receives${e.other && ` from ${e.other}`}: ${e.op} → ${outcomeText(e)}`,
   read_served: (e) => `${e.node} serves ${e.op} from its store, which has applied entry ${e.a}`,
-  step: (e) => e.text === 'closing' ? livenessPhaseText : e.text,
+  step: (e) => e.label === 'closing' ? livenessPhaseText : e.text,
   converged: () => 'all running servers have the same log and state',
   violation: (e) => violationText(e.text),
   proposed: (e) => `${e.node}, as leader, appends ` +
@@ -127,9 +127,8 @@ function eventOf(run: Run, seq: Seq): Event {
     term: events.term[seq],
     a: events.a[seq],
     b: events.b[seq],
-    text: printable(run.text(seq)),
+    text: run.printableText(seq),
     op: operationText(run, op),
-    about: op !== 0 ? ` (${operationText(run, op)})` : aboutText(events.term[seq], events.a[seq]),
   };
 }
 
@@ -142,8 +141,10 @@ export function untilText(time: number): string {
   return time > 0 && time < Infinity ? `until ${formatTime(time)}` : 'without an end';
 }
 
-function aboutText(term: number, index: number): string {
-  return index > 0 ? ` (term ${term}, up to entry ${index})` : ` (term ${term})`;
+// Returns the contents of a message, in parentheses.
+function aboutText({ op, run, seq }: Event): string {
+  const isOfClient = run.trace.events.op[seq] !== 0;
+  return ` (${isOfClient ? op + replyWords(run, seq) : contentWords(run, seq)})`;
 }
 
 function lossText(e: Event): string {

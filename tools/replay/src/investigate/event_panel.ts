@@ -47,6 +47,8 @@ function fields(model: Model, seq: Seq): HTMLElement {
   const word = run.names.word(row?.b, events.b[seq]);
   if (row?.b) add(row.b.replaceAll('_', ' '), word ?? numberText(run, events.b[seq]));
   if (events.op[seq]) add('operation', operationText(run, events.op[seq]));
+  for (const [name, value] of run.details.all(events.msg[seq] || seq))
+    add(name.replaceAll('_', ' '), value.replaceAll('_', ' '));
   return list;
 }
 

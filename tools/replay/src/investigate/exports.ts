@@ -124,7 +124,10 @@ export function perfetto(model: Model): string {
     const at = { pid: 1, tid: events.node[seq], ts: events.time[seq] };
     out.push({
       name: run.kindName(seq), cat: 'event', ph: 'X', dur: 1, ...at,
-      args: { seq, words: eventText(run, seq) },
+      args: {
+        ...Object.fromEntries(run.details.all(events.msg[seq] || seq)),
+        seq, words: eventText(run, seq),
+      },
     });
     if (events.kind[seq] === run.messages.send && run.messages.end[seq] !== 0)
       out.push({ name: 'message', cat: 'message', ph: 's', id: seq, ...at });

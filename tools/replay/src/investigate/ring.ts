@@ -141,13 +141,13 @@ export class RingView {
       const isLost = end !== 0 && events.kind[end] === run.messages.drop;
       const share = span > 0 ? Math.max(0, Math.min(1, (time - events.time[send]) / span)) : 0.5;
       const at = 0.12 + share * (isLost ? 0.4 : 0.76);
-      const { sort, isReply } = run.messages.shape(send);
+      const shape = run.messages.shape(send);
       const x = from.x + (to.x - from.x) * at;
       const y = from.y + (to.y - from.y) * at;
-      const color = theme.message[sort];
+      const color = theme.message[shape.sort];
       pen.line(from.x + (x - from.x) * 0.6, from.y + (y - from.y) * 0.6, x, y,
         { stroke: color, width: 1.2, alpha: 0.5 });
-      messageShape(pen, sort, x, y, sort === 'heartbeat' ? 8 : 9, color, theme.panel, isReply);
+      messageShape(pen, shape, x, y, shape.sort === 'heartbeat' ? 8 : 9, color, theme.panel);
     }
   }
 
@@ -250,7 +250,8 @@ export class RingView {
   private drawClient(pen: Pen, theme: Theme, client: number, room: number): void {
     const { run, view } = this.model;
     const place = this.places.get(client)!;
-    messageShape(pen, 'client', place.x - 9, place.y, 9, theme.message.client, theme.panel, false);
+    messageShape(pen, { sort: 'client' }, place.x - 9, place.y, 9, theme.message.client,
+      theme.panel);
     pen.text(place.x, place.y, nameOf(client),
       { color: theme.message.client, size: 11, weight: 600 });
     const busy = run.operations.between(client, view.seq, view.seq).at(-1);

@@ -208,10 +208,11 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
   const { model, pen, theme, layout, hits } = picture;
   const { run, axis, view } = model;
   const { events } = run.trace;
-  const { sort, isReply } = run.messages.shape(send);
+  const shape = run.messages.shape(send);
+  const { sort, isReply, isRefusal } = shape;
   if (view.hidden.includes(layerOf[sort]) || (isReply && view.hidden.includes('replies'))) return;
   const isQuiet = sort === 'heartbeat' || (isReply && sort !== 'client');
-  if (isCrowded && isQuiet) return;
+  if (isCrowded && isQuiet && !isRefusal) return;
   const from = layout.lanes.get(events.node[send]);
   const to = layout.lanes.get(events.peer[send]);
   if (!from || !to) return;
@@ -222,7 +223,7 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
   const hx = isLost && x2 - x1 < 4 ? x1 + 8 : x1 + (x2 - x1) * share;
   const hy = from.y + (to.y - from.y) * share;
   const color = isLost ? theme.violation : theme.message[sort];
-  const alpha = sort === 'heartbeat' ? 0.3 : isReply ? 0.45 : 0.8;
+  const alpha = isRefusal ? 0.8 : sort === 'heartbeat' ? 0.3 : isReply ? 0.45 : 0.8;
   pen.line(x1, from.y, hx, hy, {
     stroke: color, width: sort === 'heartbeat' ? 0.8 : 1.15, alpha: isLost ? 0.55 : alpha,
     ...(isReply ? { dash: [4, 3] } : {}),
@@ -231,7 +232,7 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
     cross(pen, hx, hy, 3.5, color);
     picture.labels.reserve(hx - 4, hx + 4, hy);
   } else if (end !== 0)
-    messageShape(pen, sort, hx, hy, sort === 'heartbeat' ? 5 : 6.5, color, theme.paper, isReply);
+    messageShape(pen, shape, hx, hy, sort === 'heartbeat' ? 5 : 6.5, color, theme.paper);
   hits.push({ seq: isLost ? end : send, x: x1, y: from.y, x2: hx, y2: hy });
   if (end !== 0) hits.push({ seq: end, x: hx, y: hy, x2: hx, y2: hy });
 }
@@ -302,7 +303,7 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
   };
   const by: Record<string, (seq: Seq) => void> = {
     vote: (seq) => events.peer[seq] !== 0 && at(seq, (x, { y }) =>
-      messageShape(pen, 'vote', x, y, 8, theme.message.vote, theme.paper, false)),
+      messageShape(pen, { sort: 'vote' }, x, y, 8, theme.message.vote, theme.paper)),
     commit: (seq) => at(seq, (x, { y }) => {
       pen.circle(x, y, 3.6, { fill: theme.paper, stroke: theme.commit, width: 1.6 });
       pen.circle(x, y, 1.5, { fill: theme.commit });

@@ -1,5 +1,5 @@
 // Lists what the user can do to a server, a link, or a client, with the step that it adds.
-import { addressesIn } from '../engine/faults.js';
+import { isolatedBy } from '../engine/faults.js';
 import { nameOf } from '../engine/names.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
@@ -60,8 +60,8 @@ function isCut(run: Run, a: number, b: number, seq: Seq): boolean {
 }
 
 function hasWrongClock(run: Run, node: number, seq: Seq): boolean {
-  return run.faults.activeAt(seq).some(({ text }) =>
-    /^clock .* (drift|freezes)/.test(text) && addressesIn(text).includes(node));
+  return run.faults.activeAt(seq).some(({ kind, nodes }) =>
+    (kind === 'clock_drift' || kind === 'clock_freezes') && nodes.includes(node));
 }
 
 // Returns what can happen to the messages between two servers.
@@ -89,10 +89,9 @@ export function linkGestures(run: Run, a: number, b: number, seq: Seq): Gesture[
 // The language can't heal a single link. Returns the step that heals it and little else.
 function linkHeal(run: Run, a: number, b: number, seq: Seq): Gesture {
   const faults = [run.links.at(a, b, seq).fault, run.links.at(b, a, seq).fault];
-  if (faults.some((fault) => fault?.verb === 'partition')) return healGesture;
-  // An isolated server is at both ends of its fault: "cut n1 <-> n1 n2 n3".
-  const isIsolated = (node: number) => faults.some((fault) => fault?.verb === 'cut' &&
-    fault.text.split('->').every((end) => addressesIn(end).includes(node)));
+  if (faults.some((fault) => fault?.kind === 'partition')) return healGesture;
+  const isIsolated = (node: number) =>
+    faults.some((fault) => fault && isolatedBy(fault).includes(node));
   const faultyLinks = (node: number) => run.servers.filter((other) => other !== node &&
     [run.links.at(node, other, seq), run.links.at(other, node, seq)]
       .some(({ state }) => state !== 'open')).length;

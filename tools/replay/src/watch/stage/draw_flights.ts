@@ -89,11 +89,11 @@ function drawStill(pen: Pen, theme: Theme, flight: Flight, { time, ...motion }: 
 
 // Draws the symbol of a message. A client's points in the direction in which it moves.
 function drawSymbol(
-  pen: Pen, theme: Theme, { sort, isReply }: Flight, { x, y }: Place, ahead: Place,
-  size: number): void {
+  pen: Pen, theme: Theme, flight: Flight, { x, y }: Place, ahead: Place, size: number): void {
+  const { sort, isReply, isRefusal } = flight;
   const color = theme.message[sort];
-  if (sort !== 'client')
-    return messageShape(pen, sort, x, y, size, color, theme.paper, isReply);
+  if (sort !== 'client' || isRefusal)
+    return messageShape(pen, flight, x, y, size, color, theme.paper);
   const r = size / 2;
   const points = [[r * 1.2, 0], [-r, r * 0.85], [-r * 0.4, 0], [-r, -r * 0.85]].flatMap(([u, v]) =>
     [x + u * ahead.x - v * ahead.y, y + u * ahead.y + v * ahead.x]);

@@ -1,6 +1,5 @@
 // The messages that are visible on the stage: those in flight, and those that were just lost.
-import { groupsOf } from '../../engine/faults.js';
-import type { Sort } from '../../engine/messages.js';
+import type { Shape } from '../../engine/messages.js';
 import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
@@ -11,10 +10,8 @@ import { crossing, partitionLines } from './partition.js';
 import { type Path, pathBetween } from './paths.js';
 import type { StageLayout } from './types.js';
 
-export interface Flight {
+export interface Flight extends Shape {
   path: Path;
-  sort: Sort;
-  isReply: boolean;
   isLost: boolean;
   sent: number; // simulated microseconds
   ends: number; // when it arrives, or is lost
@@ -76,8 +73,8 @@ function lossAt(run: Run, send: Seq, layout: StageLayout, path: Path): number {
   const reason = run.names.word('drop', b[drop]);
   if (reason === 'down') return 1;
   const fault = reason === 'cut' ? run.links.at(node[send], peer[send], drop).fault : undefined;
-  if (fault?.verb === 'partition') {
-    for (const line of partitionLines(layout, groupsOf(fault)))
+  if (fault?.kind === 'partition') {
+    for (const line of partitionLines(layout, fault.groups))
       for (let i = 1; i < line.length; ++i) {
         const share = crossing([path.from, path.to], [line[i - 1], line[i]]);
         if (share !== undefined) return share;
@@ -95,7 +92,7 @@ export function isIsolated(run: Run, node: number, seq: Seq): boolean {
   const others = run.servers.filter((other) => other !== node);
   const isCut = (from: number, to: number) => {
     const { state, fault } = run.links.at(from, to, seq);
-    return state === 'cut' && fault!.verb === 'cut';
+    return state === 'cut' && fault!.kind === 'cut';
   };
   return run.servers.includes(node) && others.length > 0 &&
     others.every((other) => isCut(node, other) && isCut(other, node));

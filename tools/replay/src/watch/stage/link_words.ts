@@ -3,6 +3,7 @@ import type { Pen, TextStyle } from '../../drawing/pen.js';
 import type { Theme } from '../../drawing/theme.js';
 import type { Fault } from '../../engine/faults.js';
 import type { Moment } from '../moment.js';
+import { durationWords } from '../words/phrases.js';
 import type { StageLayout } from './types.js';
 
 // Writes each fault once, in the middle of its longest link.
@@ -20,18 +21,16 @@ export function drawLinkWords(
     }
   for (const [fault, { x, y }] of found) {
     const style: TextStyle = { color: theme.fault, size: 12, weight: 600, align: 'center' };
-    const words = linkWords(fault.text);
+    const words = linkWords(fault);
     const width = pen.measure(words, style) + 10;
     pen.rect(x - width / 2, y - 9, width, 18, { fill: theme.paper, radius: 5 });
     pen.text(x, y, words, style);
   }
 }
 
-// Returns "+50 ms", "20% lost", "votes lost", or "held".
-export function linkWords(text: string): string {
-  const late = / by (.+)$/.exec(text);
-  if (late) return `+${late[1].replace(/(\d)([a-zµ])/, '$1 $2')}`;
-  if (text.startsWith('hold')) return 'held';
-  const share = / ([\d.]+%)$/.exec(text);
-  return share ? `${share[1]} lost` : 'some lost';
+// Returns "+50 ms", "20% lost", "some lost", or "held".
+function linkWords({ by, kind, share }: Fault): string {
+  if (kind === 'slow' || kind === 'delay') return `+${durationWords(by)}`;
+  if (kind === 'hold') return 'held';
+  return share < 100 ? `${share}% lost` : 'some lost';
 }

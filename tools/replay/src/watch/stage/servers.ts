@@ -1,6 +1,6 @@
 // What the stage shows about each server. It changes only with an event.
 import { type ElectionTimer, electionTimer } from '../../engine/election_timer.js';
-import { addressesIn } from '../../engine/faults.js';
+import type { Fault } from '../../engine/faults.js';
 import type { Run, ServerState } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Moment } from '../moment.js';
@@ -37,7 +37,7 @@ function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   const membership = run.configurations.membership(node, seq);
   const isAlone = isIsolated(run, node, seq);
   const faults = run.faults.activeAt(seq)
-    .filter(({ text }) => addressesIn(text).includes(node)).flatMap(({ text }) => faultWords(text));
+    .filter(({ nodes }) => nodes.includes(node)).flatMap((fault) => faultWords(fault) ?? []);
   if (isAlone) faults.unshift('isolated');
   return {
     ...state, isIsolated: isAlone, faults: [...new Set(faults)],
@@ -48,13 +48,14 @@ function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   };
 }
 
-// Describes a fault of a clock or disk in a few words. Other faults are drawn.
-function faultWords(text: string): string[] {
-  const drift = /^clock .* drift (-?)([\d.]+%)$/.exec(text);
-  if (drift) return [`clock ${drift[2]} ${drift[1] ? 'slow' : 'fast'}`];
-  if (/^clock .* freezes$/.test(text)) return ['clock stopped'];
-  if (/^disk .* slow by /.test(text)) return ['slow disk'];
-  if (/^disk .* full$/.test(text)) return ['disk full'];
-  if (/^disk .* fails /.test(text)) return ['disk fails'];
-  return [];
+const shortWords = new Map([
+  ['clock_freezes', 'clock stopped'], ['disk_slow', 'slow disk'], ['disk_full', 'disk full'],
+  ['sync_fails', 'disk fails'], ['sync_fails_once', 'disk fails'],
+  ['write_fails', 'disk fails'], ['write_fails_once', 'disk fails'],
+]);
+
+// Describes a fault of a clock or disk in a few words. Other faults are drawn or listed.
+function faultWords({ kind, rate }: Fault): string | undefined {
+  return kind === 'clock_drift' ? `clock ${Math.abs(rate)}% ${rate < 0 ? 'slow' : 'fast'}`
+    : shortWords.get(kind);
 }

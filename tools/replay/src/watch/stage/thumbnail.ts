@@ -47,7 +47,7 @@ function connect(pen: Pen, theme: Theme, layout: StageLayout, parties: number[])
     const client = layout.clients.get(address);
     if (!client) continue;
     pen.circle(client.x, client.y, layout.radius, { fill: theme.panel, ...line });
-    messageShape(pen, 'client', client.x, client.y, 7, theme.message.client, theme.panel, false);
+    messageShape(pen, { sort: 'client' }, client.x, client.y, 7, theme.message.client, theme.panel);
   }
 }
 

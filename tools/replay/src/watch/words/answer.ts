@@ -1,4 +1,5 @@
 // Answers the question whether the user made the servers disagree.
+import { isolatedBy } from '../../engine/faults.js';
 import type { Report } from '../../engine/report.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
@@ -58,6 +59,7 @@ const kinds: [string, string, string][] = [
   ['slow', 'slow link', 'slow links'], ['drop', 'lossy link', 'lossy links'],
   ['clock', 'wrong clock', 'wrong clocks'],
 ];
+const wrongClocks = ['clock_step', 'clock_drift', 'clock_freezes'];
 
 // Returns "3 crashes" and the like, for the faults that the user caused.
 function faultCounts(run: Run, upTo: Seq): string[] {
@@ -67,20 +69,15 @@ function faultCounts(run: Run, upTo: Seq): string[] {
     .filter((seq) => seq <= end && run.servers.includes(node[seq]));
   const counts = new Map<string, number>();
   const steps = new Set<Seq>(); // a step may cause one fault for each direction
-  for (const { on, text, verb } of run.faults.all) {
-    const step = run.trace.events.cause[on];
-    if (on > end || / mends$/.test(text) || (steps.has(step) && isStep(run, step))) continue;
+  for (const fault of run.faults.all) {
+    const step = run.trace.events.cause[fault.on];
+    if (fault.on > end || (steps.has(step) && run.isStep(step, 'fault'))) continue;
     steps.add(step);
-    const isIsolation = verb === 'cut' && /^isolate /.test(run.text(step));
-    const kind = isIsolation ? 'isolate' : verb;
+    const kind = isolatedBy(fault).length > 0 ? 'isolate'
+      : wrongClocks.includes(fault.kind) ? 'clock' : fault.kind;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   const found = kinds.filter(([verb]) => counts.has(verb))
     .map(([verb, one, many]) => counted(counts.get(verb)!, one, many));
   return crashes.length === 0 ? found : [counted(crashes.length, 'crash', 'crashes'), ...found];
-}
-
-// Chaos causes many faults with one step.
-function isStep(run: Run, seq: Seq): boolean {
-  return run.kindName(seq) === 'step' && !run.text(seq).startsWith('chaos');
 }

@@ -31,7 +31,7 @@ export function changeCaptions(run: Run): Caption[] {
 export function configuredWords(run: Run, seq: Seq, who: string): Words | undefined {
   const { a, node, term } = run.trace.events;
   const [before, now] = [seq - 1, seq].map((at) => run.configurations.of(node[seq], at));
-  if (a[seq] < a[before.seq] && now.text !== before.text)
+  if (a[seq] < a[before.seq] && !now.equals(before))
     return [`${who} goes back to an earlier configuration.`, 'It no longer has the later one.'];
   if (a[seq] === 0 || run.configurations.inEntry(a[seq], term[seq]) !== now) return undefined;
   if (now.isJoint)

@@ -9,7 +9,7 @@ import {
   effectsAtOnce, hasLabel, isAsking as isAskingNow, isRunning, leadersAt, passes, peersOf,
   reachableFrom, reachesMajority,
 } from './cluster.js';
-import { refusalWords } from './entry_words.js';
+import { refusalsForOldLogs, refusalWords } from './entry_words.js';
 import { capitalized, nodeList, noMajorityWords } from './phrases.js';
 import { caption } from './priorities.js';
 
@@ -141,17 +141,13 @@ function retryCaptions(run: Run): Caption[] {
 
 // A server refuses its vote to a candidate whose log is behind its own.
 function refusalCaptions(run: Run): Caption[] {
-  const { node, peer, term } = run.trace.events;
+  const { peer, term } = run.trace.events;
   const found: Caption[] = [];
   const known = new Set<string>();
-  for (const seq of run.kinds.of('deliver')) {
-    if (!hasLabel(run, seq, 'request_vote') && !hasLabel(run, seq, 'pre_vote')) continue;
-    const [voter, candidate] = [node[seq], peer[seq]];
-    const words = refusalWords(run, voter, candidate, seq);
-    const key = `${candidate} ${term[seq]}`;
-    if (!words || known.has(key)) continue;
+  for (const seq of refusalsForOldLogs(run)) {
+    const key = `${peer[seq]} ${term[seq]}`;
+    if (!known.has(key)) found.push(caption(run, seq, 'vote', refusalWords(run, seq)));
     known.add(key);
-    found.push(caption(run, seq, 'vote', words));
   }
   return found;
 }

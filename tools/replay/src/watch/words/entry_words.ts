@@ -3,7 +3,7 @@ import { nameOf } from '../../engine/names.js';
 import type { Entry } from '../../engine/logs.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
-import { effectsAtOnce } from './cluster.js';
+import { effectsAtOnce, hasLabel } from './cluster.js';
 import { effectOf } from './phrases.js';
 
 // Returns "city = Pune", or '' for an entry that carries no operation of a client.
@@ -12,20 +12,35 @@ export function entryWords(run: Run, entry: Entry | undefined): string {
   return operation ? effectOf(operation) : '';
 }
 
-// Says that a voter refuses a candidate whose log is behind its own. Returns undefined if it isn't.
-export function refusalWords(
-  run: Run, voter: number, candidate: number, asked: Seq): [string, string] | undefined {
-  const end = (node: number) => run.entry(node, run.value(node, 'last', asked), asked);
-  const [own, other] = [end(voter), end(candidate)];
+// Returns the events at which a voter refuses a candidate, its peer, whose log is behind its own.
+export function refusalsForOldLogs(run: Run): Seq[] {
+  const replies = [...run.kinds.of('send')].filter((seq) =>
+    hasLabel(run, seq, 'request_vote_reply') || hasLabel(run, seq, 'pre_vote_reply'));
+  if (replies.some((seq) => run.messages.outcome(seq) !== undefined))
+    return replies.filter((seq) => run.details.word(seq, 'reason') === 'log_behind');
+  return [...run.kinds.of('deliver')].filter((seq) =>
+    (hasLabel(run, seq, 'request_vote') || hasLabel(run, seq, 'pre_vote')) && mustRefuse(run, seq));
+}
+
+// Compares the logs, for old traces and other Rafts, whose replies have no content.
+function mustRefuse(run: Run, asked: Seq): boolean {
+  const { node, peer } = run.trace.events;
+  const [own, other] = [node[asked], peer[asked]].map((server) => lastEntry(run, server, asked));
   const isBehind = own !== undefined && (other === undefined || other.term < own.term ||
     (other.term === own.term && other.index < own.index));
-  if (!isBehind) return undefined;
   // A broken server may vote all the same.
-  const hasVoted = effectsAtOnce(run, asked).some((seq) => run.kindName(seq) === 'vote' &&
-    run.trace.events.peer[seq] === candidate);
-  if (hasVoted) return undefined;
-  const missed = entryWords(run, own);
-  return [`${nameOf(voter)} doesn’t vote for ${nameOf(candidate)}.`,
-    `${nameOf(candidate)}’s log lacks ${missed || 'an entry'}${missed ? '' :
-      ` that ${nameOf(voter)} has`}.`];
+  return isBehind && !effectsAtOnce(run, asked).some((seq) =>
+    run.kindName(seq) === 'vote' && peer[seq] === peer[asked]);
+}
+
+function lastEntry(run: Run, node: number, seq: Seq): Entry | undefined {
+  return run.entry(node, run.value(node, 'last', seq), seq);
+}
+
+// Says that a voter refuses a candidate whose log is behind its own.
+export function refusalWords(run: Run, seq: Seq): [string, string] {
+  const { node, peer } = run.trace.events;
+  const [voter, candidate] = [node[seq], peer[seq]].map(nameOf);
+  const missed = entryWords(run, lastEntry(run, node[seq], seq)) || `an entry that ${voter} has`;
+  return [`${voter} doesn’t vote for ${candidate}.`, `${candidate}’s log lacks ${missed}.`];
 }

@@ -1,5 +1,6 @@
 // Sentences about faults: what breaks, what is lost, and what still works.
 import { among } from '../../engine/configurations.js';
+import type { Fault } from '../../engine/faults.js';
 import { nameOf } from '../../engine/names.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
@@ -125,7 +126,7 @@ function rivalOf(run: Run, seq: Seq): string {
     ? `It doesn’t know yet that ${nameOf(newest)} leads now.` : '';
 }
 
-const machineFaults = new Set(['crash', 'restart', 'pause', 'resume']);
+const machineFaults = new Set(['crash', 'crash_at', 'restart', 'pause', 'resume']);
 
 // Faults of links, clocks, and disks. A step may cause several, such as one for each direction.
 function networkCaptions(run: Run): Caption[] {
@@ -133,24 +134,23 @@ function networkCaptions(run: Run): Caption[] {
   const found: Caption[] = [];
   let last = 0;
   for (const fault of run.faults.all) {
-    if (machineFaults.has(fault.verb) || (last !== 0 && cause[last] === cause[fault.on])) continue;
+    if (machineFaults.has(fault.kind) || (last !== 0 && cause[last] === cause[fault.on])) continue;
     last = fault.on;
-    const words = faultWords(fault.text, run.servers.length);
-    if (!words) continue;
+    const words = faultWords(fault, run.servers.length);
     const after = settled(run, fault.on);
-    const isRepair = fault.verb === 'heal' || fault.verb === 'release';
+    const isRepair = fault.kind === 'heal' || fault.kind === 'release';
     if (isRepair && effectsAtOnce(run, fault.on).length === 0) {
       found.push(caption(run, fault.on, 'repair', ['There was nothing to heal.', '']));
       continue;
     }
     found.push(caption(run, fault.on, isRepair ? 'repair' : 'fault',
-      [`${words}.`, groupWords(run, fault.on, after)]));
+      [`${words}.`, groupWords(run, fault, after)]));
     const now = situation(run, after);
-    const isAboutLinks = /^(partition|cut|heal)/.test(fault.verb);
+    const isAboutLinks = ['partition', 'cut', 'heal'].includes(fault.kind);
     if (now && isAboutLinks) found.push(caption(run, fault.on, 'vote', now));
   }
-  for (const { off, on, verb } of run.faults.all)
-    if (off !== 0 && cause[off] === on && verb === 'partition')
+  for (const { kind, off, on } of run.faults.all)
+    if (off !== 0 && cause[off] === on && kind === 'partition')
       found.push(caption(run, off, 'fault', ['The partition ends.',
         'All servers can reach each other again.']));
   return found;
@@ -162,10 +162,9 @@ function settled(run: Run, on: Seq): Seq {
 }
 
 // Returns "n1 and n5 can’t reach n2, n3, and n4." for a new partition.
-function groupWords(run: Run, on: Seq, after: Seq): string {
-  const { text, verb } = run.faults.all.find((fault) => fault.on === on)!;
-  if (text === 'heal') return 'All servers can reach each other again.';
-  if (verb !== 'partition') return '';
+function groupWords(run: Run, { kind, nodes }: Fault, after: Seq): string {
+  if (kind === 'heal' && nodes.length === 0) return 'All servers can reach each other again.';
+  if (kind !== 'partition') return '';
   const groups = run.faults.groups(after).map((group) =>
     group.filter((node) => run.servers.includes(node)));
   const large = groups.filter((group) => group.length > 1);

@@ -95,8 +95,8 @@ export interface Command {
   args: string[];
 }
 
-// Returns "50 ms" for "50ms".
-export function spaced(duration: string): string {
-  return duration.replace(/(\d)(us|ms|s)\b/g, (_, digit: string, unit: string) =>
-    `${digit}\u202f${unit === 'us' ? 'µs' : unit}`);
+// Returns "50 ms" or "1.5 s", without rounding.
+export function durationWords(microseconds: number): string {
+  if (microseconds >= 1e6) return `${microseconds / 1e6}\u202fs`;
+  return microseconds >= 1e3 ? `${microseconds / 1e3}\u202fms` : `${microseconds}\u202fµs`;
 }

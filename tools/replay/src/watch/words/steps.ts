@@ -1,19 +1,18 @@
 // Lists what the user caused and what followed from it, in plain words.
+import type { Fault } from '../../engine/faults.js';
 import { nameOf } from '../../engine/names.js';
-import { splitWords } from '../../engine/operations.js';
 import type { Report } from '../../engine/report.js';
 import type { Run } from '../../engine/run.js';
-import { printable } from '../../engine/text.js';
 import type { Seq } from '../../engine/trace.js';
 import type { StepRow } from '../facts.js';
 import { effectsAtOnce, electionsOf } from './cluster.js';
 import { faultEndWords, faultWords, mergedFault } from './fault_words.js';
-import { deedOf, listed, spaced } from './phrases.js';
+import { deedOf, durationWords, nodeList } from './phrases.js';
 
 // These only wait or check, so a viewer needn't see them.
-const noise = new Set(['at', 'wait', 'await', 'expect', 'let', 'always', 'never']);
+const noise = new Set(['at', 'wait', 'await', 'expect', 'let', 'watch']);
 
-const repairs = new Set(['heal', 'restart', 'resume', 'release']);
+const repairs = new Set(['heal', 'restart', 'resume', 'release', 'disk_mends', 'clock_mends']);
 
 // Returns the rows in order. Leaves out the liveness phase, which Watch doesn't show.
 export function stepsOf(run: Run, report: Report): StepRow[] {
@@ -37,7 +36,7 @@ export function stepsOf(run: Run, report: Report): StepRow[] {
 
 // Returns the event at which the liveness phase starts, or one after the last if there is none.
 export function endOfSteps(run: Run): Seq {
-  return run.kinds.of('step').find((seq) => run.text(seq) === 'closing') ?? run.last + 1;
+  return run.kinds.of('step').find((seq) => run.label(seq) === 'closing') ?? run.last + 1;
 }
 
 function eventRow(run: Run, seq: Seq, icon: StepRow['icon'], words: string): StepRow {
@@ -45,72 +44,83 @@ function eventRow(run: Run, seq: Seq, icon: StepRow['icon'], words: string): Ste
   return { time, seq, line: 0, icon, words, source: '', hasNoEffect: false };
 }
 
-// Returns undefined for a step that only waits or checks.
+// Returns undefined for a step that only waits or checks. A step that the page doesn't know, or
+// that failed, is shown by its text.
 function stepRow(run: Run, seq: Seq): StepRow | undefined {
-  const text = run.text(seq);
-  const [verb, ...rest] = splitWords(text);
-  if (noise.has(verb)) return undefined;
-  const source = printable(text);
-  const row = (icon: StepRow['icon'], words: string) =>
-    ({ ...eventRow(run, seq, icon, words), source });
-  if (/^c\d+$/.test(verb)) {
-    const [deed, key = '', ...args] = rest;
-    return row('client', `${verb} ${deedOf({ verb: deed, key, args }, 'writes')}`);
+  if (noise.has(run.label(seq))) return undefined;
+  const source = run.printableText(seq);
+  const [icon, words] = stepWords(run, seq) ?? ['event', source];
+  return { ...eventRow(run, seq, icon, words), source };
+}
+
+// Takes the nodes from the step's effects, because the step itself may have selectors.
+function stepWords(run: Run, seq: Seq): [StepRow['icon'], string] | undefined {
+  const lasting = run.details.number(seq, 'lasting_us');
+  const span = lasting === undefined ? '' : ` for ${durationWords(lasting)}`;
+  const effects = (kind: string) =>
+    effectsAtOnce(run, seq).filter((effect) => run.kindName(effect) === kind);
+  switch (run.label(seq)) {
+    case 'fault': {
+      const faults = faultsOf(run, seq);
+      if (faults.length === 0) return ['fault', run.printableText(seq)];
+      const fault = mergedFault(faults);
+      const icon = repairs.has(fault.kind) ? 'heal' : 'fault';
+      return [icon, faultWords(fault, run.servers.length) + span];
+    }
+    case 'operation': {
+      const operation = run.operations.of(run.trace.events.op[effects('invoke')[0] ?? 0]);
+      return ['client', operation ? `${nameOf(operation.client)} ${deedOf(operation, 'writes')}`
+        : run.printableText(seq)];
+    }
+    case 'load': {
+      const clients = run.details.nodes(seq, 'nodes');
+      const verb = clients.length === 1 ? 'sends' : 'send';
+      return ['client', `${nodeList(clients)} ${verb} random requests${span}`];
+    }
+    case 'request': {
+      const requests = effects('requested');
+      return requests.length > 0 ? ['event', requestWords(run, requests)] : undefined;
+    }
+    case 'stop_load': return ['event', 'The random requests stop'];
+    case 'chaos': return ['fault', `Random faults happen${span}`];
+    case 'elect': {
+      const who = run.printableText(seq).replace(/^elect | within .*/g, '');
+      return ['event', `${who} should win the next election`];
+    }
+    default: return undefined;
   }
-  const servers = run.servers.length;
-  const caused = /^(chaos|elect)$/.test(verb) ? [] : faultsOf(run, seq);
-  const words = faultWords(withLasting(mergedFault(caused) || source, source), servers);
-  if (words) return row(repairs.has(verb) || / mends$/.test(source) ? 'heal' : 'fault', words);
-  return row(verb === 'chaos' ? 'fault' : verb === 'load' ? 'client' : 'event',
-    otherWords(verb, source));
 }
 
-// Returns the faults that a step caused. Their text names the nodes that its selectors matched.
-function faultsOf(run: Run, step: Seq): string[] {
-  return effectsAtOnce(run, step).filter((seq) => run.kindName(seq) === 'fault_on')
-    .map((seq) => printable(run.text(seq)));
+function faultsOf(run: Run, step: Seq): Fault[] {
+  return effectsAtOnce(run, step).flatMap((seq) => run.faults.at(seq) ?? []);
 }
 
-function withLasting(fault: string, source: string): string {
-  const [lasting = ''] = / for [\d.]+[mu]?s$/.exec(source) ?? [];
-  return fault.endsWith(lasting) ? fault : fault + lasting;
-}
+const requestPhrases = new Map([
+  ['transfer', '% should take over as leader'], ['add', '% should join the cluster'],
+  ['add_learner', '% should join the cluster as learner'], ['promote', '% should get a vote'],
+  ['remove', '% should leave the cluster'], ['members', 'The voters should change to %'],
+  ['snapshot', '% should take a snapshot'],
+]);
 
-function otherWords(verb: string, source: string): string {
-  const [lasting = ''] = / for [\d.]+[mu]?s$/.exec(source) ?? [];
-  const rest = source.slice(verb.length + 1, source.length - lasting.length);
-  const span = lasting && ` for ${spaced(lasting.replace(/^ ?for /, ''))}`;
-  const clients = rest.match(/^(c\d+ )+/)?.[0].trim().split(' ') ?? [];
-  const words: Record<string, string> = {
-    load: `${listed(clients)} ${clients.length === 1 ? 'sends' : 'send'} random requests${span}`,
-    stop: 'The random requests stop',
-    chaos: `Random faults happen${span}`,
-    elect: `${rest.replace(/ within .*/, '')} should win the next election`,
-    transfer: `${rest.replace('leadership to ', '')} should take over as leader`,
-    add: rest.replace(/( as learner)?$/, ' should join the cluster$1'),
-    promote: `${rest} should get a vote`,
-    remove: `${rest} should leave the cluster`,
-    members: `The voters should change to ${listed(rest.split(' '))}`,
-    snapshot: `${rest} takes a snapshot`,
-  };
-  return Object.hasOwn(words, verb) ? words[verb] : source;
+// Describes requests of one kind.
+function requestWords(run: Run, requests: Seq[]): string {
+  const who = nodeList(requests.flatMap((seq) => run.details.nodes(seq, 'nodes')));
+  return requestPhrases.get(run.label(requests[0]))?.replace('%', who) ??
+    run.printableText(requests[0]);
 }
 
 // Returns the requests of the administrator that have no step of their own.
 function chaosRequests(run: Run): StepRow[] {
   const { cause } = run.trace.events;
-  return [...run.kinds.of('requested')].filter((seq) => run.text(cause[seq]).startsWith('chaos'))
-    .map((seq) => {
-      const text = printable(run.text(seq));
-      return eventRow(run, seq, 'event', otherWords(text.split(' ')[0], text));
-    });
+  return [...run.kinds.of('requested')].filter((seq) => run.isStep(cause[seq], 'chaos'))
+    .map((seq) => eventRow(run, seq, 'event', requestWords(run, [seq])));
 }
 
 // Returns true for a `heal` or `release` while there was nothing to end.
 function endsNothing(run: Run, step: Seq): boolean {
-  if (!/^(heal|release)\b/.test(run.text(step))) return false;
-  const faults = effectsAtOnce(run, step).filter((seq) => run.kindName(seq) === 'fault_on');
-  return faults.length > 0 && faults.every((seq) => effectsAtOnce(run, seq).length === 0);
+  const faults = run.isStep(step, 'fault') ? faultsOf(run, step) : [];
+  return faults.length > 0 && faults.every(({ kind, on }) =>
+    (kind === 'heal' || kind === 'release') && effectsAtOnce(run, on).length === 0);
 }
 
 // Returns the faults that a step caused later: those of chaos, crashes that waited for their
@@ -121,12 +131,12 @@ function indirectFaults(run: Run): StepRow[] {
   const rows: StepRow[] = [];
   const servers = run.servers.length;
   for (const fault of run.faults.all) {
-    if (run.text(cause[fault.on]).startsWith('elect ')) continue;
-    const isChaos = run.text(cause[fault.on]).startsWith('chaos');
-    if (isChaos) rows.push(eventRow(run, fault.on, 'fault', faultWords(fault.text, servers)));
+    if (run.isStep(cause[fault.on], 'elect')) continue;
+    const isChaos = run.isStep(cause[fault.on], 'chaos');
+    if (isChaos) rows.push(eventRow(run, fault.on, 'fault', faultWords(fault, servers)));
     if (fault.off !== 0 && cause[fault.off] === fault.on)
-      rows.push(eventRow(run, fault.off, 'heal', faultEndWords(fault.text, servers)));
-    if (!isChaos && fault.verb === 'crash' && / (before|after) /.test(fault.text))
+      rows.push(eventRow(run, fault.off, 'heal', faultEndWords(fault, servers)));
+    if (!isChaos && fault.kind === 'crash_at')
       for (const seq of run.kinds.of('crash'))
         if (cause[seq] === fault.on)
           rows.push(eventRow(run, seq, 'fault', `${nameOf(node[seq])} crashes`));

@@ -57,9 +57,12 @@ function requestCaptions(run: Run): Caption[] {
   return found;
 }
 
-// Returns true if `seq` delivers the reply to an entry that was applied with this effect.
+// Returns true if `seq` delivers a reply with this outcome. If the trace is too old to say, the
+// effect of the applied entry shows it.
 function isReplyTo(run: Run, seq: Seq, effect: string): boolean {
   const { a, cause, msg, op, term } = run.trace.events;
+  const outcome = run.messages.outcome(msg[seq]);
+  if (outcome !== undefined) return outcome === effect;
   return effectsAtOnce(run, cause[msg[seq]]).some((apply) => hasLabel(run, apply, effect) &&
     run.kinds.of('proposed').some((at) =>
       op[at] === op[seq] && a[at] === a[apply] && term[at] === term[apply]));
@@ -200,10 +203,11 @@ function resultCaption(run: Run, operation: Operation): Caption {
 
 // A client whose answer is lost can’t know that its request succeeded.
 function lossCaptions(run: Run): Caption[] {
-  const { a, op, peer, time } = run.trace.events;
+  const { a, msg, op, peer, time } = run.trace.events;
   return [...run.kinds.of('drop')].flatMap((seq) => {
     const operation = run.operations.of(op[seq]);
-    if (!hasLabel(run, seq, 'reply') || !operation || a[seq] === 0) return [];
+    const isDone = a[seq] !== 0 && (run.messages.outcome(msg[seq]) ?? 'done') === 'done';
+    if (!hasLabel(run, seq, 'reply') || !operation || !isDone) return [];
     const client = nameOf(peer[seq]);
     const words: [string, string] = [`The reply to ${client} is lost.`, operation.verb === 'get'
       ? `So ${client} will ask again.` : `So ${client} doesn’t know that its write succeeded.`];
