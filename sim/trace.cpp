@@ -46,7 +46,8 @@ Details Trace::details_of(Seq seq) const {
     const auto first = std::partition_point(details.begin(), details.end(),
                                             [seq](const Detail& each) { return each.seq < seq; });
     const auto is_later = [seq](const Detail& each) { return each.seq > seq; };
-    return Details({first, std::find_if(first, details.end(), is_later)});
+    const auto end = std::find_if(first, details.end(), is_later);
+    return first == end ? Details() : Details({&*first, static_cast<std::size_t>(end - first)});
 }
 
 void Trace::add_details(Seq of, Details added) {
