@@ -107,7 +107,8 @@ void open() {
     answer.trace = to_binary(trace.value());
     const auto judged = tools::judge(trace.value(), "trace", tools::ExplainMode::with_explanation);
     if (!judged) throw std::runtime_error(judged.errors().front().message);
-    answer.report = report_json(tools::report_of(trace.value(), judged.value()));
+    answer.report = report_json(tools::report_of(findings_to_show(judged.value(), trace.value()),
+                                                 judged.value().explanation));
 }
 
 // Returns the parts of the answer that `work` writes.

@@ -7,14 +7,10 @@
 
 namespace whitewater::tools {
 
-ReplayReport report_of(const sim::Trace& trace, const Judgement& judgement) {
-    ReplayReport report;
-    report.findings = judgement.findings;
-    if (report.findings.empty())
-        if (const auto finding = finding_of_header(trace)) report.findings.push_back(*finding);
-    report.explanation = judgement.explanation.sentences;
-    if (!report.findings.empty()) report.verdict = report.findings.front().verdict;
-    return report;
+ReplayReport report_of(std::vector<scenarios::Finding> findings,
+                       const kv::Explanation& explanation) {
+    const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
+    return {verdict, std::move(findings), explanation.sentences, ""};
 }
 
 std::string report_json(const ReplayReport& report) {

@@ -6,7 +6,6 @@
 
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/runner/verdict.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools {
 
@@ -19,8 +18,9 @@ struct ReplayReport {
     std::string reproduction;  // a command line; may be empty
 };
 
-// Returns the report about a recorded run.
-ReplayReport report_of(const sim::Trace& trace, const Judgement& judgement);
+// REQUIRES: the findings are ranked.
+ReplayReport report_of(std::vector<scenarios::Finding> findings,
+                       const kv::Explanation& explanation);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings`, each with `verdict`, `name`, `sentence`, `time` in

@@ -66,4 +66,9 @@ std::optional<Finding> finding_of_header(const sim::Trace& trace) {
     return findings.front();
 }
 
+std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Trace& trace) {
+    const std::optional<Finding> recorded = finding_of_header(trace);
+    return judgement.findings.empty() && recorded ? std::vector{*recorded} : judgement.findings;
+}
+
 }  // namespace whitewater::tools

@@ -36,4 +36,8 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file,
 // passed. judge() cannot find such failures if they concern what the scenario expected.
 std::optional<scenarios::Finding> finding_of_header(const sim::Trace& trace);
 
+// Returns the findings of the judgement or, if it has none, that of the trace's header.
+std::vector<scenarios::Finding> findings_to_show(const Judgement& judgement,
+                                                 const sim::Trace& trace);
+
 }  // namespace whitewater::tools
