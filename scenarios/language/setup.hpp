@@ -1,38 +1,19 @@
 // The setup of a scenario: the cluster, its machines, and its clients.
+//
+// Each setting has a field, a name in `Setting`, and a row in the table at the end. The parser, the
+// printer, `--set`, the shrinker, the swarm, and the test whether a guest applies all read that
+// row.
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "scenarios/language/written.hpp"
-#include "sim/base/fault.hpp"
-#include "sim/base/ids.hpp"
-#include "sim/base/range.hpp"
-#include "sim/base/ratio.hpp"
-#include "sim/base/time.hpp"
+#include "scenarios/language/setting_row.hpp"
 
 namespace whitewater::scenarios {
-
-// How a leader answers a get: through the log, with a read index, under a lease, or from its local
-// store. The last one is not linearizable and exists to demonstrate that.
-enum class ReadMode { log, index, lease, local };
-
-// How message latencies are distributed over min..max.
-enum class LatencyShape {
-    uniform,
-    exponential,  // min plus an exponential with mean (max-min)/2, capped at min + 10(max-min)
-};
-
-// Which members the liveness phase repairs.
-enum class LivenessScope {
-    all,
-    core,  // a random quorum of the smallest size; the other members are crashed for good
-    off,   // there is no liveness phase: the run ends with its last step
-};
 
 struct RaftSettings {
     Range<Duration> election{milliseconds(150), milliseconds(300)};
@@ -80,19 +61,6 @@ struct ClockSettings {
     friend bool operator==(const ClockSettings&, const ClockSettings&) = default;
 };
 
-// "must violate PROPERTY or ALTERNATIVE within N seeds", for a Raft that is broken on purpose.
-// Among N seeds, at least one run must violate PROPERTY first. In the other runs, an alternative
-// may be violated first, because the same bug can cause it. Any other first violation is a failure.
-// Rules don't count if PROPERTY is a property, and properties don't count if it is a rule.
-struct MustViolate {
-    std::string property;
-    std::vector<std::string> alternatives;
-    std::uint64_t seeds = 0;
-    Spot at;
-
-    friend bool operator==(const MustViolate&, const MustViolate&) = default;
-};
-
 // Everything that the setup lines can set. The initial values are the defaults of the language.
 struct Setup {
     std::uint32_t nodes = 5;               // voters, from n1 on
@@ -113,7 +81,7 @@ struct Setup {
     Spot mutation_at;
     std::optional<MustViolate> must;
     // The logs that are on disk before the first start, as the terms of their entries.
-    std::map<NodeId, std::vector<std::uint64_t>> logs;
+    InitialLogs logs;
 
     // Returns the number of voters, learners, and spares. The last machine is n`machines()`.
     std::uint32_t machines() const { return nodes + learners + spares; }
@@ -168,5 +136,116 @@ struct SetupLine {
     Layout layout;
     Spot at;
 };
+
+using SettingRows = std::vector<SettingRow>;
+
+// Returns the whole table, in the order in which settings are printed. Its fields point into
+// `setup`.
+SettingRows setting_rows(Setup& setup);
+// Returns the table for a setup with the defaults. Don't write to its fields.
+const SettingRows& setting_rows();
+
+// Returns true if the value that a row points to is not the default.
+bool is_changed(const SettingRow& row);
+// Sets the value that a row points to, from the same row for another setup.
+void copy_value(const SettingRow& from, const SettingRow& to);
+
+// The parts of the table.
+namespace setting_table {
+
+using enum Setting;
+using enum SettingRow::Form;
+using enum SettingRow::Among;
+using enum SettingRow::Guests;
+using enum SettingRow::Shrinker;
+
+// clang-format off
+inline SettingRows of_cluster(Setup& s) {
+    return {
+        // The shrinker has its own ways to remove machines and to choose a seed.
+        {nodes, "nodes", &s.nodes, {positive, "the number of nodes", max_nodes},
+         {.shrinker = keeps_it}},
+        {learners, "learners", &s.learners, {plain, "the number of learners", max_nodes},
+         {.swarm = {1, "0 0 0 1 2", with_other_servers}, .shrinker = keeps_it}},
+        {spares, "spares", &s.spares, {plain, "the number of spares", max_nodes},
+         {.swarm = {1, "0 0 1 2 3", with_other_servers}, .shrinker = keeps_it}},
+        {clients, "clients", &s.clients, {plain, "the number of clients", max_clients},
+         {.swarm = {1, "1 2 3 3 5 12"}, .shrinker = keeps_it}},
+        {client_attempt, "client attempt", &s.attempt, {positive, "an attempt"}},
+        {client_timeout, "client timeout", &s.timeout, {positive, "the timeout"}},
+        {client_transactions, "client transactions", &s.transactions, {}, {.swarm = {5}}},
+        {limit, "limit", &s.limit, {positive, "the limit"}},
+        {seed, "seed", &s.seed, {plain, "the seed"}, {.shrinker = keeps_it}},
+    };
+}
+
+inline SettingRows of_raft(RaftSettings& r) {
+    return {
+        {raft_election, "raft election", &r.election, {positive, "an election timeout"}},
+        {raft_heartbeat, "raft heartbeat", &r.heartbeat, {positive, "the heartbeat"}},
+        {raft_pre_vote, "raft pre-vote", &r.pre_vote, {},
+         {.swarm = {2}, .guests = lack_it, .obstacle = "pre-vote is switched on or off"}},
+        {raft_check_quorum, "raft check-quorum", &r.check_quorum, {},
+         {.swarm = {2}, .guests = lack_it, .obstacle = "check-quorum is switched on or off"}},
+        // The audit is slow, and it ends a run before a mistake can show its consequences.
+        {raft_audit, "raft audit", &r.audit, {},
+         {.swarm = {4}, .guests = need_default, .obstacle = "only our own Raft can be audited"}},
+        {raft_reads, "raft reads", &r.reads, {}, {.swarm = {4, "log"}}},
+        {raft_snapshot_every, "raft snapshot-every", &r.snapshot_every,
+         {positive_or_off, "the snapshot interval"},
+         {.swarm = {1, "off 1 1 2 5 5 20", with_snapshots, "every"}}},
+        {raft_keep, "raft keep", &r.keep, {plain, "the number of entries to keep"},
+         {.swarm = {1, "0 0 1 3 10", with_snapshots}}},
+        {raft_chunk, "raft chunk", &r.chunk, {size, "a chunk"},
+         {.swarm = {2, "1B 16B 40B 40B 100B 100B", with_snapshots}, .guests = lack_it}},
+        {raft_batch, "raft batch", &r.batch, {positive, "the batch size", 1'000'000},
+         {.swarm = {3, "1 1 2 5"}}},
+        {raft_inflight, "raft inflight", &r.inflight,
+         {positive, "the number of messages in flight", 1'000'000}, {.swarm = {3, "1 1 2 5"}}},
+        {raft_inflight_bytes, "raft inflight-bytes", &r.inflight_bytes, {size, "a window"},
+         {.swarm = {10, "1B 200B"}, .guests = lack_it}},
+        {raft_uncommitted, "raft uncommitted", &r.uncommitted,
+         {positive, "the number of uncommitted entries"}, {.guests = lack_it}},
+        {raft_session_expiry, "raft session-expiry", &r.session_expiry,
+         {positive_or_off, "the number of entries"}},
+        {raft_drift_bound, "raft drift-bound", &r.drift_bound, {plain, "the drift bound", 50},
+         {.swarm = {1, "1% 1% 10% 50%", with_leases, "bound"}}},
+    };
+}
+
+// These faults go on during the liveness phase, so the swarm's are mild. Chaos adds the harsh ones.
+inline SettingRows of_world(Setup& s) {
+    const SettingRow::Draw rare{2, "1% 2% 3% 4% 5%", unreliable};
+    return {
+        {network_latency, "network latency", &s.network.latency},
+        {network_latency, "network", &s.network.shape},
+        {network_loss, "network loss", &s.network.loss, {}, {.swarm = rare}},
+        {network_duplicate, "network duplicate", &s.network.duplicate, {}, {.swarm = rare}},
+        {network_reorder, "network reorder", &s.network.reorder, {}, {.swarm = rare}},
+        {disk_sync, "disk sync", &s.disk.sync},
+        {disk_crash, "disk crash", &s.disk.crash, {},
+         {.swarm = {1, "losing losing keeping prefix any tearing"}}},
+        {clock_offset, "clock offset", &s.clock.offset, {with_sign},
+         {.swarm = {3, "-50ms..50ms", unreliable}}},
+        {clock_drift, "clock drift", &s.clock.drift, {}, {.swarm = {3, "-1%..1%", unreliable}}},
+    };
+}
+
+inline SettingRows of_test(Setup& s) {
+    return {
+        {liveness, "liveness", &s.liveness, {},
+         {.swarm = {4, "core", all, "core"}, .shrinker = keeps_it}},
+        {mutation, "mutation", &s.mutation, {plain, "the name of a mutation"},
+         {.guests = need_default, .obstacle = "a bug is planted in our own Raft",
+          .shrinker = keeps_it}},
+        {must, "must", &s.must, {}, {.shrinker = keeps_it}},
+        {log, "log", &s.logs, {},
+         {.guests = need_default,
+          .obstacle = "only our own Raft can start with the logs of the setup"}},
+    };
+}
+// clang-format on
+
+}  // namespace setting_table
 
 }  // namespace whitewater::scenarios

@@ -106,7 +106,8 @@ VOCABULARY(Outcome::Kind, "an outcome",                     //
 
 namespace {
 
-constexpr auto setup_statements = std::to_array<std::string_view>(
+// The words of new settings aren't reserved, because no name stands beside them.
+constexpr auto reserved_setup_words = std::to_array<std::string_view>(
     {"nodes", "learners", "spares", "clients", "client", "limit", "seed", "raft", "network", "disk",
      "clock", "liveness", "closing", "mutation", "must", "log"});
 
@@ -155,7 +156,7 @@ std::vector<std::string_view> all_words() {
                               FaultKind, Role, Presence, MessageRule::Effect, CrashAt::Moment,
                               CrashAt::IoAction, DiskFails::Operation, DiskRots::Area,
                               Watch::Demand, OperationKind, Outcome::Kind>();
-    words.insert(words.end(), setup_statements.begin(), setup_statements.end());
+    words.insert(words.end(), reserved_setup_words.begin(), reserved_setup_words.end());
     words.insert(words.end(), step_statements.begin(), step_statements.end());
     words.insert(words.end(), other_words.begin(), other_words.end());
     std::sort(words.begin(), words.end());
@@ -167,7 +168,14 @@ std::vector<std::string_view> all_words() {
 }  // namespace
 
 std::span<const std::string_view> setup_words() {
-    return setup_statements;
+    static const std::vector<std::string_view> words = [] {
+        std::vector<std::string_view> all;
+        for (const SettingRow& row : setting_rows())
+            if (all.empty() || all.back() != row.statement()) all.push_back(row.statement());
+        all.emplace_back("closing");  // the old word for "liveness"
+        return all;
+    }();
+    return words;
 }
 
 std::span<const std::string_view> step_words() {

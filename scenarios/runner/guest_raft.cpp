@@ -27,6 +27,17 @@ constexpr Support supports[] = {
     {Feature::leases, WW_SUPPORTS_LEASES, "reads use leases"},
 };
 
+// Returns true if the adapter has a flag for a setting that other guests lack.
+bool declares(const raft::guest::Adapter& adapter, Setting setting) {
+    return (setting == Setting::raft_pre_vote && adapter.supports(WW_SUPPORTS_PRE_VOTE)) ||
+           (setting == Setting::raft_check_quorum && adapter.supports(WW_SUPPORTS_CHECK_QUORUM));
+}
+
+std::string obstacle_of(const SettingRow& row) {
+    if (!row.uses.obstacle.empty()) return std::string(row.uses.obstacle);
+    return fmt::format("only our own Raft has '{}'", row.words);
+}
+
 }  // namespace
 
 std::set<Feature> GuestRaft::unsupported_features() const {
@@ -48,32 +59,28 @@ kv::ConsensusFactory GuestRaft::factory() {
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
-    if (scenario.setup.mutation) return "a bug is planted in our own Raft";
-    if (scenario.setup.raft.audit) return "only our own Raft can be audited";
+    Setup setup = scenario.setup;
+    const SettingRows rows = setting_rows(setup);
+    for (const SettingRow& row : rows)
+        if (row.uses.guests == SettingRow::Guests::need_default && is_changed(row))
+            return obstacle_of(row);
     const std::set<Feature> used = features_of(scenario);
     for (const Support& each : supports)
         if (used.contains(each.feature) && !adapter_.supports(each.flag)) return each.otherwise;
     if (used.contains(Feature::replacement))
         return "only our own Raft can give a new server the ID of a lost one";
-    for (const Setting own :
-         {Setting::raft_chunk, Setting::raft_uncommitted, Setting::raft_inflight_bytes})
-        if (writes(scenario, own))
-            return "only our own Raft has 'chunk', 'uncommitted', and 'inflight-bytes'";
-    if (!scenario.setup.logs.empty())
-        return "only our own Raft can start with the logs of the setup";
-    if (writes(scenario, Setting::raft_pre_vote) && !adapter_.supports(WW_SUPPORTS_PRE_VOTE))
-        return "pre-vote is switched on or off";
-    if (writes(scenario, Setting::raft_check_quorum) &&
-        !adapter_.supports(WW_SUPPORTS_CHECK_QUORUM))
-        return "check-quorum is switched on or off";
+    for (const SettingRow& row : rows)
+        if (row.uses.guests == SettingRow::Guests::lack_it && writes(scenario, row.setting) &&
+            !declares(adapter_, row.setting))
+            return obstacle_of(row);
     return {};
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
-    std::set<Setting> fixed{Setting::log, Setting::raft_audit, Setting::raft_chunk,
-                            Setting::raft_uncommitted, Setting::raft_inflight_bytes};
-    if (!adapter_.supports(WW_SUPPORTS_PRE_VOTE)) fixed.insert(Setting::raft_pre_vote);
-    if (!adapter_.supports(WW_SUPPORTS_CHECK_QUORUM)) fixed.insert(Setting::raft_check_quorum);
+    std::set<Setting> fixed;
+    for (const SettingRow& row : setting_rows())
+        if (row.uses.guests != SettingRow::Guests::obey && !declares(adapter_, row.setting))
+            fixed.insert(row.setting);
     return fixed;
 }
 

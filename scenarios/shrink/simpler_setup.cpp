@@ -1,6 +1,4 @@
 // Removes machines and restores the defaults of settings.
-#include <utility>
-
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/shrink/simpler.hpp"
 
@@ -70,63 +68,6 @@ Draft without_machine(const Draft& draft, NodeId removed) {
     return smaller;
 }
 
-class DefaultSettings {
-  public:
-    explicit DefaultSettings(const Draft& draft) : draft_(draft) {}
-
-    std::vector<Draft> drafts() {
-        reset(&Setup::network, &NetworkSettings::loss);
-        reset(&Setup::network, &NetworkSettings::duplicate);
-        reset(&Setup::network, &NetworkSettings::reorder);
-        reset(&Setup::network, &NetworkSettings::shape);
-        reset(&Setup::network, &NetworkSettings::latency);
-        reset(&Setup::clock, &ClockSettings::offset);
-        reset(&Setup::clock, &ClockSettings::drift);
-        reset(&Setup::raft, &RaftSettings::pre_vote);
-        reset(&Setup::raft, &RaftSettings::check_quorum);
-        reset(&Setup::raft, &RaftSettings::audit);
-        reset(&Setup::raft, &RaftSettings::reads);
-        reset(&Setup::raft, &RaftSettings::snapshot_every);
-        reset(&Setup::raft, &RaftSettings::keep);
-        reset(&Setup::raft, &RaftSettings::chunk);
-        reset(&Setup::raft, &RaftSettings::batch);
-        reset(&Setup::raft, &RaftSettings::inflight);
-        reset(&Setup::raft, &RaftSettings::inflight_bytes);
-        reset(&Setup::raft, &RaftSettings::uncommitted);
-        reset(&Setup::raft, &RaftSettings::session_expiry);
-        reset(&Setup::raft, &RaftSettings::drift_bound);
-        reset(&Setup::raft, &RaftSettings::heartbeat);
-        reset(&Setup::raft, &RaftSettings::election);
-        reset(&Setup::disk, &DiskSettings::sync);
-        reset(&Setup::disk, &DiskSettings::crash);
-        reset(&Setup::attempt);
-        reset(&Setup::timeout);
-        reset(&Setup::transactions);
-        reset(&Setup::limit);
-        reset(&Setup::logs);
-        reset(&Setup::seed);
-        return std::move(drafts_);
-    }
-
-  private:
-    template <class Field>
-    void reset(Field Setup::*field) {
-        if (draft_.setup.*field == usual_.*field) return;
-        drafts_.push_back(draft_);
-        drafts_.back().setup.*field = usual_.*field;
-    }
-    template <class Part, class Field>
-    void reset(Part Setup::*part, Field Part::*field) {
-        if (draft_.setup.*part.*field == usual_.*part.*field) return;
-        drafts_.push_back(draft_);
-        drafts_.back().setup.*part.*field = usual_.*part.*field;
-    }
-
-    const Draft& draft_;
-    const Setup usual_;
-    std::vector<Draft> drafts_;
-};
-
 }  // namespace
 
 std::vector<Draft> with_fewer_machines(const Draft& draft) {
@@ -147,7 +88,16 @@ std::vector<Draft> with_fewer_machines(const Draft& draft) {
 }
 
 std::vector<Draft> with_default_settings(const Draft& draft) {
-    return DefaultSettings(draft).drafts();
+    std::vector<Draft> drafts;
+    const SettingRows& defaults = setting_rows();
+    for (std::size_t i = 0; i < defaults.size(); ++i) {
+        if (defaults[i].uses.shrinker == SettingRow::Shrinker::keeps_it) continue;
+        Setup setup = draft.setup;
+        copy_value(defaults[i], setting_rows(setup)[i]);
+        if (setup != draft.setup) drafts.emplace_back(draft).setup = setup;
+    }
+    if (draft.setup.seed != Setup().seed) drafts.emplace_back(draft).setup.seed = Setup().seed;
+    return drafts;
 }
 
 }  // namespace whitewater::scenarios

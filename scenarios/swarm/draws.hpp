@@ -32,9 +32,12 @@ class Draws {
     std::uint32_t between(std::uint32_t min, std::uint32_t max) const {
         return static_cast<std::uint32_t>(uniform(key_.with(2), min, max));
     }
+    std::size_t index_below(std::size_t count) const {
+        return static_cast<std::size_t>(uniform(key_.with(3), 0, count - 1));
+    }
     template <class T>
     T any_of(std::initializer_list<T> values) const {
-        return values.begin()[uniform(key_.with(3), 0, values.size() - 1)];
+        return values.begin()[index_below(values.size())];
     }
     // Returns a range that contains `middle`.
     Range<Duration> around(Duration middle) const {

@@ -1,17 +1,41 @@
 // Draws a cluster and its settings. They may be extreme, but a correct Raft can work with them.
+//
+// The table in language/setup.hpp has the values of most settings. The code here draws those that
+// depend on others.
 #include <algorithm>
 
+#include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
+using Among = SettingRow::Among;
 using Times = Range<Duration>;
 
 // Some Rafts can only count time in such steps.
 constexpr Duration tick = milliseconds(10);
+
+// Draws the value that `row` points to, or leaves it as it is.
+void draw_value(const SettingRow& row, const Draws& draws) {
+    const SettingRow::Draw& draw = row.uses.swarm;
+    const bool is_drawn = draws.one_in(draw.one_in);
+    if (bool* const* is_on = std::get_if<bool*>(&row.field)) **is_on = is_drawn;
+    if (!is_drawn || draw.values.empty()) return;
+    const LexedLine values = lex_line(draw.values, 1);
+    const auto count = static_cast<std::uint32_t>(values.tokens.size() - 1);
+    // The two functions draw differently, and a seed must keep its scenario.
+    const std::size_t chosen =
+        draw.among == Among::unreliable ? draws.between(0, count - 1) : draws.index_below(count);
+    Scope scope;
+    Cursor line(values, scope);
+    for (std::size_t i = 0; i < chosen; ++i) line.take();
+    parse_value(line, row);
+    CHECK(!line.failed(), "the swarm drew a wrong '{}': {}", row.words, line.mistake().message);
+}
 
 class SetupDraw {
   public:
@@ -19,13 +43,16 @@ class SetupDraw {
         : draws_(draws), swarm_(swarm), setup_(swarm.base.setup) {}
 
     Setup draw() {
-        draw_cluster();
-        draw_raft();
-        draw_limits();
-        if (uses(Feature::snapshots, draws_, swarm_)) draw_snapshots(draws_["snapshots"]);
-        if (uses(Feature::learners, draws_, swarm_)) draw_other_servers();
+        const Draws nodes = draws_["nodes"];
+        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(1, 7));
+        draw_rows(Among::all, draws_);
+        if (swarm_.base.steps.empty()) draw_limits();  // steps may expect that operations succeed
+        if (uses(Feature::snapshots, draws_, swarm_) && !is_fixed(Setting::raft_snapshot_every))
+            draw_rows(Among::with_snapshots, draws_["snapshots"]);
+        if (uses(Feature::learners, draws_, swarm_) && setup_.machines() + 5 <= max_nodes)
+            draw_rows(Among::with_other_servers, draws_);
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
-        if (!draws_["reliable"].one_in(2)) draw_unreliability();
+        if (!draws_["reliable"].one_in(2)) draw_rows(Among::unreliable, draws_);
         draw_leases();
         // Given timeouts were chosen for a certain network and disk, so those stay, too.
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
@@ -49,48 +76,23 @@ class SetupDraw {
         if (!is_fixed(setting)) value = drawn;
     }
 
-    void draw_cluster() {
-        const Draws nodes = draws_["nodes"];
-        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(1, 7));
-        set(Setting::clients, setup_.clients, draws_["clients"].any_of({1U, 2U, 3U, 3U, 5U, 12U}));
-        set(Setting::client_transactions, setup_.transactions, draws_["transactions"].one_in(5));
-        if (draws_["core"].one_in(4)) set(Setting::liveness, setup_.liveness, LivenessScope::core);
-        using enum CrashStyle;
-        set(Setting::disk_crash, setup_.disk.crash,
-            draws_["crash"].any_of({losing, losing, keeping, prefix, any, tearing}));
-    }
-
-    void draw_raft() {
-        RaftSettings& raft = setup_.raft;
-        set(Setting::raft_pre_vote, raft.pre_vote, draws_["pre-vote"].one_in(2));
-        set(Setting::raft_check_quorum, raft.check_quorum, draws_["check-quorum"].one_in(2));
-        // The audit is slow, and it ends a run before a mistake can show its consequences.
-        set(Setting::raft_audit, raft.audit, draws_["audit"].one_in(4));
-        if (draws_["reads"].one_in(4)) set(Setting::raft_reads, raft.reads, ReadMode::log);
-        if (const Draws batch = draws_["batch"]; batch.one_in(3))
-            set(Setting::raft_batch, raft.batch, batch.any_of<std::uint64_t>({1, 1, 2, 5}));
-        if (const Draws window = draws_["inflight"]; window.one_in(3))
-            set(Setting::raft_inflight, raft.inflight, window.any_of<std::uint64_t>({1, 1, 2, 5}));
+    void draw_rows(Among among, const Draws& draws) {
+        for (const SettingRow& row : setting_rows(setup_)) {
+            const SettingRow::Draw& draw = row.uses.swarm;
+            if (draw.one_in == 0 || draw.among != among || is_fixed(row.setting)) continue;
+            const std::string_view last_word = row.part().empty() ? row.words : row.part();
+            draw_value(row, draws[draw.key.empty() ? last_word : draw.key]);
+        }
     }
 
     void draw_limits() {
         RaftSettings& raft = setup_.raft;
         const std::uint64_t clients = std::max(setup_.clients, 1U);
-        if (const Draws bytes = draws_["inflight-bytes"]; bytes.one_in(10))
-            set(Setting::raft_inflight_bytes, raft.inflight_bytes,
-                bytes.any_of<std::uint64_t>({1, 200}));
-        if (!swarm_.base.steps.empty()) return;  // they may expect that operations succeed
         if (const Draws tail = draws_["uncommitted"]; tail.one_in(10))
             set(Setting::raft_uncommitted, raft.uncommitted,
                 tail.any_of({(clients + 1) / 2, clients * 3}));
         if (const Draws expiry = draws_["sessions"]; expiry.one_in(8))
             set(Setting::raft_session_expiry, raft.session_expiry, clients * expiry.between(3, 5));
-    }
-
-    void draw_other_servers() {
-        if (setup_.machines() + 5 > max_nodes) return;
-        set(Setting::learners, setup_.learners, draws_["learners"].any_of({0U, 0U, 0U, 1U, 2U}));
-        set(Setting::spares, setup_.spares, draws_["spares"].any_of({0U, 0U, 1U, 2U, 3U}));
     }
 
     // Leases need CheckQuorum, and clocks within their bound.
@@ -103,18 +105,7 @@ class SetupDraw {
         if (raft.reads != ReadMode::lease) return;
         raft.check_quorum = true;
         set(Setting::clock_drift, setup_.clock.drift, {});
-        set(Setting::raft_drift_bound, raft.drift_bound,
-            Ratio::percent(draws_["bound"].any_of({1, 1, 10, 50})));
-    }
-
-    void draw_snapshots(const Draws& draws) {
-        if (is_fixed(Setting::raft_snapshot_every)) return;
-        RaftSettings& raft = setup_.raft;
-        raft.snapshot_every = draws["every"].any_of<std::uint64_t>({0, 1, 1, 2, 5, 5, 20});
-        set(Setting::raft_keep, raft.keep, draws["keep"].any_of<std::uint64_t>({0, 0, 1, 3, 10}));
-        if (const Draws chunk = draws["chunk"]; chunk.one_in(2))
-            set(Setting::raft_chunk, raft.chunk,
-                chunk.any_of<std::uint64_t>({1, 16, 40, 40, 100, 100}));
+        draw_rows(Among::with_leases, draws_);
     }
 
     // Each server starts with some part of a long log, as if the cluster had been running.
@@ -123,20 +114,6 @@ class SetupDraw {
         for (const NodeId id : NodeSet::first(setup_.nodes))
             for (std::uint32_t i = 0; i < draws[name_of(id)].between(0, 20); ++i)
                 setup_.logs[id].push_back(1 + i / 6);
-    }
-
-    // These go on during the liveness phase, so they are mild. Chaos adds the harsh ones.
-    void draw_unreliability() {
-        const auto draw_rate = [this](Setting setting, Ratio& rate, const Draws& draws) {
-            if (draws.one_in(2)) set(setting, rate, Ratio::percent(draws.between(1, 5)));
-        };
-        draw_rate(Setting::network_loss, setup_.network.loss, draws_["loss"]);
-        draw_rate(Setting::network_duplicate, setup_.network.duplicate, draws_["duplicate"]);
-        draw_rate(Setting::network_reorder, setup_.network.reorder, draws_["reorder"]);
-        if (draws_["offset"].one_in(3))
-            set(Setting::clock_offset, setup_.clock.offset, {milliseconds(-50), milliseconds(50)});
-        if (draws_["drift"].one_in(3))
-            set(Setting::clock_drift, setup_.clock.drift, {Ratio::percent(-1), Ratio::percent(1)});
     }
 
     // Timeouts go from generous to two round trips. A third of the scenarios keep the defaults,

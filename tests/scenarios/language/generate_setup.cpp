@@ -7,30 +7,70 @@
 
 namespace whitewater::scenarios::random {
 
-MustViolate Generator::must() {
-    MustViolate must;
-    must.property = "p" + text();
-    while (maybe()) must.alternatives.push_back("p" + text());
-    must.seeds = between(1, 1000);
-    return must;
-}
+namespace {
+
+// Draws a value that a row of the table of settings allows.
+struct ValueDraw {
+    using Form = SettingRow::Form;
+
+    const SettingRow::Values& values;
+
+    void operator()(bool* value) const { *value = maybe(); }
+    void operator()(std::uint32_t* value) const {
+        *value = static_cast<std::uint32_t>(count(20));  // so that all machines fit
+    }
+    void operator()(std::uint64_t* value) const {
+        if (values.form == Form::size)
+            *value = between(1, 5'000) * (maybe() ? 1024 : 1);
+        else
+            *value = count(maybe() ? 3 : values.most);
+    }
+    void operator()(Duration* value) const {
+        *value = values.form == Form::with_sign ? signed_duration() : duration();
+        if (values.form == Form::positive) *value = *value + microseconds(1);
+    }
+    void operator()(Range<Duration>* value) const {
+        (*this)(&value->min);
+        (*this)(&value->max);
+        *value = ordered(value->min, value->max);
+    }
+    void operator()(Ratio* value) const {
+        const auto percent = static_cast<std::int64_t>(std::min<std::uint64_t>(values.most, 100));
+        *value = ratio(Ratio::percent(percent).ppm);
+    }
+    void operator()(Range<Ratio>* value) const {
+        const Ratio first = drift();
+        *value = ordered(first, drift());
+    }
+    void operator()(std::optional<std::string>* value) const { *value = "m" + text(); }
+    void operator()(std::optional<MustViolate>* value) const {
+        MustViolate& must = value->emplace();
+        must.property = "p" + text();
+        while (maybe()) must.alternatives.push_back("p" + text());
+        must.seeds = between(1, 1000);
+    }
+    void operator()(InitialLogs*) const {}  // they depend on the number of machines
+    template <class Enum>
+    void operator()(Enum* value) const {
+        *value = any_word<Enum>();
+    }
+
+    std::uint64_t count(std::uint64_t most) const {
+        if (values.form == Form::positive) return between(1, most);
+        return maybe() ? below(most) : most;
+    }
+};
+
+}  // namespace
 
 Setup Generator::setup() {
     Setup s;
-    if (maybe()) s.nodes = static_cast<std::uint32_t>(between(1, 40));
-    if (maybe()) s.learners = static_cast<std::uint32_t>(below(10));
-    if (maybe()) s.spares = static_cast<std::uint32_t>(below(10));
-    if (maybe()) s.clients = static_cast<std::uint32_t>(between(1, max_clients));
-    s.transactions = maybe();
-    if (maybe()) s.attempt = duration() + microseconds(1);
-    if (maybe()) s.timeout = duration() + microseconds(1);
-    if (maybe()) s.limit = duration() + microseconds(1);
-    if (maybe()) s.seed = *rc::gen::arbitrary<std::uint64_t>();
-    if (maybe()) raft(s.raft);
-    if (maybe()) environment(s);
-    if (maybe()) s.liveness = any_word<LivenessScope>();
-    if (maybe()) s.mutation = "m" + text();
-    if (maybe()) s.must = must();
+    for (const SettingRow& row : setting_rows(s))
+        if (maybe()) std::visit(ValueDraw{row.values}, row.field);
+    if (maybe())
+        s.nodes = static_cast<std::uint32_t>(between(1, max_nodes - s.learners - s.spares));
+    if (s.clients == 0) s.clients = max_clients;  // the steps need a client
+    if (s.raft.reads == ReadMode::lease) s.raft.check_quorum = true;
     if (maybe()) s.logs = logs(s.machines());
     return s;
 }
@@ -54,40 +94,6 @@ std::map<NodeId, std::vector<std::uint64_t>> Generator::logs(std::uint32_t machi
         logs.emplace(id, std::move(log));
     }
     return logs;
-}
-
-void Generator::raft(RaftSettings& r) {
-    r.election = durations();
-    r.election.min = r.election.min + microseconds(1);
-    r.election.max = r.election.max + microseconds(1);
-    r.heartbeat = duration() + microseconds(1);
-    r.pre_vote = maybe();
-    r.audit = maybe();
-    r.reads = any_word<ReadMode>();
-    r.check_quorum = r.reads == ReadMode::lease || maybe();
-    r.snapshot_every = below(100);
-    r.keep = below(100);
-    r.chunk = between(1, 4) * (maybe() ? 1024 : 1);
-    r.batch = between(1, 100);
-    r.inflight = between(1, 100);
-    r.inflight_bytes = between(1, 5'000);
-    r.uncommitted = between(1, 100);
-    r.session_expiry = below(3);
-    r.drift_bound = ratio(500'000);
-}
-
-void Generator::environment(Setup& s) {
-    s.network.latency = durations();
-    s.network.shape = any_word<LatencyShape>();
-    s.network.loss = ratio(1'000'000);
-    s.network.duplicate = ratio(1'000'000);
-    s.network.reorder = ratio(1'000'000);
-    s.disk.sync = durations();
-    s.disk.crash = any_word<CrashStyle>();
-    const Duration offset = signed_duration();
-    s.clock.offset = ordered(offset, signed_duration());
-    const Ratio first = drift();
-    s.clock.drift = ordered(first, drift());
 }
 
 std::string Generator::comment() {

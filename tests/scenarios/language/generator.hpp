@@ -81,10 +81,7 @@ class Generator {
     Scenario scenario();
 
   private:
-    MustViolate must();
     Setup setup();
-    void raft(RaftSettings& r);
-    void environment(Setup& s);
     std::vector<std::uint64_t> log_terms();
     std::map<NodeId, std::vector<std::uint64_t>> logs(std::uint32_t machines);
     std::string comment();

@@ -66,10 +66,21 @@ TEST(Reference, ShowsTheRealDefaults) {
         for (const SetupLine& line : scenario.source.setup) {
             written.insert(line.settings.begin(), line.settings.end());
         }
-        // A table shows the three snapshot settings. `mutation` and `must` have no default.
-        EXPECT_EQ(written.size(), static_cast<std::size_t>(Setting::must) + 1 - 5);
+        // A table shows the three snapshot settings. The others have no default.
+        using enum Setting;
+        const std::set<Setting> left_out{
+            raft_snapshot_every, raft_keep, raft_chunk, mutation, must, log};
+        for (const SettingRow& row : setting_rows())
+            EXPECT_NE(written.contains(row.setting), left_out.contains(row.setting)) << row.words;
     }
     EXPECT_TRUE(is_shown);
+}
+
+TEST(Reference, ExplainsEverySetting) {
+    const std::size_t begin = reference().find("|Setting|Meaning|");
+    const std::string table = reference().substr(begin, reference().find("\n\n", begin) - begin);
+    for (const SettingRow& row : setting_rows())
+        EXPECT_NE(table.find(row.part()), std::string::npos) << row.words;
 }
 
 TEST(Reference, ShowsTheRealProfiles) {

@@ -1,6 +1,9 @@
 // Each setup line: its meaning and its canonical form.
 #include <gtest/gtest.h>
 
+#include <set>
+#include <sstream>
+
 #include "tests/scenarios/language/reading.hpp"
 
 namespace whitewater::scenarios {
@@ -43,6 +46,25 @@ TEST(Setup, EachLineSetsWhatItNames) {
     EXPECT_EQ(setup_of("liveness core").liveness, LivenessScope::core);
     EXPECT_EQ(setup_of("liveness off").liveness, LivenessScope::off);
     EXPECT_EQ(setup_of("mutation ack_before_fsync").mutation, "ack_before_fsync");
+}
+
+TEST(Setup, EachRowHasItsOwnWordsAndField) {
+    std::set<std::string_view> words;
+    std::set<SettingRow::Field> fields;
+    for (const SettingRow& row : setting_rows()) {
+        EXPECT_TRUE(words.insert(row.words).second) << row.words;
+        EXPECT_TRUE(fields.insert(row.field).second) << row.words;
+    }
+}
+
+TEST(Setup, EachValueOfTheSwarmIsValid) {
+    for (const SettingRow& row : setting_rows()) {
+        std::istringstream values{std::string(row.uses.swarm.values)};
+        for (std::string value; values >> value;) {
+            const std::string line = std::string(row.words) + " " + value;
+            EXPECT_TRUE(parse(line + "\nheal\n", "").is_ok()) << line;
+        }
+    }
 }
 
 TEST(Setup, ClosingIsAnAliasOfLiveness) {

@@ -160,7 +160,11 @@ TEST(Suggestion, ReturnsTheClosestWordIfItIsCloseEnough) {
 }
 
 TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
-    for (const std::string_view word : setup_words()) EXPECT_TRUE(is_reserved(word)) << word;
+    for (const std::string_view word :
+         {"nodes", "learners", "spares", "clients", "client", "limit", "seed", "raft", "network",
+          "disk", "clock", "liveness", "closing", "mutation", "must", "log"}) {
+        EXPECT_TRUE(is_reserved(word)) << word;
+    }
     for (const std::string_view word : step_words())
         EXPECT_EQ(is_reserved(word), word != "repeat" && word != "damage") << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",

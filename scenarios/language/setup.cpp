@@ -1,0 +1,36 @@
+// Joins the parts of the table of settings, and compares and copies their values.
+#include "scenarios/language/setup.hpp"
+
+#include <algorithm>
+
+namespace whitewater::scenarios {
+
+SettingRows setting_rows(Setup& setup) {
+    SettingRows rows;
+    for (const SettingRows& part :
+         {setting_table::of_cluster(setup), setting_table::of_raft(setup.raft),
+          setting_table::of_world(setup), setting_table::of_test(setup)})
+        rows.insert(rows.end(), part.begin(), part.end());
+    return rows;
+}
+
+const SettingRows& setting_rows() {
+    static Setup defaults;
+    static const SettingRows rows = setting_rows(defaults);
+    return rows;
+}
+
+bool is_changed(const SettingRow& row) {
+    const SettingRow& usual =
+        *std::find_if(setting_rows().begin(), setting_rows().end(),
+                      [&row](const SettingRow& other) { return other.words == row.words; });
+    return std::visit(
+        [&usual](auto* value) { return *value != *std::get<decltype(value)>(usual.field); },
+        row.field);
+}
+
+void copy_value(const SettingRow& from, const SettingRow& to) {
+    std::visit([&from](auto* value) { *value = *std::get<decltype(value)>(from.field); }, to.field);
+}
+
+}  // namespace whitewater::scenarios
