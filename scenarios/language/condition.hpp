@@ -1,9 +1,13 @@
 // Conditions: what `await`, `expect`, `always`, and `never` check.
+//
+// Each kind is a struct, whose syntax() is all that the parser, the printer, and the search for
+// misspelled values know about it. runner/conditions/conditions.cpp evaluates it.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -74,9 +78,57 @@ enum class FaultKind {
 enum class Role { leader, follower, candidate, learner, down };
 enum class Presence { holds, lacks };
 
+// "from A to B": the links from each node in A to each node in B.
+struct Links {
+    Selector from;
+    Selector to;
+    friend bool operator==(const Links&, const Links&) = default;
+};
+
+// How a condition is written. Its parts are words, or point to the fields that hold them.
+struct Syntax {
+    struct OptionalNodes {  // "on A"
+        std::string_view word;
+        std::optional<Selector>* who;
+    };
+    struct Number {
+        std::uint64_t* value;
+        std::string_view noun;  // for error messages: "the number of leaders"
+    };
+    struct StoreKey {  // an operation of the scenario must write it
+        std::string* text;
+    };
+    struct Value {  // an operation must write it, and to the key if there is one
+        std::string* text;
+    };
+    struct Term {  // "3", "NAME", or "NAME + 1"
+        std::string* name;
+        std::uint64_t* number;
+    };
+    struct Moment {  // "2.5s" or "NAME"
+        std::string* name;
+        Time* time;
+    };
+    struct Outcomes {  // "NAME -> ok or timeout"
+        std::string* operation;
+        std::vector<Outcome>* allowed;
+    };
+    using Terms = std::vector<std::uint64_t>;  // "terms 1 1 4"
+    using Part = std::variant<std::string_view, Selector*, OptionalNodes, std::optional<Links>*,
+                              NodeId*, Number, StoreKey, Value, Term, Terms*, Moment, Outcomes,
+                              Comparison*, Role*, Presence*, MessageKind*, FaultKind*>;
+
+    std::string_view example;  // for error messages
+    // A new condition starts with a word. Only a reserved word or a symbol can end a selector.
+    std::vector<Part> parts;
+};
+
 // "leader [among A]": some running node (in A) believes that it is the leader.
 struct HasLeader {
     std::optional<Selector> among;
+    Syntax syntax() {
+        return {"leader among n1 n2", {"leader", Syntax::OptionalNodes{"among", &among}}};
+    }
     friend bool operator==(const HasLeader&, const HasLeader&) = default;
 };
 
@@ -84,6 +136,10 @@ struct HasLeader {
 struct LeaderCount {
     Comparison comparison = Comparison::equal;
     std::uint64_t count = 0;
+    Syntax syntax() {
+        return {"leaders = 1",
+                {"leaders", &comparison, Syntax::Number{&count, "the number of leaders"}}};
+    }
     friend bool operator==(const LeaderCount&, const LeaderCount&) = default;
 };
 
@@ -91,6 +147,7 @@ struct LeaderCount {
 struct HasRole {
     Selector who;
     Role role = Role::leader;
+    Syntax syntax() { return {"n1 is leader", {&who, "is", &role}}; }
     friend bool operator==(const HasRole&, const HasRole&) = default;
 };
 
@@ -100,6 +157,9 @@ struct TermIs {
     Comparison comparison = Comparison::equal;
     std::uint64_t term = 0;  // is added to `base`
     std::string base{};      // the name of a term, or empty
+    Syntax syntax() {
+        return {"term of n1 > 3", {"term", "of", &who, &comparison, Syntax::Term{&base, &term}}};
+    }
     friend bool operator==(const TermIs&, const TermIs&) = default;
 };
 
@@ -109,6 +169,9 @@ struct LogHas {
     Selector who;
     Presence presence = Presence::holds;
     std::string value;
+    Syntax syntax() {
+        return {"log of n1 holds 7", {"log", "of", &who, &presence, Syntax::Value{&value}}};
+    }
     friend bool operator==(const LogHas&, const LogHas&) = default;
 };
 
@@ -116,6 +179,7 @@ struct LogHas {
 struct LogIs {
     Selector who;
     std::vector<std::uint64_t> terms;
+    Syntax syntax() { return {"log of n1 terms 1 1 4", {"log", "of", &who, &terms}}; }
     friend bool operator==(const LogIs&, const LogIs&) = default;
 };
 
@@ -123,6 +187,10 @@ struct LogIs {
 struct Committed {
     std::string value;
     std::optional<Selector> on;
+    Syntax syntax() {
+        return {"committed 7 on n1",
+                {"committed", Syntax::Value{&value}, Syntax::OptionalNodes{"on", &on}}};
+    }
     friend bool operator==(const Committed&, const Committed&) = default;
 };
 
@@ -131,6 +199,10 @@ struct StoreHolds {
     Selector who;
     std::string key;
     std::string value;
+    Syntax syntax() {
+        return {"store of n1 holds x = 1",
+                {"store", "of", &who, "holds", Syntax::StoreKey{&key}, "=", Syntax::Value{&value}}};
+    }
     friend bool operator==(const StoreHolds&, const StoreHolds&) = default;
 };
 
@@ -138,37 +210,37 @@ struct StoreHolds {
 struct StoreLacks {
     Selector who;
     std::string key;
+    Syntax syntax() {
+        return {"store of n1 lacks x", {"store", "of", &who, "lacks", Syntax::StoreKey{&key}}};
+    }
     friend bool operator==(const StoreLacks&, const StoreLacks&) = default;
 };
 
 // "converged": there is one leader, and all running members have the same term and state and have
 // committed and applied their whole log.
 struct Converged {
+    static Syntax syntax() { return {"converged", {"converged"}}; }
     friend bool operator==(const Converged&, const Converged&) = default;
 };
 
 // "c1 idle": no operation of the client is open or queued.
 struct ClientIdle {
     NodeId client;
+    Syntax syntax() { return {"c1 idle", {&client, "idle"}}; }
     friend bool operator==(const ClientIdle&, const ClientIdle&) = default;
 };
 
 // "load done": every load has ended, and none of their operations is open.
 struct LoadDone {
+    static Syntax syntax() { return {"load done", {"load", "done"}}; }
     friend bool operator==(const LoadDone&, const LoadDone&) = default;
 };
 
 // "members = A": the committed configuration's voters are exactly A.
 struct MembersAre {
     Selector who;
+    Syntax syntax() { return {"members = n1 n2 n3", {"members", "=", &who}}; }
     friend bool operator==(const MembersAre&, const MembersAre&) = default;
-};
-
-// "from A to B": the links from each node in A to each node in B.
-struct Links {
-    Selector from;
-    Selector to;
-    friend bool operator==(const Links&, const Links&) = default;
 };
 
 // "messages KIND [from A to B] <= 30 since TIME": messages sent at TIME or later. TIME can be a
@@ -180,12 +252,19 @@ struct MessageCount {
     std::uint64_t count = 0;
     Time since;
     std::string since_name{};  // if this is a name, `since` doesn't matter
+    Syntax syntax() {
+        return {"messages any <= 30 since 2.500s",
+                {"messages", &kind, &links, &comparison,
+                 Syntax::Number{&count, "the number of messages"}, "since",
+                 Syntax::Moment{&since_name, &since}}};
+    }
     friend bool operator==(const MessageCount&, const MessageCount&) = default;
 };
 
 // "fired crash": a fault of this kind took effect at least once.
 struct Fired {
     FaultKind fault = FaultKind::crash;
+    Syntax syntax() { return {"fired crash", {"fired", &fault}}; }
     friend bool operator==(const Fired&, const Fired&) = default;
 };
 
@@ -193,16 +272,23 @@ struct Fired {
 struct HasOutcome {
     std::string operation;
     std::vector<Outcome> outcomes;  // at least one
+    Syntax syntax() { return {"write1 -> ok", {Syntax::Outcomes{&operation, &outcomes}}}; }
     friend bool operator==(const HasOutcome&, const HasOutcome&) = default;
 };
 
 struct Condition {
-    std::variant<HasLeader, LeaderCount, HasRole, TermIs, LogHas, LogIs, Committed, StoreHolds,
-                 StoreLacks, Converged, ClientIdle, LoadDone, MembersAre, MessageCount, Fired,
-                 HasOutcome>
-        test;
+    using Test = std::variant<HasLeader, LeaderCount, HasRole, TermIs, LogHas, LogIs, Committed,
+                              StoreHolds, StoreLacks, Converged, ClientIdle, LoadDone, MembersAre,
+                              MessageCount, Fired, HasOutcome>;
+    Test test;
     Spot at;
     friend bool operator==(const Condition&, const Condition&) = default;
 };
+
+// Returns a test of each kind, with its defaults.
+std::vector<Condition::Test> condition_kinds();
+
+// Returns the syntax of `test`, which points into it.
+Syntax syntax_of(Condition::Test& test);
 
 }  // namespace whitewater::scenarios

@@ -28,10 +28,14 @@ bool looks_at_operations(const Step& step) {
     if (const auto* expect = std::get_if<Expect>(&step.action)) condition = &expect->condition;
     if (const auto* watch = std::get_if<Watch>(&step.action)) condition = &watch->condition;
     if (condition == nullptr) return false;
-    const auto& test = condition->test;
-    return std::holds_alternative<LogHas>(test) || std::holds_alternative<LogIs>(test) ||
-           std::holds_alternative<Committed>(test) || std::holds_alternative<StoreHolds>(test) ||
-           std::holds_alternative<StoreLacks>(test) || std::holds_alternative<ClientIdle>(test);
+    Condition::Test test = condition->test;
+    const std::vector<Syntax::Part> parts = syntax_of(test).parts;
+    return std::any_of(parts.begin(), parts.end(), [](const Syntax::Part& part) {
+        return std::holds_alternative<Syntax::StoreKey>(part) ||
+               std::holds_alternative<Syntax::Value>(part) ||
+               std::holds_alternative<Syntax::Terms*>(part) ||
+               std::holds_alternative<NodeId*>(part);
+    });
 }
 
 }  // namespace

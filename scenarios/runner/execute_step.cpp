@@ -3,7 +3,6 @@
 
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/input.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/chaos/choose_nodes.hpp"

@@ -150,8 +150,10 @@ std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
         context.key = key.with(i);
         chosen.push_back(nodes_of(*line[i], context));
         if (const std::optional<Selector> missing = missing_part(*line[i], chosen.back(), context))
-            return Unmatched{missing->at, fmt::format("no {} at {}", words_of(*missing),
-                                                      to_text(cluster_.world().now()))};
+            return Unmatched{
+                missing->at,
+                fmt::format("no {} at {}", words_of(*missing), to_text(cluster_.world().now())),
+                words_of(*missing)};
     }
     return chosen;
 }

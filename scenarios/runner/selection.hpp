@@ -17,6 +17,7 @@ namespace whitewater::scenarios {
 struct Unmatched {
     Spot at;
     std::string sentence;  // "no leader at 1.204s"
+    std::string wanted{};  // "leader"
 };
 
 // Evaluates selectors and stores the names that steps have defined.

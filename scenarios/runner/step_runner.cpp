@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/conditions/input.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 
 namespace whitewater::scenarios {

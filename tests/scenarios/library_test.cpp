@@ -137,11 +137,24 @@ TEST(Overrides, ChangeOnlyTheNamedSettings) {
     EXPECT_EQ(scenario.setup.liveness, LivenessScope::core);
 }
 
+TEST(Overrides, MeanTheSameAsSetupLines) {
+    for (const std::string setting :
+         {"raft session-expiry=7", "raft chunk=1KiB", "network latency=1ms..9ms exponential",
+          "client transactions=on", "clock drift=-1%..1%", "mutation=no_dedup"}) {
+        Scenario scenario = scenario_of("wait 1s\n");
+        ASSERT_TRUE(override_setup(scenario, {setting}).empty()) << setting;
+        std::string line = setting;
+        line[line.find('=')] = ' ';
+        EXPECT_EQ(scenario.setup, scenario_of(line + "\nwait 1s\n").setup) << setting;
+    }
+}
+
 TEST(Overrides, RefuseStepsUnknownSettingsAndValuesThatMakeAStepInvalid) {
     Scenario scenario = scenario_of("nodes 5\nwait 1s\ncrash n5\n");
     EXPECT_FALSE(override_setup(scenario, {"wait=5s"}).empty());
     EXPECT_FALSE(override_setup(scenario, {"nodez=5"}).empty());
     EXPECT_FALSE(override_setup(scenario, {"nodes"}).empty());
+    EXPECT_FALSE(override_setup(scenario, {"log n1 terms=1 1"}).empty());
     Scenario smaller = scenario_of("nodes 5\nwait 1s\ncrash n5\n");
     const auto errors = override_setup(smaller, {"nodes=3"});  // the scenario crashes n5
     ASSERT_EQ(errors.size(), 1U);

@@ -145,15 +145,18 @@ class Finder {
             operation.outcomes = test->outcomes;
             check(operation, condition.at);
         }
-        if (const auto* log = std::get_if<LogHas>(&condition.test))
-            check_value(log->value, condition.at);
-        if (const auto* committed = std::get_if<Committed>(&condition.test))
-            check_value(committed->value, condition.at);
-        if (const auto* lacks = std::get_if<StoreLacks>(&condition.test))
-            check_key(lacks->key, condition.at);
-        if (const auto* holds = std::get_if<StoreHolds>(&condition.test))
-            if (check_key(holds->key, condition.at))
-                check_pair(holds->key, holds->value, condition.at);
+        Condition::Test copy = condition.test;
+        const std::string* key = nullptr;
+        for (const Syntax::Part& part : syntax_of(copy).parts) {
+            if (const auto* named = std::get_if<Syntax::StoreKey>(&part)) {
+                key = named->text;
+                if (!check_key(*key, condition.at)) return;
+            }
+            if (const auto* value = std::get_if<Syntax::Value>(&part)) {
+                if (key == nullptr) return check_value(*value->text, condition.at);
+                check_pair(*key, *value->text, condition.at);
+            }
+        }
     }
 
     void check(const ClientOperation& operation, const Spot& at) {

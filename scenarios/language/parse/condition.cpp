@@ -1,5 +1,7 @@
 // Reads the conditions of `await`, `expect`, `always`, and `never`.
+#include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "scenarios/language/parse/grammar.hpp"
 
@@ -9,55 +11,123 @@ namespace {
 
 constexpr Range<std::uint64_t> any_number{0, std::numeric_limits<std::uint64_t>::max()};
 
-using Test = decltype(Condition::test);
+using Test = Condition::Test;
+using WordList = std::vector<std::string_view>;
+
+// Reads a part of a condition, with one overload for each type.
+struct PartReader {
+    Cursor& line;
+    std::string_view example;
+    WordList follow;  // the words that may come next, to suggest corrections
+
+    void operator()(std::string_view word) const { line.expect(word, example); }
+    void operator()(Selector* who) const { *who = parse_selector(line, Naming::nodes, follow); }
+    void operator()(Syntax::OptionalNodes nodes) const {
+        if (line.accept(nodes.word)) (*this)(&nodes.who->emplace());
+    }
+    void operator()(std::optional<Links>* links) const { *links = parse_optional_links(line, {}); }
+    void operator()(NodeId* client) const { *client = line.client(); }
+    void operator()(Syntax::Number number) const {
+        *number.value = line.count(number.noun, any_number);
+    }
+    void operator()(Syntax::StoreKey key) const { *key.text = line.text("a key"); }
+    void operator()(Syntax::Value value) const { *value.text = line.text("a value"); }
+    void operator()(Syntax::Term term) const {
+        const bool is_number = !line.name_starts();
+        if (!is_number) *term.name = line.defined_name(Meaning::term);
+        if (is_number || line.accept("+")) *term.number = line.count("the term", any_number);
+    }
+    void operator()(Syntax::Terms* terms) const { *terms = parse_terms(line); }
+    void operator()(Syntax::Moment moment) const {
+        if (line.name_starts())
+            *moment.name = line.defined_name(Meaning::time);
+        else
+            *moment.time = line.time();
+    }
+    void operator()(Syntax::Outcomes outcomes) const {
+        const Scope::Binding* binding = line.scope().find(line.peek().text);
+        *outcomes.operation = line.defined_name(Meaning::operation);
+        if (!line.failed()) *outcomes.allowed = parse_outcomes(line, binding->operation);
+    }
+    template <class Enum>
+    void operator()(Enum* value) const {
+        *value = line.word<Enum>();
+    }
+};
+
+// Returns the keywords with which a part can start.
+WordList first_words(const Syntax::Part& part) {
+    if (const auto* word = std::get_if<std::string_view>(&part)) return {*word};
+    if (std::holds_alternative<Presence*>(part)) return words_for<Presence>();
+    if (std::holds_alternative<Syntax::Terms*>(part)) return {"terms"};
+    return {};
+}
+
+// Returns the keywords with which part `index` of any of these kinds can start.
+WordList words_at(std::size_t index, std::vector<Test> kinds) {
+    WordList words;
+    for (Test& kind : kinds)
+        if (const Syntax syntax = syntax_of(kind); index < syntax.parts.size())
+            for (const std::string_view word : first_words(syntax.parts[index]))
+                if (std::find(words.begin(), words.end(), word) == words.end())
+                    words.push_back(word);
+    return words;
+}
 
 class ConditionParser {
   public:
     ConditionParser(Cursor& line, Words follow) : line_(line), follow_(follow) {}
 
     Test parse() {
-        if (const auto* name = line_.scope().find(line_.peek().text);
-            line_.is("->", 1) || (name != nullptr && name->meaning == Meaning::operation))
-            return outcome();
-        if (line_.accept("leaders")) {
-            const auto comparison = line_.word<Comparison>();
-            return LeaderCount{comparison, line_.count("the number of leaders", any_number)};
-        }
-        if (line_.accept("term")) return term();
-        if (line_.accept("log")) return log();
-        if (line_.accept("committed")) return committed();
-        if (line_.accept("store")) return store();
-        if (line_.accept("converged")) return Converged{};
-        if (line_.accept("members")) {
-            line_.expect("=", "members = n1 n2 n3");
-            return MembersAre{nodes()};
-        }
-        if (line_.accept("messages")) return messages();
-        if (line_.accept("fired")) return Fired{line_.word<FaultKind>()};
-        if (line_.accept("load")) {
-            line_.expect("done", "load done");
-            return LoadDone{};
-        }
-        if (read_address(line_.peek().text).letter == 'c') {
-            const NodeId client = line_.client();
-            line_.expect("idle", "c1 idle");
-            return ClientIdle{client};
-        }
+        const std::string& word = line_.peek().text;
+        const Scope::Binding* name = line_.scope().find(word);
+        if (line_.is("->", 1) || (name != nullptr && name->meaning == Meaning::operation))
+            return read_best({HasOutcome{}});
+        if (read_address(word).letter == 'c') return read_best({ClientIdle{}});
+        // A name hides a keyword that isn't reserved, so a new condition breaks no scenario.
+        std::vector<Test> kinds;
+        if (name == nullptr && !line_.is("leader"))
+            for (Test& kind : condition_kinds())
+                for (const std::string_view first : first_words(syntax_of(kind).parts.front()))
+                    if (line_.is(first)) kinds.push_back(kind);
+        if (!kinds.empty()) return read_best(kinds);
         if (selector_starts(line_)) return leader_or_role();
         unknown_condition();
         return Converged{};
     }
 
   private:
-    Selector nodes() { return parse_selector(line_, Naming::nodes, follow_); }
+    // Reads the first of these kinds that fits, or else fails as the one that gets furthest does.
+    Test read_best(const std::vector<Test>& kinds) {
+        const Test* best = &kinds.front();
+        int furthest = 0;
+        for (const Test& kind : kinds) {
+            Cursor trial = line_;
+            read(trial, kind, kinds);
+            if (!trial.failed()) return read(line_, kind, kinds);
+            if (trial.mistake().at.column <= furthest) continue;
+            furthest = trial.mistake().at.column;
+            best = &kind;
+        }
+        return read(line_, *best, kinds);
+    }
+
+    // `kinds` are all that start with the same word as `test`.
+    Test read(Cursor& line, Test test, const std::vector<Test>& kinds) const {
+        const Syntax syntax = syntax_of(test);
+        for (std::size_t next = 1; next <= syntax.parts.size(); ++next) {
+            const WordList follow = next < syntax.parts.size() ? words_at(next, kinds) : follow_;
+            std::visit(PartReader{line, syntax.example, follow}, syntax.parts[next - 1]);
+        }
+        return test;
+    }
 
     void unknown_condition() {
         if (line_.is("no") || line_.is("not"))
             line_.fail_here(
                 "a condition can't be negated; write 'never leader for 2s' or 'expect leaders = "
                 "0'");
-        line_.fail_choice("a condition", {"leader", "leaders", "term", "log", "committed", "store",
-                                          "converged", "load", "members", "messages", "fired"});
+        line_.fail_choice("a condition", words_at(0, condition_kinds()));
     }
 
     // Returns true if the next word was probably not meant as a node: it names none, neither here
@@ -108,69 +178,8 @@ class ConditionParser {
                                   : "to name the leader, write 'n1 is leader'");
     }
 
-    Test term() {
-        TermIs test;
-        line_.expect("of", "term of n1 > 3");
-        test.who = parse_selector(line_, Naming::nodes, {});
-        test.comparison = line_.word<Comparison>();
-        const bool is_number = !line_.name_starts();
-        if (!is_number) test.base = line_.defined_name(Meaning::term);
-        if (is_number || line_.accept("+")) test.term = line_.count("the term", any_number);
-        return test;
-    }
-
-    Test outcome() {
-        HasOutcome test;
-        const Scope::Binding* operation = line_.scope().find(line_.peek().text);
-        test.operation = line_.defined_name(Meaning::operation);
-        if (line_.failed()) return test;
-        test.outcomes = parse_outcomes(line_, operation->operation);
-        return test;
-    }
-
-    Test log() {
-        LogHas test;
-        line_.expect("of", "log of n1 holds 7");
-        test.who = parse_selector(line_, Naming::nodes, {"holds", "lacks", "terms"});
-        if (line_.is("terms")) return LogIs{std::move(test.who), parse_terms(line_)};
-        test.presence = line_.word<Presence>();
-        test.value = line_.text("a value");
-        return test;
-    }
-
-    Test committed() {
-        Committed test;
-        test.value = line_.text("a value");
-        if (line_.accept("on")) test.on = nodes();
-        return test;
-    }
-
-    Test store() {
-        line_.expect("of", "store of n1 holds x = 1");
-        Selector who = parse_selector(line_, Naming::nodes, {"holds", "lacks"});
-        const Presence presence = line_.word<Presence>();
-        std::string key = line_.text("a key");
-        if (presence == Presence::lacks) return StoreLacks{std::move(who), std::move(key)};
-        line_.expect("=", "store of n1 holds x = 1");
-        return StoreHolds{std::move(who), std::move(key), line_.text("a value")};
-    }
-
-    Test messages() {
-        MessageCount test;
-        test.kind = line_.word<MessageKind>();
-        test.links = parse_optional_links(line_, {});
-        test.comparison = line_.word<Comparison>();
-        test.count = line_.count("the number of messages", any_number);
-        line_.expect("since", "since 2.500s");
-        if (line_.name_starts())
-            test.since_name = line_.defined_name(Meaning::time);
-        else
-            test.since = line_.time();
-        return test;
-    }
-
     Cursor& line_;
-    Words follow_;
+    WordList follow_;
 };
 
 }  // namespace

@@ -19,6 +19,7 @@ enum class Naming { nodes, nodes_and_clients };
 // Reads a selector, which extends to the next keyword. `follow` lists the keywords that may come
 // next. They are used only to suggest corrections.
 Selector parse_selector(Cursor& line, Naming naming, Words follow = {});
+Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow);
 // Returns true if the next token can start a selector.
 bool selector_starts(const Cursor& line);
 // Reads "from A to B". `follow` is as above.

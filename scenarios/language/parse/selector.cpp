@@ -26,7 +26,8 @@ constexpr int max_nesting = 8;
 
 class SelectorParser {
   public:
-    SelectorParser(Cursor& line, Naming naming, Words follow, int depth = 0)
+    SelectorParser(Cursor& line, Naming naming, const std::vector<std::string_view>& follow,
+                   int depth = 0)
         : line_(line), naming_(naming), follow_(follow), depth_(depth) {}
 
     Selector parse() {
@@ -202,7 +203,7 @@ class SelectorParser {
 
     Cursor& line_;
     Naming naming_;
-    Words follow_;
+    const std::vector<std::string_view>& follow_;
     int depth_;
 };
 
@@ -216,6 +217,10 @@ bool selector_starts(const Cursor& line) {
 }
 
 Selector parse_selector(Cursor& line, Naming naming, Words follow) {
+    return SelectorParser(line, naming, follow).parse();
+}
+
+Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow) {
     return SelectorParser(line, naming, follow).parse();
 }
 

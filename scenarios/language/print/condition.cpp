@@ -5,7 +5,6 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "sim/base/overloaded.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 
@@ -64,19 +63,36 @@ std::string print_items(const std::vector<SelectorItem>& items) {
     return text;
 }
 
-std::string print_messages(const MessageCount& test) {
-    return fmt::format("messages {}{} {} {} since {}", word_for(test.kind),
-                       test.links ? " " + print_links(*test.links) : "", word_for(test.comparison),
-                       test.count, test.since_name.empty() ? to_text(test.since) : test.since_name);
-}
-
-std::string print_term(const TermIs& test) {
-    std::string text =
-        fmt::format("term of {} {} ", print_selector(test.who), word_for(test.comparison));
-    if (test.base.empty()) return text + std::to_string(test.term);
-    text += test.base;
-    return test.term == 0 ? text : text + fmt::format(" + {}", test.term);
-}
+// Prints a part of a condition, with one overload for each type. "" means that it is left out.
+struct PartPrinter {
+    std::string operator()(std::string_view word) const { return std::string(word); }
+    std::string operator()(Selector* who) const { return print_selector(*who); }
+    std::string operator()(Syntax::OptionalNodes nodes) const {
+        return *nodes.who ? fmt::format("{} {}", nodes.word, print_selector(**nodes.who)) : "";
+    }
+    std::string operator()(std::optional<Links>* links) const {
+        return *links ? print_links(**links) : "";
+    }
+    std::string operator()(NodeId* client) const { return name_of(*client); }
+    std::string operator()(Syntax::Number number) const { return std::to_string(*number.value); }
+    std::string operator()(Syntax::StoreKey key) const { return print_text(*key.text); }
+    std::string operator()(Syntax::Value value) const { return print_text(*value.text); }
+    std::string operator()(Syntax::Term term) const {
+        if (term.name->empty()) return std::to_string(*term.number);
+        return *term.number == 0 ? *term.name : fmt::format("{} + {}", *term.name, *term.number);
+    }
+    std::string operator()(Syntax::Terms* terms) const { return print_terms(*terms); }
+    std::string operator()(Syntax::Moment moment) const {
+        return moment.name->empty() ? to_text(*moment.time) : *moment.name;
+    }
+    std::string operator()(Syntax::Outcomes outcomes) const {
+        return *outcomes.operation + " " + print_outcomes(*outcomes.allowed);
+    }
+    template <class Enum>
+    std::string operator()(Enum* value) const {
+        return std::string(word_for(*value));
+    }
+};
 
 std::string print_outcome(const Outcome& outcome) {
     if (outcome.kind != Outcome::Kind::value) return std::string(word_for(outcome.kind));
@@ -136,44 +152,12 @@ std::string print_outcomes(const std::vector<Outcome>& outcomes) {
 }
 
 std::string print_condition(const Condition& condition) {
-    const auto who = [](const auto& test) { return print_selector(test.who); };
-    return std::visit(
-        Overloaded{
-            [](const HasLeader& t) {
-                return t.among ? "leader among " + print_selector(*t.among) : "leader";
-            },
-            [](const LeaderCount& t) {
-                return fmt::format("leaders {} {}", word_for(t.comparison), t.count);
-            },
-            [&](const HasRole& t) { return fmt::format("{} is {}", who(t), word_for(t.role)); },
-            [](const TermIs& t) { return print_term(t); },
-            [&](const LogHas& t) {
-                return fmt::format("log of {} {} {}", who(t), word_for(t.presence),
-                                   print_text(t.value));
-            },
-            [&](const LogIs& t) {
-                return fmt::format("log of {} {}", who(t), print_terms(t.terms));
-            },
-            [](const Committed& t) {
-                return fmt::format("committed {}{}", print_text(t.value),
-                                   t.on ? " on " + print_selector(*t.on) : "");
-            },
-            [&](const StoreHolds& t) {
-                return fmt::format("store of {} holds {} = {}", who(t), print_text(t.key),
-                                   print_text(t.value));
-            },
-            [&](const StoreLacks& t) {
-                return fmt::format("store of {} lacks {}", who(t), print_text(t.key));
-            },
-            [](const Converged&) { return std::string("converged"); },
-            [](const ClientIdle& t) { return name_of(t.client) + " idle"; },
-            [](const LoadDone&) { return std::string("load done"); },
-            [&](const MembersAre& t) { return "members = " + who(t); },
-            [](const MessageCount& t) { return print_messages(t); },
-            [](const Fired& t) { return fmt::format("fired {}", word_for(t.fault)); },
-            [](const HasOutcome& t) { return t.operation + " " + print_outcomes(t.outcomes); },
-        },
-        condition.test);
+    Condition::Test test = condition.test;
+    std::string text;
+    for (const Syntax::Part& part : syntax_of(test).parts)
+        if (const std::string words = std::visit(PartPrinter{}, part); !words.empty())
+            text += (text.empty() ? "" : " ") + words;
+    return text;
 }
 
 }  // namespace whitewater::scenarios

@@ -1,21 +1,21 @@
-// Evaluates each kind of condition.
+// Evaluates each kind of condition, and says what it saw.
 #include "scenarios/runner/conditions/conditions.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/conditions/look.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-// Returns true if `who` matches at least one node and `test` is true for each of them.
-template <class Test>
-bool all_of(const Conditions& conditions, const Selector& who, Key key, Test test) {
-    const auto chosen = conditions.selection.choose({&who}, key);
-    if (std::holds_alternative<Unmatched>(chosen)) return false;
-    for (const NodeId id : std::get<0>(chosen).front())
-        if (!test(id)) return false;
-    return true;
-}
+using Question = Look::Question;
+using Running = Look::Running;
 
 bool has_role(const kv::Cluster& cluster, NodeId id, Role role) {
     const kv::ServerView& view = cluster.view(id);
@@ -42,101 +42,210 @@ bool has_terms(const kv::ServerView& view, const std::vector<std::uint64_t>& ter
     return true;
 }
 
-bool store_holds(const kv::Cluster& cluster, NodeId id, const StoreHolds& test) {
-    const kv::Store* store = cluster.store(id);
-    return store != nullptr && store->read(test.key) == std::optional<std::string>(test.value);
-}
-
-bool store_lacks(const kv::Cluster& cluster, NodeId id, const StoreLacks& test) {
-    const kv::Store* store = cluster.store(id);
-    return store != nullptr && !store->read(test.key).has_value();
-}
-
 // Evaluates one condition, with one overload for each kind.
 struct Evaluator {
-    const Conditions& at;
-    Key key;
+    Look& look;
+    const Conditions& at = look.at;
+    const kv::Cluster& cluster = at.cluster;
 
-    bool operator()(const HasLeader& test) const { return at.leader_found(test, key).has_value(); }
+    bool operator()(const HasLeader& test) const {
+        if (test.among) {
+            look.needs(*test.among, Running::one);
+            if (look.question == Question::what_it_saw) (*this)(HasRole{*test.among, Role::leader});
+        } else {
+            if (look.question == Question::missing_for_never && cluster.up().is_empty())
+                look.answer = "every node was down at " + to_text(cluster.world().now());
+            look.saw([&] { return describe_leaders(cluster); });
+        }
+        return at.leader_found(test, look.key).has_value();
+    }
+
     bool operator()(const LeaderCount& test) const {
-        return scenarios::holds(at.cluster.leader_count(), test.comparison, test.count);
+        look.saw([&] { return describe_leaders(cluster); });
+        return holds(cluster.leader_count(), test.comparison, test.count);
     }
+
     bool operator()(const HasRole& test) const {
-        return all_of(at, test.who, key,
-                      [&](NodeId id) { return has_role(at.cluster, id, test.role); });
+        look.needs(test.who, test.role == Role::down ? Running::none : Running::all);
+        const auto role_of = [&](NodeId id) -> NodePredicate {
+            const kv::ServerView& view = cluster.view(id);
+            if (!view.is_up) return {"is down", "are down"};
+            const bool is_early = view.role == raft::Role::pre_candidate;
+            const std::string role = is_early ? "candidate" : raft::name_of(view.role);
+            return {"is " + role, "are " + role + "s"};
+        };
+        const auto fits = [&](NodeId id) { return has_role(cluster, id, test.role); };
+        return look.each(test.who, fits, role_of);
     }
+
     bool operator()(const TermIs& test) const {
+        look.needs(test.who, Running::all);  // the term of a node that is down can't change
         const auto base = at.named.terms.find(test.base);
-        const std::uint64_t sum = test.term + (base == at.named.terms.end() ? 0 : base->second);
+        const bool has_base = base != at.named.terms.end();
+        const std::uint64_t sum = test.term + (has_base ? base->second : 0);
         const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
-        return all_of(at, test.who, key, [&](NodeId id) {
-            return scenarios::holds(at.cluster.view(id).term.value, test.comparison, term);
-        });
+        const auto term_of = [&](NodeId id) { return cluster.view(id).term.value; };
+        const bool is_true = look.each(
+            test.who, [&](NodeId id) { return holds(term_of(id), test.comparison, term); },
+            [&](NodeId id) { return NodePredicate::has(fmt::format("term {}", term_of(id))); });
+        if (has_base)
+            look.saw([&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
+        return is_true;
     }
+
     bool operator()(const LogHas& test) const {
+        look.needs(test.who, Running::all);
         const bool wanted = test.presence == Presence::holds;
-        return all_of(at, test.who, key,
-                      [&](NodeId id) { return at.cluster.log_holds(id, test.value) == wanted; });
+        const auto has_it = [&](NodeId id) { return cluster.log_holds(id, test.value); };
+        return look.each(
+            test.who, [&](NodeId id) { return has_it(id) == wanted; },
+            [&](NodeId id) {
+                return has_it(id) ? NodePredicate::has("it") : NodePredicate{"lacks it", "lack it"};
+            });
     }
+
     bool operator()(const LogIs& test) const {
-        return all_of(at, test.who, key,
-                      [&](NodeId id) { return has_terms(at.cluster.view(id), test.terms); });
+        const auto terms_of = [&](NodeId id) {
+            const kv::ServerView& view = cluster.view(id);
+            std::string terms;
+            for (std::uint64_t i = 1; i <= view.last.value; ++i)
+                terms += fmt::format(" {}", view.term_at({i}).value);
+            return NodePredicate::has(terms.empty() ? "an empty log" : "terms" + terms);
+        };
+        const auto fits = [&](NodeId id) { return has_terms(cluster.view(id), test.terms); };
+        return look.each(test.who, fits, terms_of);
     }
+
     bool operator()(const Committed& test) const {
-        if (test.on.has_value())
-            return all_of(at, *test.on, key,
-                          [&](NodeId id) { return at.cluster.has_committed(id, test.value); });
-        for (const NodeId id : at.cluster.servers())
-            if (at.cluster.has_committed(id, test.value)) return true;
+        const auto has_it = [&](NodeId id) { return cluster.has_committed(id, test.value); };
+        const auto progress = [&](NodeId id) {
+            return NodePredicate::has(has_it(id) ? "committed it" : "not committed it");
+        };
+        if (test.on) return look.each(*test.on, has_it, progress);
+        look.saw([&] { return describe_each(cluster.servers(), progress); });
+        for (const NodeId id : cluster.servers())
+            if (has_it(id)) return true;
         return false;
     }
-    bool operator()(const StoreHolds& test) const {
-        return all_of(at, test.who, key,
-                      [&](NodeId id) { return store_holds(at.cluster, id, test); });
+
+    bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
+    bool operator()(const StoreLacks& test) const { return store(test.who, test.key, {}); }
+
+    bool operator()(const Converged&) const {
+        look.saw([&] { return convergence(cluster); });
+        return cluster.is_converged();
     }
-    bool operator()(const StoreLacks& test) const {
-        return all_of(at, test.who, key,
-                      [&](NodeId id) { return store_lacks(at.cluster, id, test); });
-    }
-    bool operator()(const Converged&) const { return at.cluster.is_converged(); }
+
     bool operator()(const ClientIdle& test) const {
-        return at.cluster.is_idle(test.client.value - client(0).value);
+        const bool is_idle = cluster.is_idle(test.client.value - client(0).value);
+        look.saw([&] {
+            return name_of(test.client) +
+                   (is_idle ? " is idle" : " is still waiting for an answer");
+        });
+        return is_idle;
     }
+
     bool operator()(const LoadDone&) const {
-        for (const auto& load : at.loads)
-            if (!load->is_done()) return false;
-        return true;
+        if (look.question == Question::missing_for_always && at.loads.empty())
+            look.answer = "no load had started";
+        const bool is_done = std::all_of(at.loads.begin(), at.loads.end(),
+                                         [](const auto& load) { return load->is_done(); });
+        look.saw([&]() -> std::string {
+            const auto running = std::count_if(at.loads.begin(), at.loads.end(),
+                                               [](const auto& load) { return !load->is_over(); });
+            if (running > 0)
+                return fmt::format("{} of {} loads {} not ended yet", running, at.loads.size(),
+                                   running == 1 ? "has" : "have");
+            return is_done ? "every load is done"
+                           : "the last operations of a load have no answer yet";
+        });
+        return is_done;
     }
+
     bool operator()(const MembersAre& test) const {
-        const auto chosen = at.selection.choose({&test.who}, key);
-        return !std::holds_alternative<Unmatched>(chosen) &&
-               !at.cluster.configuration().is_joint() &&
-               std::get<0>(chosen).front() == at.cluster.configuration().voters();
+        const raft::Configuration& members = cluster.configuration();
+        look.saw([&] { return "the members are " + describe(members); });
+        const auto chosen = at.selection.choose({&test.who}, look.key);
+        return !std::holds_alternative<Unmatched>(chosen) && !members.is_joint() &&
+               std::get<0>(chosen).front() == members.voters();
     }
+
     bool operator()(const MessageCount& test) const {
-        NodeSet from = at.cluster.servers() | at.cluster.clients();
-        NodeSet to = from;
-        if (test.links.has_value()) {
-            const auto chosen = at.selection.choose({&test.links->from, &test.links->to}, key);
-            if (std::holds_alternative<Unmatched>(chosen)) return false;
-            from = std::get<0>(chosen)[0];
-            to = std::get<0>(chosen)[1];
-        }
-        const std::uint64_t sent = at.messages.sent(test, from, to);
-        return scenarios::holds(sent, test.comparison, test.count);
+        const bool asks_for_input = look.question == Question::missing_for_always ||
+                                    look.question == Question::missing_for_never;
+        if (asks_for_input && test.since > cluster.world().now())
+            look.answer = "it only counts from " + to_text(test.since);
+        const std::vector<NodeSet> ends =
+            test.links ? look.choose({&test.links->from, &test.links->to})
+                       : std::vector(2, cluster.servers() | cluster.clients());
+        if (ends.empty()) return false;
+        const std::uint64_t sent = at.messages.sent(test, ends[0], ends[1]);
+        look.saw([&] {
+            return fmt::format("{} such {} sent", sent,
+                               sent == 1 ? "message was" : "messages were");
+        });
+        return holds(sent, test.comparison, test.count);
     }
-    bool operator()(const Fired& test) const { return at.fired(test.fault) > 0; }
+
+    bool operator()(const Fired& test) const {
+        const std::uint64_t count = at.fired(test.fault);
+        look.saw([&] {
+            return fmt::format("'{}' took effect {} time{}", scenarios::word_for(test.fault), count,
+                               count == 1 ? "" : "s");
+        });
+        return count > 0;
+    }
+
     bool operator()(const HasOutcome& test) const {
         const auto named = at.named.operations.find(test.operation);
-        return named != at.named.operations.end() && named->second.result.has_value() &&
-               matches(test.outcomes, named->second.kind, *named->second.result);
+        if (named == at.named.operations.end() || !named->second.result) {
+            look.saw([&] { return fmt::format("'{}' has no outcome yet", test.operation); });
+            return false;
+        }
+        const NamedOperation& operation = named->second;
+        look.saw([&] {
+            return fmt::format("'{}' ended with '{}'", test.operation,
+                               kv::describe(operation_kind(operation.kind), *operation.result));
+        });
+        return matches(test.outcomes, operation.kind, *operation.result);
+    }
+
+    bool store(const Selector& who, const std::string& name,
+               const std::optional<std::string>& wanted) const {
+        look.needs(who, Running::all);
+        const auto fits = [&](NodeId id) {
+            return cluster.store(id) != nullptr && cluster.store(id)->read(name) == wanted;
+        };
+        return look.each(who, fits, [&](NodeId id) {
+            if (cluster.store(id) == nullptr) return NodePredicate{"is down", "are down"};
+            const std::optional<std::string> value = cluster.store(id)->read(name);
+            return NodePredicate::has(value ? kv::shortened(name) + " = " + kv::shortened(*value)
+                                            : "no " + kv::shortened(name));
+        });
     }
 };
+
+std::string answer_of(Look look, const Condition& condition) {
+    std::visit(Evaluator{look}, condition.test);
+    return look.answer;
+}
 
 }  // namespace
 
 bool Conditions::holds(const Condition& condition, Key key) const {
-    return std::visit(Evaluator{*this, key}, condition.test);
+    Look look{*this, key};
+    return std::visit(Evaluator{look}, condition.test);
+}
+
+std::string what_it_saw(const Conditions& at, const Condition& condition, Key key) {
+    return answer_of({at, key, Question::what_it_saw}, condition);
+}
+
+std::string missing_input(const Conditions& conditions, const Condition& condition,
+                          Watch::Demand demand, Key key) {
+    const Question question =
+        demand == Watch::Demand::never ? Question::missing_for_never : Question::missing_for_always;
+    return answer_of({conditions, key, question}, condition);
 }
 
 std::uint64_t Conditions::fired(FaultKind kind) const {

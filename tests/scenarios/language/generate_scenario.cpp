@@ -4,6 +4,7 @@
 #include "scenarios/language/profiles.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "sim/base/overloaded.hpp"
 #include "tests/scenarios/language/generator.hpp"
 
 namespace whitewater::scenarios::random {
@@ -33,87 +34,44 @@ std::string Generator::written(const std::string& value, const std::string& key)
 }
 
 Condition Generator::condition() {
-    Condition c;
-    switch (below(16)) {
-        case 0:
-            c.test = HasLeader{maybe_selector()};
-            break;
-        case 1:
-            c.test = LeaderCount{any_word<Comparison>(), below(9)};
-            break;
-        case 2:
-            c.test = HasRole{selector(), any_word<Role>()};
-            break;
-        case 3:
-            c.test = term_is();
-            break;
-        case 4:
-            c.test = LogHas{selector(), any_word<Presence>(), written(text(), "x")};
-            break;
-        case 5:
-            c.test = Committed{written(text(), "x"), maybe_selector()};
-            break;
-        case 6: {
-            const std::string key = text();
-            c.test = StoreHolds{selector(), key, written(text(), key)};
-            break;
-        }
-        case 7: {
-            const std::string key = text();
+    const std::vector<Condition::Test> kinds = condition_kinds();
+    Condition c{kinds[below(kinds.size())], {}};
+    if (std::holds_alternative<HasOutcome>(c.test) && operations_.empty()) return condition();
+    std::string key = "x";
+    const Overloaded draw{
+        [](std::string_view) {},
+        [&](Selector* who) { *who = selector(); },
+        [&](Syntax::OptionalNodes nodes) { *nodes.who = maybe_selector(); },
+        [&](std::optional<Links>* some) {
+            *some = maybe() ? std::optional(links()) : std::nullopt;
+        },
+        [&](NodeId* client) { *client = any_client(); },
+        [](Syntax::Number number) { *number.value = below(99); },
+        [&](Syntax::StoreKey named) {
+            *named.text = key = text();
             written("", key);
-            c.test = StoreLacks{selector(), key};
-            break;
-        }
-        case 8:
-            c.test = Converged{};
-            break;
-        case 9:
-            c.test = ClientIdle{any_client()};
-            break;
-        case 10:
-            c.test = LoadDone{};
-            break;
-        case 11:
-            c.test = MembersAre{selector()};
-            break;
-        case 12:
-            c.test = message_count();
-            break;
-        case 13:
-            c.test = LogIs{selector(), log_terms()};
-            break;
-        case 14:
-            if (operations_.empty()) return condition();
-            c.test = has_outcome();
-            break;
-        default:
-            c.test = Fired{any_word<FaultKind>()};
-    }
+        },
+        [&](Syntax::Value value) { *value.text = written(text(), key); },
+        [&](Syntax::Term term) {
+            *term.number = below(9);
+            if (!terms_.empty() && maybe()) *term.name = terms_[below(terms_.size())];
+        },
+        [&](Syntax::Terms* terms) { *terms = log_terms(); },
+        [&](Syntax::Moment moment) {
+            if (!times_.empty() && maybe())
+                *moment.name = times_[below(times_.size())];
+            else
+                *moment.time = Time{duration().us};
+        },
+        [&](Syntax::Outcomes some) {
+            const ClientOperation named = operations_[below(operations_.size())];
+            *some.operation = named.name;
+            *some.allowed = outcomes(named, between(1, 3));
+        },
+        []<class Enum>(Enum* value) { *value = any_word<Enum>(); },
+    };
+    for (const Syntax::Part& part : syntax_of(c.test).parts) std::visit(draw, part);
     return c;
-}
-
-TermIs Generator::term_is() {
-    TermIs test{selector(), any_word<Comparison>(), below(9), ""};
-    if (!terms_.empty() && maybe()) test.base = terms_[below(terms_.size())];
-    return test;
-}
-
-HasOutcome Generator::has_outcome() {
-    const ClientOperation operation = operations_[below(operations_.size())];
-    return {operation.name, outcomes(operation, between(1, 3))};
-}
-
-MessageCount Generator::message_count() {
-    MessageCount count;
-    count.kind = any_word<MessageKind>();
-    if (maybe()) count.links = links();
-    count.comparison = any_word<Comparison>();
-    count.count = below(99);
-    if (!times_.empty() && maybe())
-        count.since_name = times_[below(times_.size())];
-    else
-        count.since = Time{duration().us};
-    return count;
 }
 
 Outcome Generator::outcome(OperationKind kind, const std::string& key) {

@@ -101,9 +101,6 @@ class Generator {
     std::optional<Selector> maybe_selector();
     Links links();
     Condition condition();
-    TermIs term_is();
-    HasOutcome has_outcome();
-    MessageCount message_count();
     MessageRule message_rule();
     Crash crash();
     MachineFault machine_fault();

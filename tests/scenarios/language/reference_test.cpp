@@ -83,6 +83,16 @@ TEST(Reference, ExplainsEverySetting) {
         EXPECT_NE(table.find(row.part()), std::string::npos) << row.words;
 }
 
+TEST(Reference, ExplainsEveryCondition) {
+    const std::size_t begin = reference().find("|Condition|Holds if|");
+    const std::string table = reference().substr(begin, reference().find("\n\n", begin) - begin);
+    for (Condition::Test& kind : condition_kinds())
+        for (const Syntax::Part& part : syntax_of(kind).parts)
+            if (const auto* word = std::get_if<std::string_view>(&part)) {
+                EXPECT_NE(table.find(*word), std::string::npos) << *word;
+            }
+}
+
 TEST(Reference, ShowsTheRealProfiles) {
     for (const std::string_view name : profile_names()) {
         const std::string block =

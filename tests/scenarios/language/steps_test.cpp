@@ -325,5 +325,14 @@ TEST(Steps, SpotsPointIntoTheText) {
               "                 ^^^^^^\n");
 }
 
+TEST(Conditions, EachExampleIsOfItsKindAndPrintsAsItIsWritten) {
+    for (Condition::Test& kind : condition_kinds()) {
+        const std::string step = "expect " + std::string(syntax_of(kind).example);
+        const Expect expect = action<Expect>(step, "c1 put x 1 as write1\nc1 put y 7\n");
+        EXPECT_EQ(expect.condition.test.index(), kind.index()) << step;
+        EXPECT_EQ(print(Action(expect)), step);
+    }
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios

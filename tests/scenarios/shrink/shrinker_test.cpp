@@ -5,6 +5,7 @@
 
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
+#include "scenarios/shrink/simpler.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
@@ -78,6 +79,21 @@ TEST(Shrinker, KeepsTheConditionThatFails) {
     EXPECT_EQ(shrunk->finding.verdict, Verdict::expectation);
     EXPECT_LE(shrunk->scenario.steps.size(), 3U) << to_text(*shrunk);
     EXPECT_EQ(shrunk->scenario.setup.clients, 1U) << to_text(*shrunk);
+}
+
+TEST(Shrinker, ResetsOneSettingAtATimeAndKeepsTheMachinesAndTheBug) {
+    const Draft draft = draft_of(scenario_in(
+        "nodes 3\nmutation no_dedup\nseed 9\nraft batch 1\nnetwork latency 0..9ms exponential\n"
+        "log n1 terms 1\nwait 1s\n"));
+    std::vector<scenarios::Setup> expected(5, draft.setup);
+    expected[0].raft.batch = RaftSettings().batch;
+    expected[1].network.latency = NetworkSettings().latency;
+    expected[2].network.shape = LatencyShape::uniform;
+    expected[3].logs.clear();
+    expected[4].seed = 1;
+    std::vector<scenarios::Setup> found;
+    for (const Draft& simpler : with_default_settings(draft)) found.push_back(simpler.setup);
+    EXPECT_EQ(found, expected);
 }
 
 TEST(Shrinker, HasNothingToShrinkIfTheRunPasses) {

@@ -1,0 +1,69 @@
+// One look at the cluster, for a condition. The caller asks one question, so only the text that
+// answers it is built, and none for Conditions::holds(), which runs after every event.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "scenarios/runner/conditions/what_it_saw.hpp"
+
+namespace whitewater::scenarios {
+
+struct Look {
+    enum class Question { holds, what_it_saw, missing_for_always, missing_for_never };
+    enum class Running { all, one, none };
+
+    const Conditions& at;
+    Key key;
+    Question question = Question::holds;
+    std::string answer{};
+
+    // Adds `text()` to what the condition saw.
+    template <class Text>
+    void saw(Text text) {
+        if (question == Question::what_it_saw) answer += text();
+    }
+
+    // Returns the nodes of each selector, or nothing if one of them matches no node.
+    std::vector<NodeSet> choose(const std::vector<const Selector*>& selectors) {
+        auto chosen = at.selection.choose(selectors, key);
+        if (auto* nodes = std::get_if<0>(&chosen)) return std::move(*nodes);
+        saw([&] { return "there was no " + std::get<Unmatched>(chosen).wanted; });
+        return {};
+    }
+
+    // Returns true if `who` matches at least one node and `test` is true for each of them.
+    // `predicate_of` describes a node.
+    template <class Test, class PredicateOf>
+    bool each(const Selector& who, Test test, PredicateOf predicate_of) {
+        const std::vector<NodeSet> chosen = choose({&who});
+        if (chosen.empty()) return false;
+        saw([&] { return describe_each(chosen.front(), predicate_of); });
+        for (const NodeId id : chosen.front())
+            if (!test(id)) return false;
+        return true;
+    }
+
+    // Notes that `never` looks at nothing, unless `who` matches and so many of its nodes run.
+    void needs(const Selector& who, Running running) {
+        if (question != Question::missing_for_never) return;
+        const auto chosen = at.selection.choose({&who}, key);
+        if (const auto* none = std::get_if<Unmatched>(&chosen)) {
+            answer = "there was " + none->sentence;
+            return;
+        }
+        const NodeSet nodes = std::get<0>(chosen).front();
+        const NodeSet down = nodes - at.cluster.up();
+        if (down.is_empty() || running == Running::none) return;
+        if (running == Running::all || down == nodes)
+            answer =
+                fmt::format("{} {} down at {}", names_of(down), down.size() == 1 ? "was" : "were",
+                            to_text(at.cluster.world().now()));
+    }
+};
+
+}  // namespace whitewater::scenarios
