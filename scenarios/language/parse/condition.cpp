@@ -115,9 +115,14 @@ class ConditionParser {
     // `kinds` are all that start with the same word as `test`.
     Test read(Cursor& line, Test test, const std::vector<Test>& kinds) const {
         const Syntax syntax = syntax_of(test);
-        for (std::size_t next = 1; next <= syntax.parts.size(); ++next) {
-            const WordList follow = next < syntax.parts.size() ? words_at(next, kinds) : follow_;
-            std::visit(PartReader{line, syntax.example, follow}, syntax.parts[next - 1]);
+        for (std::size_t i = 0; i < syntax.parts.size(); ++i) {
+            const WordList words = words_at(i, kinds);
+            const auto is_next = [&line](std::string_view word) { return line.is(word); };
+            if (words.size() > 1 && !first_words(syntax.parts[i]).empty() &&
+                std::none_of(words.begin(), words.end(), is_next))
+                line.fail_choice("a keyword", words);
+            const WordList follow = i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;
+            std::visit(PartReader{line, syntax.example, follow}, syntax.parts[i]);
         }
         return test;
     }

@@ -264,6 +264,7 @@ TEST(Errors, InFaults) {
                                {"crash n1 before lunch", 17, "known: write sync send"},
                                {"disk n1", 8, "known: fails full slow rots mends"},
                                {"disk n1 fails read", 15, "known: sync write"},
+                               {"expect store of n1 = 1", 20, "known: holds lacks"},
                                {"clock n1 200ms", 10, "did you mean '+200ms'?"},
                                {"clock n1 drift 0..2%", 16, "range"},
                                {"crash n1 every 3s", 10, "chaos block"},
