@@ -216,18 +216,18 @@ inline EntryId entry_at(const TermRuns& log, Index index) {
     return {log.term_at(index), index};
 }
 
-// Returns the name of an entry for sentences: "7^3" has index 7 and term 3.
+// Returns the name of an entry for sentences, to follow the word "entry": "7 (term 3)".
 inline std::string text(EntryId entry) {
-    return fmt::format("{}^{}", entry.index.value, entry.term.value);
+    return fmt::format("{} (term {})", entry.index.value, entry.term.value);
 }
 
-// Returns "ended with 7^3", or "was empty".
+// Returns "ended with entry 7 (term 3)", or "was empty".
 inline std::string end_of(const TermRuns& log) {
     const EntryId last = log.last();
     if (last.index == Index{}) return "was empty";
     // The term is unknown if the log has no entries after its base.
     if (last.term == Term{}) return fmt::format("ended at index {}", last.index.value);
-    return "ended with " + text(last);
+    return "ended with entry " + text(last);
 }
 
 // Returns "only n1 and n2", or "none".

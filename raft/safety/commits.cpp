@@ -129,7 +129,7 @@ void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
     report(Check::leader_commits_first, [&]() -> ViolationDetails {
         const std::string committed = committed_.last().index == Index{}
                                           ? "anything"
-                                          : "anything after " + text(committed_.last());
+                                          : "anything after entry " + text(committed_.last());
         return {fmt::format("{}, a {}, advanced its commit index to entry {} before any leader had "
                             "committed {}.",
                             name_of(s.self), name_of(s.role), text(entry), committed),

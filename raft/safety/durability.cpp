@@ -35,8 +35,8 @@ void Checkers::resolve_uncommitted_writes() {
         }
         report(Check::durability, [&]() -> ViolationDetails {
             return {fmt::format(
-                        "A client was told in term {} that its write (entry {}) succeeded, but {} "
-                        "was committed at that index. The write is lost.",
+                        "A client was told in term {} that its write, entry {}, succeeded, but "
+                        "entry {} was committed at that index. The write is lost.",
                         write.term.value, text(write.entry), text(committed_at(write.entry.index))),
                     "overwritten",
                     {},
@@ -82,7 +82,7 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
         if (e->log.holds(write.entry)) continue;
         report(Check::durability, [&]() -> ViolationDetails {
             return {fmt::format(
-                        "A client was told in term {} that its write (entry {}) succeeded, but {} "
+                        "A client was told in term {} that its write, entry {}, succeeded, but {} "
                         "had already become leader of term {} without it.",
                         write.term.value, text(write.entry), name_of(e->leader), e->term.value),
                     "at_acknowledgement",
@@ -134,7 +134,7 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     const NodeSet holders = durable_holders(entry, own.configuration.voters());
     report(Check::acknowledged_before_durable, [&]() -> ViolationDetails {
         return {
-            fmt::format("{} acknowledged a write (entry {}) to a client without a majority: of the "
+            fmt::format("{} acknowledged a write, entry {}, to a client without a majority: of the "
                         "voters {}, {} had it on disk. A crash can lose it.",
                         is_node(by) ? name_of(by) : "A server", text(entry),
                         voters_in(own.configuration), only(holders)),

@@ -154,8 +154,8 @@ void Checkers::removes_only_conflicts(const ObservedServer& s, Index from) {
     const EntryId removed = entry_at(s.log, from);
     if (!leader.log.holds(removed)) return;
     report(Check::removes_only_conflicts, [&]() -> ViolationDetails {
-        return {fmt::format("{} removed {} from its log, although {}, leader of term {}, has {}, "
-                            "too. The leader may already count on this copy.",
+        return {fmt::format("{} removed {} from its log, although {}, leader of term {}, has "
+                            "entry {}, too. The leader may already count on this copy.",
                             name_of(s.self), entries_from(s.log, from), name_of(leader.self),
                             s.term.value, text(removed)),
                 "matching_entries",

@@ -85,7 +85,7 @@ bool Checkers::persisted_before_sent(const ObservedServer& s, const Observation&
     report(Check::persisted_before_sent, [&]() -> ViolationDetails {
         const bool is_other_entry = is_term_durable && is_long_enough;
         const std::string why =
-            is_other_entry ? fmt::format("but its entry there is {}, not the leader's",
+            is_other_entry ? fmt::format("but it has entry {} there, not the leader's",
                                          text(entry_at(s.disk.log(), match)))
                            : fmt::format("but its disk had only term {} and the log up to index {}",
                                          s.disk.term().value, s.disk.last().value);

@@ -47,10 +47,10 @@ bool Checkers::state_machine_safety_of_snapshots(const ObservedServer& s, EntryI
     count_comparison(Check::state_machine_safety);
     if (committed_.holds(last)) return true;
     report(Check::state_machine_safety, [&]() -> ViolationDetails {
-        const std::string why =
-            last.index > committed_.last().index
-                ? std::string("which no leader had committed")
-                : fmt::format("but {} had been committed there", text(committed_at(last.index)));
+        const std::string why = last.index > committed_.last().index
+                                    ? std::string("which no leader had committed")
+                                    : fmt::format("but entry {} had been committed there",
+                                                  text(committed_at(last.index)));
         return {
             fmt::format("{}'s snapshot ends with entry {}, {}.", name_of(s.self), text(last), why),
             "snapshot_not_committed",

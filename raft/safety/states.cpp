@@ -28,8 +28,8 @@ bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId 
     report(Check::state_machine_safety, [&]() -> ViolationDetails {
         const Index where = TermRuns::first_difference(s.log, committed_);
         return {
-            fmt::format("{} committed entry {}, but {} had already been committed at that index. "
-                        "Servers may now apply different commands.",
+            fmt::format("{} committed entry {}, but entry {} had already been committed at that "
+                        "index. Servers may now apply different commands.",
                         name_of(s.self), text(entry_at(s.log, where)), text(committed_at(where))),
             "committed_other_entry",
             {s.self},
@@ -65,9 +65,10 @@ bool Checkers::state_machine_safety_of_entries(const ObservedServer& s, EntryId 
     if (committed_.holds(entry)) return true;
     const bool is_beyond = entry.index > committed_.last().index;
     report(Check::state_machine_safety, [&]() -> ViolationDetails {
-        const std::string why = is_beyond ? std::string("which no leader had committed")
-                                          : fmt::format("but {} had been committed at that index",
-                                                        text(committed_at(entry.index)));
+        const std::string why = is_beyond
+                                    ? std::string("which no leader had committed")
+                                    : fmt::format("but entry {} had been committed at that index",
+                                                  text(committed_at(entry.index)));
         return {fmt::format("{} applied entry {}, {}.", name_of(s.self), text(entry), why),
                 is_beyond ? "applied_uncommitted" : "applied_other_entry",
                 {s.self},

@@ -16,7 +16,7 @@ TEST(CommitRecount, ReportsACommitWithoutAMajority) {
     harness.replicate(n1, n2);
     harness.commit(n1, 1);
     EXPECT_EQ(harness.broken(), "quorum_recount ");
-    EXPECT_TRUE(harness.reports(Check::quorum_recount, {"1^1", "only n1 and n2"}));
+    EXPECT_TRUE(harness.reports(Check::quorum_recount, {"1 (term 1)", "only n1 and n2"}));
 }
 
 TEST(CommitRecount, DoesNotCountTheLeadersLogBeforeItIsDurable) {
@@ -113,7 +113,7 @@ TEST(CommitsOwnTermOnly, ReportsAnOldEntryCommittedByCountingReplicas) {
     harness.ack(n2, n1, 1);
     harness.commit(n1, 1);
     EXPECT_EQ(harness.broken(), "commits_own_term_only ");
-    EXPECT_TRUE(harness.reports(Check::commits_own_term_only, {"n1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::commits_own_term_only, {"n1", "1 (term 1)"}));
 }
 
 TEST(CommitsOwnTermOnly, AcceptsAnOldEntryCommittedWithANewOne) {
@@ -135,7 +135,7 @@ TEST(LeaderCommitsFirst, ReportsAFollowerThatCommitsBeforeTheLeader) {
     harness.replicate(n1, n2);
     harness.commit(n2, 1);
     EXPECT_EQ(harness.broken(), "leader_commits_first ");
-    EXPECT_TRUE(harness.reports(Check::leader_commits_first, {"n2", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::leader_commits_first, {"n2", "1 (term 1)"}));
 }
 
 TEST(LeaderCommitsFirst, DoesNotRecordWhatOnlyAFollowerCommitted) {
@@ -167,7 +167,7 @@ TEST(CommitWithinLog, ReportsACommitOfAMissingEntry) {
     harness.memory(n3).hash = harness.memory(n1).hash;
     harness.commit(n3, 1);
     EXPECT_EQ(harness.broken(), "commit_within_log ");
-    EXPECT_TRUE(harness.reports(Check::commit_within_log, {"n3", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::commit_within_log, {"n3", "1 (term 1)"}));
 }
 
 TEST(CommitWithinLog, AcceptsACommitOfAnEntryInTheLog) {

@@ -20,7 +20,7 @@ TEST(Durability, ReportsALeaderWithoutAnAcknowledgedWrite) {
     acknowledge_one(harness);
     harness.elect(n3, 2, n2);
     EXPECT_EQ(harness.broken(), "leader_completeness durability ");
-    EXPECT_TRUE(harness.reports(Check::durability, {"n3", "1^1", "n1", "n2"}));
+    EXPECT_TRUE(harness.reports(Check::durability, {"n3", "1 (term 1)", "n1", "n2"}));
     // Users notice the lost write, so it names the verdict.
     EXPECT_EQ(harness.safety.findings().first_property()->property, "durability");
 }
@@ -65,7 +65,7 @@ TEST(Durability, ReportsAnAcknowledgedWriteThatALaterLeaderLacks) {
     harness.elect(n3, 2, n2);
     harness.acknowledge(n1, 1);
     EXPECT_EQ(harness.broken(), "durability acknowledged_before_durable ");
-    EXPECT_TRUE(harness.reports(Check::durability, {"1^1", "n3"}));
+    EXPECT_TRUE(harness.reports(Check::durability, {"1 (term 1)", "n3"}));
 }
 
 TEST(Durability, ReportsAnotherEntryCommittedInPlaceOfAnAcknowledgedWrite) {
@@ -83,8 +83,8 @@ TEST(Durability, ReportsAnotherEntryCommittedInPlaceOfAnAcknowledgedWrite) {
     const Violation& last = harness.safety.findings().all().back();
     EXPECT_EQ(last.signature,
               "durability: another entry was committed in place of an acknowledged write");
-    EXPECT_NE(last.sentence.find("2^3"), std::string::npos);
-    EXPECT_NE(last.sentence.find("2^4"), std::string::npos);
+    EXPECT_NE(last.sentence.find("2 (term 3)"), std::string::npos);
+    EXPECT_NE(last.sentence.find("2 (term 4)"), std::string::npos);
 }
 
 TEST(Durability, ReportsAnAcknowledgedWriteAtTheIndexOfAnotherCommittedEntry) {
@@ -177,7 +177,7 @@ TEST(Durability, ReportsAConvergedLogWithoutTheWrite) {
     harness.apply(n2, 1);
     harness.safety.converged(NodeSet::of(n2, n3), harness.now, 99);
     EXPECT_EQ(harness.broken(), "durability ");
-    EXPECT_TRUE(harness.reports(Check::durability, {"n3", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::durability, {"n3", "1 (term 1)"}));
     EXPECT_EQ(harness.first(Check::durability)->event, 99U);
     EXPECT_EQ(harness.first(Check::durability)->at, harness.now);
 }
@@ -187,7 +187,7 @@ TEST(Durability, ReportsAConvergedStateWithoutTheWrite) {
     acknowledge_one(harness);
     harness.safety.converged(NodeSet::of(n2), harness.now, 99);
     EXPECT_EQ(harness.broken(), "durability ");
-    EXPECT_TRUE(harness.reports(Check::durability, {"n2", "state", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::durability, {"n2", "state", "1 (term 1)"}));
 }
 
 TEST(Durability, ReportsAConvergedLogWithoutAnUncommittedAcknowledgedWrite) {
@@ -227,7 +227,7 @@ TEST(AcknowledgedBeforeDurable, ReportsAWriteThatOnlyOneDiskHas) {
     harness.begin_write(n2);
     harness.acknowledge(n1, 1);
     EXPECT_EQ(harness.broken(), "acknowledged_before_durable ");
-    EXPECT_TRUE(harness.reports(Check::acknowledged_before_durable, {"n1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::acknowledged_before_durable, {"n1", "1 (term 1)"}));
 }
 
 TEST(AcknowledgedBeforeDurable, DoesNotCountNonVoters) {

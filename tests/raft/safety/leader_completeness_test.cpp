@@ -15,7 +15,7 @@ TEST(LeaderCompleteness, ReportsALeaderWithoutACommittedEntry) {
     harness.append(n3, 1);
     harness.elect(n3, 2, n2);
     EXPECT_EQ(harness.broken(), "leader_completeness ");
-    EXPECT_TRUE(harness.reports(Check::leader_completeness, {"n3", "2^1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::leader_completeness, {"n3", "2 (term 1)", "1 (term 1)"}));
 }
 
 TEST(LeaderCompleteness, ReportsALeaderWithAnotherEntryAtTheCommittedIndex) {
@@ -35,7 +35,7 @@ TEST(LeaderCompleteness, ReportsACommittedEntryThatALaterLeaderLacks) {
     harness.elect(n3, 2, n2);
     harness.commit(n1, 1);
     EXPECT_EQ(harness.broken(), "leader_completeness ");
-    EXPECT_TRUE(harness.reports(Check::leader_completeness, {"n1", "1^1", "n3"}));
+    EXPECT_TRUE(harness.reports(Check::leader_completeness, {"n1", "1 (term 1)", "n3"}));
     EXPECT_EQ(harness.first(Check::leader_completeness)->involved, (std::vector<NodeId>{n1, n3}));
 }
 

@@ -13,7 +13,7 @@ TEST(LeaderAppendOnly, ReportsALeaderThatTruncatesItsLog) {
     harness.append(n1, 2);
     harness.truncate(n1, 2);
     EXPECT_EQ(harness.broken(), "leader_append_only ");
-    EXPECT_TRUE(harness.reports(Check::leader_append_only, {"n1", "2^2"}));
+    EXPECT_TRUE(harness.reports(Check::leader_append_only, {"n1", "2 (term 2)"}));
 }
 
 // It didn't lead the term that it has entered.
@@ -24,7 +24,7 @@ TEST(LeaderAppendOnly, NamesTheTermThatALeaderLedBeforeItStepsDown) {
     harness.append(n1, 2);
     harness.term(n1, 4);
     harness.truncate(n1, 2);
-    EXPECT_TRUE(harness.reports(Check::leader_append_only, {"n1", "2^2"}));
+    EXPECT_TRUE(harness.reports(Check::leader_append_only, {"n1", "2 (term 2)"}));
 }
 
 TEST(LeaderAppendOnly, ReportsALeaderThatOverwritesAnEntry) {
@@ -66,7 +66,7 @@ TEST(LogMatching, ReportsTheSameEntryWithDifferentContents) {
     harness.append(n1, 1, 'x');
     harness.append(n2, 1, 'y');
     EXPECT_EQ(harness.broken(), "log_matching ");
-    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "n2", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "n2", "1 (term 1)"}));
     EXPECT_EQ(harness.first(Check::log_matching)->involved, (std::vector<NodeId>{n2, n1}));
 }
 
@@ -77,7 +77,7 @@ TEST(LogMatching, ReportsTheSameEntryAfterDifferentTerms) {
     harness.append(n2, 2);
     harness.append(n2, 3);
     EXPECT_EQ(harness.broken(), "log_matching ");
-    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "n2", "2^3"}));
+    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "n2", "2 (term 3)"}));
 }
 
 TEST(LogMatching, ReportsDifferentContentsOfOneEntryAtOneServer) {
@@ -85,7 +85,7 @@ TEST(LogMatching, ReportsDifferentContentsOfOneEntryAtOneServer) {
     harness.append(n1, 1, 'x');
     harness.truncate(n1, 1);
     harness.append(n1, 1, 'y');
-    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::log_matching, {"n1", "1 (term 1)"}));
 }
 
 // Another implementation may hash only the entry. Then the term before it shows the difference.
@@ -167,7 +167,7 @@ TEST(ContiguousLog, ReportsAHole) {
     harness.memory(n1).hash.resize(3);
     harness.append(n1, 1);
     EXPECT_EQ(harness.broken(), "contiguous_log ");
-    EXPECT_TRUE(harness.reports(Check::contiguous_log, {"n1", "4^1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::contiguous_log, {"n1", "4 (term 1)", "1 (term 1)"}));
 }
 
 TEST(ContiguousLog, ReportsALogThatDoesNotStartAtIndexOne) {
@@ -219,7 +219,7 @@ TEST(RemovesOnlyConflicts, ReportsTheRemovalOfAnEntryThatTheLeaderHas) {
     harness.replicate(n1, n2);
     harness.truncate(n2, 2);
     EXPECT_EQ(harness.broken(), "removes_only_conflicts ");
-    EXPECT_TRUE(harness.reports(Check::removes_only_conflicts, {"n2", "2^1", "n1"}));
+    EXPECT_TRUE(harness.reports(Check::removes_only_conflicts, {"n2", "2 (term 1)", "n1"}));
 }
 
 TEST(RemovesOnlyConflicts, AcceptsTheRemovalOfAnEntryThatTheLeaderLacks) {
@@ -255,7 +255,7 @@ TEST(KeepsCommitted, ReportsTheRemovalOfACommittedEntry) {
     harness.term(n2, 2);
     harness.truncate(n2, 1);
     EXPECT_EQ(harness.broken(), "keeps_committed ");
-    EXPECT_TRUE(harness.reports(Check::keeps_committed, {"n2", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::keeps_committed, {"n2", "1 (term 1)"}));
 }
 
 TEST(KeepsCommitted, AcceptsTheRemovalOfEntriesAfterTheCommitIndex) {

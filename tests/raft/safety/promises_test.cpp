@@ -114,7 +114,7 @@ TEST(PersistedBeforeAck, ReportsAnAcknowledgementOfAnEntryThatIsNotTheLeaders) {
     harness.append(n1, 2);
     harness.ack(n2, n1, 1);
     EXPECT_EQ(harness.broken(), "persisted_before_sent ");
-    EXPECT_TRUE(harness.reports(Check::persisted_before_sent, {"n2", "n1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::persisted_before_sent, {"n2", "n1", "1 (term 1)"}));
 }
 
 TEST(PersistedBeforeAck, AcceptsAnAcknowledgementThatIsDurable) {

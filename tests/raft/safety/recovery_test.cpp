@@ -16,7 +16,8 @@ TEST(DurableStateRecovered, ReportsALostDurableEntry) {
     harness.disk(n1).hash.pop_back();
     harness.recover(n1);
     EXPECT_EQ(harness.broken(), "durable_state_recovered ");
-    EXPECT_TRUE(harness.reports(Check::durable_state_recovered, {"n1", "1^1", "2^1"}));
+    EXPECT_TRUE(
+        harness.reports(Check::durable_state_recovered, {"n1", "1 (term 1)", "2 (term 1)"}));
 }
 
 TEST(DurableStateRecovered, CoversALogThatWasThereAtTheFirstStart) {

@@ -21,7 +21,7 @@ TEST(StateMachineSafety, ReportsAFollowerThatCommitsADifferentEntry) {
     harness.append(n3, 2);
     harness.commit(n3, 2);
     EXPECT_EQ(harness.broken(), "state_machine_safety ");
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2^2", "2^1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2 (term 2)", "2 (term 1)"}));
 }
 
 TEST(StateMachineSafety, ReportsALeaderThatCommitsAfterADifferentEntry) {
@@ -35,7 +35,7 @@ TEST(StateMachineSafety, ReportsALeaderThatCommitsAfterADifferentEntry) {
     harness.replicate(n3, n2);
     harness.commit(n3, 3);
     EXPECT_EQ(harness.broken(), "leader_completeness state_machine_safety ");
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2^2", "2^1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2 (term 2)", "2 (term 1)"}));
     harness.apply(n3, 1);
     harness.apply(n3, 2);  // the first commit still counts
     EXPECT_EQ(harness.safety.findings().count(Check::state_machine_safety), 2U);
@@ -49,7 +49,7 @@ TEST(StateMachineSafety, ReportsADifferentEntryThatIsApplied) {
     harness.apply(n3, 1);
     harness.apply(n3, 2);
     EXPECT_EQ(harness.broken(), "state_machine_safety apply_within_commit ");
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2^2", "2^1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n3", "2 (term 2)", "2 (term 1)"}));
 }
 
 TEST(StateMachineSafety, ReportsAnUncommittedEntryThatIsApplied) {
@@ -58,7 +58,7 @@ TEST(StateMachineSafety, ReportsAnUncommittedEntryThatIsApplied) {
     harness.replicate(n1, n2);
     harness.apply(n1, 1);
     EXPECT_EQ(harness.broken(), "state_machine_safety apply_within_commit ");
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n1", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n1", "1 (term 1)"}));
 }
 
 TEST(StateMachineSafety, ReportsASkippedIndex) {
@@ -85,7 +85,7 @@ TEST(StateMachineSafety, ReportsDifferentStatesOfTwoServers) {
     harness.apply(n1, 1, 'x');
     harness.apply(n2, 1, 'y');
     EXPECT_EQ(harness.broken(), "state_machine_safety ");
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n2", "1^1", "n1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n2", "1 (term 1)", "n1"}));
     EXPECT_EQ(harness.first(Check::state_machine_safety)->involved, (std::vector<NodeId>{n2, n1}));
 }
 
@@ -98,7 +98,7 @@ TEST(StateMachineSafety, ReportsADifferentStateAfterARestart) {
     harness.recover(n2);
     harness.commit(n2, 2);
     harness.apply(n2, 1, 'y');
-    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n2", "1^1"}));
+    EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n2", "1 (term 1)"}));
 }
 
 TEST(StateMachineSafety, AcceptsServersThatApplyTheSameEntries) {
