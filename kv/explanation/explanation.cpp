@@ -5,20 +5,30 @@
 
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/claims/words.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-// Returns the events of all claims in their order, without duplicates.
-std::vector<sim::Seq> events_of(const Step& step) {
-    std::vector<sim::Seq> events;
+template <class T>
+void add_new(std::vector<T>& list, const std::vector<T>& added) {
+    for (const T& each : added)
+        if (each != T{} && std::find(list.begin(), list.end(), each) == list.end())
+            list.push_back(each);
+}
+
+Sentence sentence_of(const Step& step) {
+    Sentence sentence{words_of(step), {}, {}, remarks_of(step), {}};
+    for (const Claim& claim : step.claims) {
+        add_new(sentence.events, events_of(claim));
+        add_new(sentence.entries, entries_of(claim));
+    }
+    if (const auto* violation = std::get_if<ViolationClaim>(&step.claims.front()))
+        sentence.check = violation->check;
     for (const Claim& claim : step.claims)
-        for (const sim::Seq seq : kv::events_of(claim))
-            if (seq != 0 && std::find(events.begin(), events.end(), seq) == events.end())
-                events.push_back(seq);
-    return events;
+        if (std::holds_alternative<ContradictionClaim>(claim))
+            sentence.check = name_of(raft::Check::linearizability);
+    return sentence;
 }
 
 }  // namespace
@@ -30,7 +40,7 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
         if (std::optional<std::string> wrong = check.problem(step))
             explanation.refuted.push_back(std::move(*wrong));
         else
-            explanation.sentences.push_back({words_of(step), events_of(step)});
+            explanation.sentences.push_back(sentence_of(step));
     }
     return explanation;
 }

@@ -6,13 +6,17 @@
 
 #include "kv/explanation/builder/builder.hpp"
 #include "kv/explanation/claims/claim.hpp"
+#include "kv/explanation/claims/words.hpp"
 
 namespace whitewater::kv {
 
 // One step of an explanation in words.
 struct Sentence {
     std::string text;
-    std::vector<sim::Seq> events;  // the step's own event first, then those that support it
+    std::vector<sim::Seq> events;          // the step's own event first, then those that support it
+    std::vector<raft::EntryId> entries{};  // that the step is about
+    std::vector<Remark> remarks{};
+    std::string check{};  // that the step reports as violated; empty: none
 };
 
 struct Explanation {

@@ -120,6 +120,9 @@ struct Violation {
     // if the budget ran out, some answers before it.
     std::vector<OperationId> prefix;
     std::vector<OperationId> unplaced;
+
+    // The writes that the sentence names as the origin of a value. Some may be in the core, too.
+    std::vector<OperationId> origins{};
 };
 
 struct Verdict {

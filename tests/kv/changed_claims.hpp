@@ -273,6 +273,7 @@ inline std::vector<Claim> changed(const ViolationClaim& claim) {
     return Changed(claim)
         .by([](auto& c) { c.seq += 1; })
         .by([](auto& c) { c.check += "!"; })
+        .by([](auto& c) { c.entries.emplace_back(); })
         .by([](auto& c) { c.sentence += "!"; })
         .by([](auto& c) {
             c.place = c.place == ViolationClaim::Place::first_rule

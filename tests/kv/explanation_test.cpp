@@ -51,22 +51,26 @@ struct CheckedRun {
     linearizability::Verdict verdict;
 };
 
-Trace failed_with(const std::string& verdict) {
+Trace failed_with(const std::string& verdict, const std::string& name,
+                  const std::string& sentence) {
     Trace trace = recorded("crashed_leader");
-    trace.verdict = verdict;
+    trace.verdict = fmt::format("{}: {}: {}", verdict, name, sentence);
+    trace.findings = {{verdict, name, name, sentence}};
     return trace;
 }
+
+constexpr const char* last_states =
+    "n1 follower in term 2 (log 5, committed 5, applied 5); n2 follower in term 2 (log 5, "
+    "committed 5, applied 5); n3 leader in term 2 (log 5, committed 5, applied 5)";
 
 std::vector<CheckedRun> runs() {
     std::vector<CheckedRun> made;
     for (const char* name : {"two_leaders", "lost_write", "stale_read", "stranded_leader"})
         made.emplace_back(recorded(name));
-    made.emplace_back(failed_with("expectation: expect: leaders = 2, but there is 1"));
+    made.emplace_back(failed_with("undecided", "limit", "the run had too many events"));
     made.emplace_back(failed_with(
-        "liveness: await: 'await n2 leads within 1s' did not come true by 2.000s: n1 "
-        "follower in term 2 (log 5, committed 5, applied 5); n2 follower in term 2 (log "
-        "5, committed 5, applied 5); n3 leader in term 2 (log 5, committed 5, applied "
-        "5)"));
+        "liveness", "await",
+        fmt::format("'await n2 leads within 1s' did not come true by 2.000s: {}", last_states)));
     return made;
 }
 
@@ -121,7 +125,50 @@ TEST(Explanation, LeavesOutAndReportsStepsThatTheTraceRefutes) {
     EXPECT_TRUE(checked({Step{}}, run.trace).sentences.empty());
 }
 
-TEST(Explanation, SpellsOutTheNamesThatCheckersGiveToEntries) {
+// Returns everything about the steps but their words.
+std::string outline_of(const CheckedRun& run) {
+    std::string outline;
+    for (const Step& step : run.steps()) {
+        for (const Claim& claim : step.claims)
+            outline += fmt::format("{}: {}; ", claim.index(), fmt::join(events_of(claim), " "));
+        outline += "\n";
+    }
+    return outline;
+}
+
+TEST(Explanation, HasTheSameStepsIfEveryDescriptionIsReworded) {
+    for (CheckedRun& run : runs()) {
+        const std::string before = outline_of(run);
+        for (Trace::TextOf& each : run.trace.texts) {
+            const auto kind = static_cast<TraceKind>(run.trace.records[each.seq - 1].kind);
+            if (kind != TraceKind::invoke && kind != TraceKind::result) each.text = "reworded";
+        }
+        run.trace.verdict = "reworded";
+        for (sim::TraceFinding& finding : run.trace.findings) finding.sentence = "reworded";
+        if (run.verdict.violation) run.verdict.violation->sentence = "reworded";
+        EXPECT_EQ(outline_of(run), before) << run.trace.scenario_file;
+        EXPECT_TRUE(explain(run.trace, run.detected()).refuted.empty());
+    }
+}
+
+TEST(Explanation, NamesTheChecksEntriesAndServersOfItsSteps) {
+    const auto summary_of = [](const std::string& name) {
+        const CheckedRun run(recorded(name));
+        std::set<std::string> words;
+        for (const Sentence& step : explain(run.trace, run.detected()).sentences) {
+            for (const raft::EntryId entry : step.entries)
+                words.insert(fmt::format("{} {}", step.check, kv::name(entry)));
+            for (const Remark& remark : step.remarks)
+                words.insert(fmt::format("{} {}", name_of(remark.server), remark.words));
+        }
+        return words;
+    };
+    EXPECT_TRUE(summary_of("two_leaders").contains("n3 voted twice"));
+    EXPECT_TRUE(summary_of("stale_read").contains("n4 outdated leader"));
+    EXPECT_TRUE(summary_of("lost_write").contains("durability entry 2 (term 1)"));
+}
+
+TEST(Explanation, StillSpellsOutShortNamesForOldPrograms) {
     EXPECT_EQ(with_entry_names("It lacked entry 2^1, and its log ended with 1^1."),
               "It lacked entry 2 (term 1), and its log ended with entry 1 (term 1).");
     EXPECT_EQ(with_entry_names("n1 removed entries 7^3 to 9^4 and 10^4"),
@@ -149,8 +196,18 @@ TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
     }
     // tests/scenarios/explanation_test.cpp checks the kinds that only runs with planted bugs have.
     constexpr std::size_t only_with_bugs = 9;
-    EXPECT_EQ(kinds.size() + only_with_bugs, std::variant_size_v<Claim>)
+    constexpr std::size_t only_of_old_programs = 1;
+    EXPECT_EQ(kinds.size() + only_with_bugs + only_of_old_programs, std::variant_size_v<Claim>)
         << "a kind of claim was never made";
+}
+
+TEST(ClaimChecker, StillChecksTheServerStatesThatOldProgramsClaim) {
+    const Trace trace = recorded("crashed_leader");
+    ClaimChecker checker(trace);
+    const ServerStatesClaim claim{trace.records.size(), last_states};
+    EXPECT_EQ(checker.problem(Claim{claim}), std::nullopt);
+    for (const Claim& altered : changed(claim))
+        EXPECT_TRUE(checker.problem(altered).has_value()) << words_of(altered);
 }
 
 TEST(ClaimChecker, RefutesThatNoClientNoticedIfOneDid) {

@@ -317,7 +317,7 @@ TEST(ExplanationsOfFailures, SayThatTheLoadWasScheduledToRunLongerThanTheWait) {
     EXPECT_TRUE(made.explanation.refuted.empty());
     expect_in(made.text(), "The load was scheduled to run until 6.000s");
     EXPECT_EQ(expect_refuted_if_changed<kv::UnfinishedLoadClaim>(made), 1U);
-    EXPECT_EQ(expect_refuted_if_changed<kv::ServerStatesClaim>(made), 1U);
+    EXPECT_EQ(expect_refuted_if_changed<kv::VerdictClaim>(made), 1U);
 }
 
 // The roles of servers matter only for violations about leaders.

@@ -46,8 +46,8 @@ void ExplanationBuilder::add_contradiction(const linearizability::Violation& vio
     steps_.add(Step::Importance::essential, std::move(claims));
 }
 
-// Adds which of the contradicting operations returned before others, or before writes that the
-// violation's sentence names, were called.
+// Adds which of the contradicting operations returned before others, or before related writes, were
+// called.
 void ExplanationBuilder::add_real_time_order(const linearizability::Violation& violation,
                                              std::vector<Claim>& claims) {
     const auto precedes = [&](const Call& from, const Call& to) {
@@ -159,7 +159,7 @@ void ExplanationBuilder::add_active_partition(Seq seq) {
         const Record& each = trace_.event(at);
         if (each.kind == sim::Kind::fault_off) ended.push_back(each.a);
         const bool is_active = each.kind == sim::Kind::fault_on &&
-                               trace_.text(at).starts_with("partition") &&
+                               sim::row_of(each).label == "partition" &&
                                std::find(ended.begin(), ended.end(), each.a) == ended.end();
         if (is_active) return steps_.add(Step::Importance::detail, {event_claim(at)});
     }

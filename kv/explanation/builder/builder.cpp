@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <set>
-#include <string_view>
 
 #include "kv/observe/trace_words.hpp"
 
@@ -20,10 +19,9 @@ constexpr std::size_t min_steps = 5;
 
 // Some fault events end a fault, and others cause a crash or a pause, which has an event of its
 // own.
-bool is_shown_by_other_events(std::string_view fault) {
-    for (const std::string_view verb : {"crash", "restart", "pause", "resume", "heal", "release"})
-        if (fault.starts_with(verb)) return true;
-    return false;
+bool is_shown_by_other_events(const TraceIndex& trace, Seq fault) {
+    return sim::row_of(trace.event(fault)).course == FaultRow::Course::repairs ||
+           trace.begins<Crash, Pause>(fault);
 }
 
 }  // namespace
@@ -96,7 +94,7 @@ void ExplanationBuilder::add_context() {
         if (explained.contains(seq)) return;
         const bool is_active_fault = event.kind == sim::Kind::fault_on &&
                                      !ended.contains(event.a) &&
-                                     !is_shown_by_other_events(trace_.text(seq));
+                                     !is_shown_by_other_events(trace_, seq);
         if (trace_.is_election(seq)) add_election(seq, Step::Importance::context);
         if (is_active_fault || is_notable(seq))
             steps_.add(Step::Importance::context, {event_claim(seq)});

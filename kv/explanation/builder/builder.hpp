@@ -44,6 +44,7 @@ class ExplanationBuilder {
     bool is_notable(sim::Seq seq) const;
 
     // violations.cpp: violations that the safety checkers found, and the evidence for them
+    static bool is_about(const raft::Violation& found, raft::EntryId entry);
     void add_violations();
     void add_later_violations(const raft::Violation& first);
     void add_violation(const raft::Violation& found, ViolationClaim::Place place);
@@ -59,7 +60,6 @@ class ExplanationBuilder {
 
     // failures.cpp: why a scenario failed although no check found a violation
     void add_scenario_failure();
-    std::string server_states_in(const std::string& verdict);
     std::optional<UnfinishedLoadClaim> unfinished_load() const;
     std::optional<UnfinishedLoadClaim> unfinished_load(sim::Seq load, sim::Seq await) const;
 

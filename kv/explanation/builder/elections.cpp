@@ -28,7 +28,7 @@ void ExplanationBuilder::add_election(Seq election, Step::Importance importance)
 Seq ExplanationBuilder::elect_step_of(Seq election) const {
     Seq step = election;
     while (step > 0 && !trace_.is(step, TraceKind::step)) --step;
-    return step > 0 && trace_.text(step).starts_with("elect ") ? step : 0;
+    return step > 0 && trace_.is(step, StepKind::elect) ? step : 0;
 }
 
 bool ExplanationBuilder::is_before_all_findings(Seq seq) const {

@@ -82,7 +82,7 @@ bool ExplanationBuilder::is_related(const Call& call) const {
 }
 
 bool ExplanationBuilder::is_vacuous() const {
-    return trace_.verdict().starts_with("vacuous");
+    return trace_.finding() != nullptr && trace_.finding()->verdict == "vacuous";
 }
 
 // A retried operation may have several entries. The one that was executed first counts or, if there

@@ -3,7 +3,6 @@
 #include <optional>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/claims/phrases.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
@@ -95,7 +94,7 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
     // only if a violation names it, and then only briefly.
     const std::vector<raft::Violation>& all = detected_.findings.all();
     const bool is_named = std::any_of(all.begin(), all.end(), [&](const raft::Violation& each) {
-        return each.event == seen && mentions(each.sentence, lost);
+        return each.event == seen && is_about(each, lost);
     });
     if (!is_named) return;
     if (const Seq proposed = proposed_at(lost); proposed != 0)
@@ -162,13 +161,13 @@ namespace {
 // Returns the last fault up to `end` that can destroy entries which the server believes durable;
 // 0 if there is none.
 Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
-    const std::string name = name_of(server) + ' ';
     for (Seq seq = end; seq >= 1; --seq) {
         if (trace.event(seq).kind != sim::Kind::fault_on) continue;
-        const auto says = [text = trace.text(seq)](std::string_view words) {
-            return text.find(words) != std::string_view::npos;
-        };
-        if (says(name) && (says("rots log") || says("fails sync"))) return seq;
+        const std::string_view fault = sim::row_of(trace.event(seq)).label;
+        const bool destroys =
+            fault == "log_rots" || fault == "sync_fails" || fault == "sync_fails_once";
+        if (destroys && trace.details(seq).nodes(sim::DetailKey::nodes).contains(server))
+            return seq;
     }
     return 0;
 }

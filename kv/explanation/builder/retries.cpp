@@ -1,6 +1,4 @@
 // Operations that were executed more than once, because a retry was not recognized.
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
@@ -80,8 +78,7 @@ void ExplanationBuilder::add_first_execution(Seq applied) {
     }
 }
 
-// Returns the contradicting operations, the writes whose values they read, and the writes that the
-// violation's sentence names.
+// Returns the contradicting operations, and the writes whose values they read or may have read.
 std::vector<const Call*> ExplanationBuilder::related_calls(
     const linearizability::Violation& violation) const {
     std::vector<const Call*> calls;
@@ -94,15 +91,7 @@ std::vector<const Call*> ExplanationBuilder::related_calls(
         note(trace_.call(edge.from));
         note(trace_.call(edge.to));
     }
-    for (const Call& call : trace_.calls()) {
-        const auto request = parse_request(trace_.text(call.invoke));
-        const bool may_write =
-            request && request->kind != OperationKind::get && request->key == violation.key;
-        if (!may_write) continue;
-        const std::string name = fmt::format(" of \"{}\" to {}", request->argument, request->key);
-        if (violation.sentence.find(name_of(call.client) + "'s ") == std::string::npos) continue;
-        if (violation.sentence.find(name) != std::string::npos) note(&call);
-    }
+    for (const OperationId op : violation.origins) note(trace_.call(op));
     return calls;
 }
 

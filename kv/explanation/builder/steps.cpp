@@ -5,7 +5,6 @@
 #include <iterator>
 #include <utility>
 
-#include "kv/explanation/claims/words.hpp"
 #include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {
@@ -34,6 +33,17 @@ bool belong_together(const Step& before, const Step& after) {
     return are_simultaneous(before, after) || (is_consequence && seq_of(before) == seq_of(after));
 }
 
+// Claims of one kind about the same events and entries say the same, unless they are about
+// different servers or checks.
+bool say_the_same(const Claim& a, const Claim& b) {
+    if (a.index() != b.index()) return false;
+    if (const auto* belief = std::get_if<BeliefClaim>(&a))
+        if (belief->node != std::get<BeliefClaim>(b).node) return false;
+    if (const auto* violation = std::get_if<ViolationClaim>(&a))
+        if (violation->check != std::get<ViolationClaim>(b).check) return false;
+    return events_of(a) == events_of(b) && entries_of(a) == entries_of(b);
+}
+
 }  // namespace
 
 sim::Seq seq_of(const Step& step) {
@@ -51,7 +61,7 @@ void Steps::add(Step::Importance importance, std::vector<Claim> claims) {
     for (const Claim& claim : added.claims) {
         const bool is_new =
             std::none_of(same->claims.begin(), same->claims.end(),
-                         [&](const Claim& known) { return words_of(known) == words_of(claim); });
+                         [&](const Claim& known) { return say_the_same(known, claim); });
         if (is_new) same->claims.push_back(claim);
     }
 }

@@ -5,12 +5,14 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/server_view.hpp"
 #include "kv/trace_schema.hpp"
+#include "sim/fault.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::kv {
@@ -35,15 +37,28 @@ class TraceIndex {
     TraceIndex(const TraceIndex&) = delete;
     TraceIndex& operator=(const TraceIndex&) = delete;
 
-    // Returns the verdict of the run, as the trace's header states it.
+    // Returns the verdict of the run in words, as the trace's header states it.
     const std::string& verdict() const { return trace_.verdict; }
+    // Returns the finding that set the verdict; null if there is none.
+    const sim::TraceFinding* finding() const {
+        return trace_.findings.empty() ? nullptr : &trace_.findings.front();
+    }
     sim::Seq last() const { return trace_.records.size(); }
     // REQUIRES: 1 <= seq <= last().
     const sim::Record& event(sim::Seq seq) const { return trace_.records[seq - 1]; }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
+    sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
     raft::Configuration members(sim::Seq seq) const { return configuration_at(trace_, seq); }
     bool is(sim::Seq seq, TraceKind kind) const {
         return event(seq).kind == static_cast<sim::Kind>(kind);
+    }
+    bool is(sim::Seq seq, StepKind kind) const { return step_kind(event(seq)) == kind; }
+    // Returns true if the event begins one of these faults of machines.
+    template <class... Faults>
+    bool begins(sim::Seq seq) const {
+        if (event(seq).kind != sim::Kind::fault_on) return false;
+        const auto* fault = std::get_if<MachineFault>(&sim::row_of(event(seq)).what);
+        return fault != nullptr && (std::holds_alternative<Faults>(*fault) || ...);
     }
     // Returns true if a server became leader with the event.
     bool is_election(sim::Seq seq) const;

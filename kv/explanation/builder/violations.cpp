@@ -5,7 +5,6 @@
 #include <string>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/claims/phrases.hpp"
 
 namespace whitewater::kv {
 
@@ -19,6 +18,10 @@ constexpr std::size_t max_later_violations = 2;  // properties violated after th
 constexpr std::uint32_t max_beliefs = 2;
 
 }  // namespace
+
+bool ExplanationBuilder::is_about(const Violation& found, raft::EntryId entry) {
+    return std::find(found.entries.begin(), found.entries.end(), entry) != found.entries.end();
+}
 
 // A violated rule that follows the first violated property explains nothing, so it is left out.
 void ExplanationBuilder::add_violations() {
@@ -46,7 +49,8 @@ void ExplanationBuilder::add_later_violations(const Violation& first) {
 }
 
 void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::Place place) {
-    std::vector<Claim> claims{ViolationClaim{found.event, place, found.property, found.sentence}};
+    std::vector<Claim> claims{
+        ViolationClaim{found.event, place, found.property, found.sentence, found.entries}};
     const bool is_first = place != ViolationClaim::Place::further;
     // If the entry was lost later, its history says more.
     const bool is_old_commit =
@@ -79,7 +83,7 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
     // The explanation follows the write that the clients missed, so say if this leader lacked it.
     const bool may_lack_write = is_first && is_node(elected) && missing_write_acked_ != 0 &&
                                 found.event > missing_write_acked_ &&
-                                !mentions(found.sentence, missing_write_);
+                                !is_about(found, missing_write_);
     if (may_lack_write && !trace_.has_entry(elected, missing_write_, found.event))
         claims.emplace_back(MissingEntryClaim{found.event, elected, missing_write_});
     steps_.add(Step::Importance::essential, std::move(claims));
@@ -170,7 +174,7 @@ void ExplanationBuilder::add_lease(NodeId server, Seq event) {
     if (add_last(TraceKind::leased, server, event) == 0) return;
     add_last(TraceKind::transferring, server, event);
     for (Seq seq = event; seq >= 1; --seq)
-        if (trace_.event(seq).kind == sim::Kind::fault_on && trace_.text(seq).starts_with("clock"))
+        if (trace_.begins<ClockStep, ClockDrift, ClockFreeze, ClockMends>(seq))
             return steps_.add(Step::Importance::detail, {event_claim(seq)});
 }
 

@@ -159,7 +159,8 @@ bool ClaimChecker::holds(const ViolationClaim& claim) {
     const raft::Findings& findings = judgement().findings;
     const auto is_it = [&](const raft::Violation& found) {
         return found.event == claim.seq && found.property == claim.check &&
-               found.sentence == claim.sentence;
+               found.sentence == claim.sentence &&
+               (claim.entries.empty() || claim.entries == found.entries);
     };
     switch (claim.place) {
         case ViolationClaim::Place::first_rule:

@@ -1,5 +1,5 @@
 // Checks claims about the scenario's verdict.
-#include <regex>
+#include <fmt/format.h>
 
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/observe/trace_words.hpp"
@@ -10,70 +10,29 @@ namespace whitewater::kv {
 using sim::Record;
 using sim::Seq;
 
-namespace {
-
-// Returns the duration after `word` in the text of a step; nullopt if there is none.
-std::optional<Duration> span_after(const std::string& word, const std::string& text) {
-    const std::regex span(" " + word + " ([0-9]+)(?:[.]([0-9]+))?(us|ms|s)( |$)");
-    std::smatch match;
-    if (!std::regex_search(text, match, span)) return std::nullopt;
-    const std::int64_t unit = match[3] == "us" ? 1 : match[3] == "ms" ? 1'000 : 1'000'000;
-    std::string millionths = match[2];
-    millionths.resize(6, '0');
-    return Duration{std::stoll(match[1]) * unit + std::stoll(millionths) * unit / 1'000'000};
-}
-
-}  // namespace
-
 bool ClaimChecker::holds(const VerdictClaim& claim) const {
-    const bool is_it =
-        claim.verdict == trace_.verdict || trace_.verdict.starts_with(claim.verdict + ": n");
-    return claim.seq == trace_.records.size() && !claim.verdict.empty() && is_it;
-}
-
-// Compares each listed state with the server's facts.
-bool ClaimChecker::holds(const ServerStatesClaim& claim) const {
-    const Seq seq = trace_.records.size();
-    if (claim.seq != seq || !trace_.verdict.ends_with(": " + claim.states)) return false;
-    const std::regex one(
-        "^n([0-9]+) (down|(\\S+) in term ([0-9]+) "
-        "\\(log ([0-9]+), committed ([0-9]+), applied ([0-9]+)\\))(; |$)");
-    std::smatch said;
-    std::string rest = claim.states;
-    for (; std::regex_search(rest, said, one); rest = said.suffix().str()) {
-        const NodeId server = node(static_cast<std::uint32_t>(std::stoul(said[1])));
-        const bool is_up = fact(server, Field::up, seq) != 0;
-        if (is_up != said[3].matched) return false;
-        if (!is_up) continue;
-        const auto role = static_cast<raft::Role>(fact(server, Field::role, seq));
-        const bool are_facts = said[3] == raft::name_of(role) &&
-                               std::stoull(said[4]) == fact(server, Field::term, seq) &&
-                               std::stoull(said[5]) == fact(server, Field::last, seq) &&
-                               std::stoull(said[6]) == fact(server, Field::committed, seq) &&
-                               std::stoull(said[7]) == fact(server, Field::applied, seq);
-        if (!are_facts) return false;
-    }
-    return rest.empty() && !claim.states.empty();
+    return claim.seq == trace_.records.size() && !claim.verdict.empty() &&
+           claim.verdict == trace_.verdict;
 }
 
 bool ClaimChecker::holds(const UnfinishedLoadClaim& claim) const {
     const Record* load = event(claim.load);
     const Record* await = event(claim.await);
     if (load == nullptr || await == nullptr || claim.load >= claim.await) return false;
-    if (!is(claim.load, TraceKind::step) || !is(claim.await, TraceKind::step)) return false;
+    if (step_kind(*load) != StepKind::load || step_kind(*await) != StepKind::await) return false;
     if (claim.seq != trace_.records.size() || text_of(claim.await) != claim.waited) return false;
-    if (!claim.waited.starts_with("await load done ") || !text_of(claim.load).starts_with("load "))
-        return false;
-    const auto lasting = span_after("for", text_of(claim.load));
-    const auto within = span_after("within", claim.waited);
-    if (!lasting || !within || claim.until <= claim.deadline) return false;
-    if (load->time + *lasting != claim.until || await->time + *within != claim.deadline)
-        return false;
+    const auto ends_at = [&](const Record& step, Time end) {
+        return trace_.details_of(step.seq).find(TraceDetail::lasting_us) ==
+               static_cast<std::uint64_t>((end - step.time).us);
+    };
+    if (!trace_.details_of(claim.await).find(TraceDetail::for_load)) return false;
+    if (claim.until <= claim.deadline) return false;
+    if (!ends_at(*load, claim.until) || !ends_at(*await, claim.deadline)) return false;
     std::uint64_t answered = 0;
     Seq last = 0;
     for (const Record& each : trace_.records) {
         if (each.seq > claim.load && is(each.seq, TraceKind::step)) {
-            if (each.seq > claim.await || text_of(each.seq).starts_with("stop")) return false;
+            if (each.seq > claim.await || step_kind(each) == StepKind::stop_load) return false;
         }
         if (each.seq < claim.await || !is(each.seq, TraceKind::result)) continue;
         if (each.label == static_cast<std::uint8_t>(ResultWord::refused)) continue;
@@ -83,6 +42,22 @@ bool ClaimChecker::holds(const UnfinishedLoadClaim& claim) const {
     }
     const Duration before = last == 0 ? Duration{} : claim.deadline - event(last)->time;
     return answered == claim.answered && last == claim.last_answer && before == claim.before;
+}
+
+// Only programs written against earlier versions make this claim.
+bool ClaimChecker::holds(const ServerStatesClaim& claim) const {
+    std::string states;
+    for (const NodeId server : servers()) {
+        const auto of = [&](Field field) { return fact(server, field, claim.seq); };
+        states += (states.empty() ? "" : "; ") + name_of(server);
+        states +=
+            of(Field::up) == 0
+                ? " down"
+                : fmt::format(" {} in term {} (log {}, committed {}, applied {})",
+                              name_of(static_cast<raft::Role>(of(Field::role))), of(Field::term),
+                              of(Field::last), of(Field::committed), of(Field::applied));
+    }
+    return claim.seq == trace_.records.size() && claim.states == states;
 }
 
 }  // namespace whitewater::kv

@@ -1,5 +1,7 @@
-// Which events each kind of claim names.
+// Which events and entries each kind of claim names.
 #include "kv/explanation/claims/claim.hpp"
+
+#include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {
 
@@ -35,10 +37,39 @@ struct EventsOf {
     }
 };
 
+using Entries = std::vector<raft::EntryId>;
+
+struct EntriesOf {
+    template <class C>
+    Entries operator()(const C& c) const {
+        if constexpr (requires { c.entry; }) return {c.entry};
+        return {};
+    }
+    Entries operator()(const EventClaim& c) const {
+        using enum TraceKind;
+        for (const TraceKind kind : {proposed, applied, configured, members})
+            if (c.record.kind == static_cast<sim::Kind>(kind))
+                return {{raft::Term{c.record.term}, raft::Index{c.record.a}}};
+        return {};
+    }
+    Entries operator()(const NoCommitInTermClaim& c) const { return {c.committed}; }
+    Entries operator()(const OldTermCommitClaim& c) const { return {c.entry, c.rival_last}; }
+    Entries operator()(const ViolationClaim& c) const { return c.entries; }
+    Entries operator()(const RepeatedExecutionClaim& c) const {
+        return {c.entry, c.first_entry, c.between_entry};
+    }
+};
+
 }  // namespace
 
 std::vector<sim::Seq> events_of(const Claim& claim) {
     return std::visit(EventsOf{}, claim);
+}
+
+std::vector<raft::EntryId> entries_of(const Claim& claim) {
+    Entries entries = std::visit(EntriesOf{}, claim);
+    std::erase_if(entries, [](raft::EntryId entry) { return entry.index == raft::Index{}; });
+    return entries;
 }
 
 }  // namespace whitewater::kv

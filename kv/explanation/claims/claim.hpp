@@ -270,6 +270,7 @@ struct ViolationClaim {
     Place place{};
     std::string check;
     std::string sentence;
+    std::vector<raft::EntryId> entries{};  // the main one first; may be left out
 };
 
 // No order of the operations explains all of these answers.
@@ -292,13 +293,14 @@ struct UnnoticedClaim {
     std::string request;
 };
 
-// The run failed for the reason in the trace's header, without the server states at its end.
+// The run failed for the reason in the trace's header.
 struct VerdictClaim {
     sim::Seq seq = 0;
     std::string verdict;
 };
 
-// The states of the servers, as the trace's header lists them at the end of its verdict.
+// The states of the servers, as a failed step lists them. Only programs written against earlier
+// versions make this claim.
 struct ServerStatesClaim {
     sim::Seq seq = 0;
     std::string states;
@@ -328,6 +330,8 @@ using Claim = std::variant<
 
 // Returns the event that the claim is about, followed by the other events that it names.
 std::vector<sim::Seq> events_of(const Claim& claim);
+// Returns the log entries that the claim is about.
+std::vector<raft::EntryId> entries_of(const Claim& claim);
 
 // One step of an explanation: everything it says about one event, that of its first claim.
 struct Step {

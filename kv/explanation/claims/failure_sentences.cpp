@@ -16,7 +16,7 @@ std::string with_period(const std::string& text) {
 
 std::string sentence(const ViolationClaim& claim) {
     const std::string check = spaced(claim.check);
-    const std::string found = with_period(with_entry_names(claim.sentence));
+    const std::string found = with_period(claim.sentence);
     switch (claim.place) {
         case ViolationClaim::Place::first_rule:
             return fmt::format("The first rule violated was \"{}\": {}", check, found);

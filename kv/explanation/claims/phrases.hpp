@@ -18,12 +18,6 @@ std::string shortened(std::string_view text);
 // Returns "entry 2 (term 1)".
 std::string name(raft::EntryId entry);
 
-// The safety checkers write "2^1" for entry 2 of term 1. Returns their sentence with such names
-// spelled out.
-std::string with_entry_names(std::string_view sentence);
-// Returns true if a safety checker's sentence names the entry.
-bool mentions(std::string_view sentence, raft::EntryId entry);
-
 // Returns a name of the trace in words: "append entries" for "append_entries", and "pre-vote" for
 // "pre_vote".
 std::string spaced(std::string_view name);
@@ -35,5 +29,10 @@ std::string plural(std::string_view noun, std::uint64_t count);
 
 // Returns "(1 of 3 servers; a majority is 2)".
 std::string share_of(NodeSet nodes, const raft::Configuration& members);
+
+// Only for programs written against earlier versions, whose checkers wrote "2^1" for entry 2 of
+// term 1. These return the sentence with such names spelled out, and whether it names the entry.
+std::string with_entry_names(std::string_view sentence);
+bool mentions(std::string_view sentence, raft::EntryId entry);
 
 }  // namespace whitewater::kv

@@ -1,5 +1,7 @@
-// Joins the sentences of a step.
+// Joins the sentences of a step, and sums it up for each server.
 #include "kv/explanation/claims/words.hpp"
+
+#include <fmt/format.h>
 
 #include <optional>
 #include <tuple>
@@ -66,6 +68,25 @@ std::string words_of(const Step& step) {
         text += words_for_all(nodes, step.claims[i]);
     }
     return text;
+}
+
+std::vector<Remark> remarks_of(const Step& step) {
+    std::vector<Remark> remarks;
+    for (const Claim& claim : step.claims) {
+        if (const auto* c = std::get_if<RivalElectionsClaim>(&claim))
+            for (const NodeId voter : c->ballots.votes & c->earlier_ballots.votes)
+                remarks.push_back({voter, "voted twice"});
+        if (const auto* c = std::get_if<ElectedClaim>(&claim))
+            if (!c->members.is_met_by(c->ballots.votes))
+                remarks.push_back({c->leader, "won with too few votes"});
+        if (const auto* c = std::get_if<LostEntryClaim>(&claim))
+            remarks.push_back({c->node, fmt::format("lost entry {}", c->entry.index.value)});
+        if (const auto* c = std::get_if<UnconfirmedLeaderClaim>(&claim))
+            remarks.push_back({c->node, "outdated leader"});
+        if (const auto* c = std::get_if<RepeatedExecutionClaim>(&claim))
+            remarks.push_back({c->server, "applied it twice"});
+    }
+    return remarks;
 }
 
 }  // namespace whitewater::kv

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
 
@@ -13,5 +14,14 @@ std::string words_of(const Claim& claim);
 
 // Returns the sentences of the step's claims. Equal claims about several servers share a sentence.
 std::string words_of(const Step& step);
+
+// A few words that a picture can show beside a server, such as "voted twice".
+struct Remark {
+    NodeId server;
+    std::string words;
+};
+
+// Returns what the step says that servers did wrong or lost.
+std::vector<Remark> remarks_of(const Step& step);
 
 }  // namespace whitewater::kv

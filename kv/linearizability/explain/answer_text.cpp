@@ -19,6 +19,11 @@ std::string answer_text(const History& history, const Operation& operation) {
     return fmt::format("{} was acknowledged at {}", what, when);
 }
 
+std::string origin_text(const Operation& write, Origins* origins) {
+    if (origins != nullptr) origins->push_back(write.id);
+    return describe(write);
+}
+
 std::string noun_for(const Operation& operation) {
     switch (operation.request.kind) {
         case Kind::get:

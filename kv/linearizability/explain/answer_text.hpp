@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "kv/linearizability/history.hpp"
 
@@ -9,6 +10,12 @@ namespace whitewater::linearizability {
 
 // Returns what happened and when: `c2's get of x returned "3" at 1.204s`.
 std::string answer_text(const History& history, const Operation& operation);
+
+// The writes that a sentence names as the origin of a value.
+using Origins = std::vector<OperationId>;
+
+// Returns describe(write), and adds the write to `origins` unless that is null.
+std::string origin_text(const Operation& write, Origins* origins);
 
 // Returns "the get", "the cas", "the put", and so on.
 std::string noun_for(const Operation& operation);

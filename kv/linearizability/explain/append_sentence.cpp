@@ -19,8 +19,9 @@ constexpr std::size_t max_core = 60;
 
 class AppendedTexts {
   public:
-    AppendedTexts(const History& history, const Reduced& reduced)
+    AppendedTexts(const History& history, const Reduced& reduced, Origins* origins)
         : history_(history),
+          origins_(origins),
           reduced_(reduced),
           culprit_(operation(reduced.turn.culprit)),
           answer_(answer_text(history, culprit_)),
@@ -32,7 +33,7 @@ class AppendedTexts {
             if (std::find(at + 1, chain_.end(), *at) != chain_.end())
                 return fmt::format(
                     "{}, but this would have to contain {} twice, although it was called only once",
-                    answer_, describe(**at));
+                    answer_, origin_text(**at, origins_));
         return {};
     }
 
@@ -48,7 +49,7 @@ class AppendedTexts {
                     continue;
                 return fmt::format(
                     "{}, which requires {} to follow {}, but {}, which requires it to follow {}",
-                    answer_, describe(*chain_[i]), write_text(chain_[i - 1]),
+                    answer_, origin_text(*chain_[i], origins_), write_text(chain_[i - 1]),
                     answer_text(history_, other), write_text(*(at - 1)));
             }
         }
@@ -93,7 +94,7 @@ class AppendedTexts {
     const Operation& operation(std::uint32_t index) const { return history_.operations()[index]; }
 
     std::string write_text(const Operation* write) const {
-        return write != nullptr ? describe(*write) : "the initial value of " + key();
+        return write != nullptr ? origin_text(*write, origins_) : "the initial value of " + key();
     }
     std::string key() const { return printable(culprit_.request.key); }
 
@@ -110,9 +111,9 @@ class AppendedTexts {
                 "value had been overwritten: {}, before {} was called at {}",
                 appends_text(), key(), answer_text(history_, write), noun_for(culprit_), before);
         const bool is_text = root != nullptr && root->request.kind != Kind::remove;
-        const std::string what = root == nullptr
-                                     ? fmt::format("the initial value of {}", key())
-                                     : "what " + describe(*root) + (is_text ? " wrote" : " left");
+        const std::string what = root == nullptr ? fmt::format("the initial value of {}", key())
+                                                 : "what " + origin_text(*root, origins_) +
+                                                       (is_text ? " wrote" : " left");
         return fmt::format(", but {} had been overwritten: {}{}, before {} was called at {}", what,
                            shown, answer_text(history_, write), noun_for(culprit_), before);
     }
@@ -125,7 +126,7 @@ class AppendedTexts {
 
     // Describes the appends of a chain that begins with the key's initial value.
     std::string appends_text() const {
-        std::string first = describe(*chain_[1]);
+        std::string first = origin_text(*chain_[1], origins_);
         if (chain_.size() == 2) return first;
         return fmt::format("{} and {} more after it", first, chain_.size() - 2);
     }
@@ -146,6 +147,7 @@ class AppendedTexts {
     }
 
     const History& history_;
+    Origins* origins_;
     const Reduced& reduced_;
     const Operation& culprit_;
     const std::string answer_;
@@ -155,18 +157,19 @@ class AppendedTexts {
 
 }  // namespace
 
-std::string repeated_append_sentence(const History& history, const Reduced& reduced) {
+std::string repeated_append_sentence(const History& history, const Reduced& reduced,
+                                     Origins* origins) {
     const std::vector<OperationRef>& refs = reduced.turn.until_culprit.refs;
     const bool has_appends = std::any_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
         return history.operations()[ref.operation].request.kind == Kind::append;
     });
     if (!has_appends) return {};
-    return AppendedTexts(history, reduced).repeated_append();
+    return AppendedTexts(history, reduced, origins).repeated_append();
 }
 
-std::string append_sentence(const History& history, const Reduced& reduced) {
+std::string append_sentence(const History& history, const Reduced& reduced, Origins* origins) {
     if (reduced.core.size() > max_core) return {};
-    const AppendedTexts appended(history, reduced);
+    const AppendedTexts appended(history, reduced, origins);
     std::string sentence = appended.after_two_texts();
     return sentence.empty() ? appended.stale_text() : sentence;
 }

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "kv/linearizability/explain/answer_text.hpp"
 #include "kv/linearizability/explain/reduction.hpp"
 
 namespace whitewater::linearizability {
@@ -13,10 +14,12 @@ namespace whitewater::linearizability {
 // REQUIRES: the culprit shows the value that it saw.
 
 // Finds an append that would have to be in the culprit's text twice.
-std::string repeated_append_sentence(const History& history, const Reduced& reduced);
+std::string repeated_append_sentence(const History& history, const Reduced& reduced,
+                                     Origins* origins = nullptr);
 
 // Finds an append that would have to follow two different texts, or one that follows a text that
 // had been overwritten.
-std::string append_sentence(const History& history, const Reduced& reduced);
+std::string append_sentence(const History& history, const Reduced& reduced,
+                            Origins* origins = nullptr);
 
 }  // namespace whitewater::linearizability

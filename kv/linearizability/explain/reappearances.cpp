@@ -23,8 +23,9 @@ constexpr std::size_t max_rounds = 10;
 // The evidence of the key's operations about one value, until the culprit returned.
 class Reappearances {
   public:
-    Reappearances(const History& history, const Reduced& reduced)
+    Reappearances(const History& history, const Reduced& reduced, Origins* origins)
         : history_(history),
+          origins_(origins),
           culprit_(history.operations()[reduced.turn.culprit]),
           value_(value_shown(culprit_)) {
         for (const OperationRef& ref : reduced.turn.until_culprit.refs)
@@ -221,8 +222,8 @@ class Reappearances {
     std::string writers_text() const {
         std::string text;
         for (const Operation* writer : writers_)
-            text += fmt::format("{}{}, called at {}", text.empty() ? ": " : "; ", describe(*writer),
-                                history_.when(writer->call_time));
+            text += fmt::format("{}{}, called at {}", text.empty() ? ": " : "; ",
+                                origin_text(*writer, origins_), history_.when(writer->call_time));
         return text;
     }
 
@@ -242,6 +243,7 @@ class Reappearances {
     }
 
     const History& history_;
+    Origins* origins_;
     const Operation& culprit_;
     const Value value_;
     std::vector<const Operation*> all_;  // those on the key, called before the culprit returned
@@ -252,8 +254,8 @@ class Reappearances {
 
 }  // namespace
 
-std::string came_back_too_often(const History& history, const Reduced& reduced) {
-    return Reappearances(history, reduced).text();
+std::string came_back_too_often(const History& history, const Reduced& reduced, Origins* origins) {
+    return Reappearances(history, reduced, origins).text();
 }
 
 }  // namespace whitewater::linearizability

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "kv/linearizability/explain/answer_text.hpp"
 #include "kv/linearizability/explain/reduction.hpp"
 
 namespace whitewater::linearizability {
@@ -14,6 +15,7 @@ namespace whitewater::linearizability {
 // Returns an empty string if there were enough writes. Claims only what is certain.
 //
 // REQUIRES: the culprit shows the value that it saw.
-std::string came_back_too_often(const History& history, const Reduced& reduced);
+std::string came_back_too_often(const History& history, const Reduced& reduced,
+                                Origins* origins = nullptr);
 
 }  // namespace whitewater::linearizability

@@ -48,7 +48,7 @@ class SentenceBuilder {
                 " (these {} answers contradict each other; a smaller set may do so, too, but the "
                 "budget for the explanation ran out before it was found)",
                 reduced_.core.size() + reduced_.superseded.size());
-        return {std::move(text), contradicted_by_};
+        return {std::move(text), contradicted_by_, origins_};
     }
 
   private:
@@ -64,10 +64,10 @@ class SentenceBuilder {
                 std::string sentence = (this->*attempt)();
                 if (!sentence.empty()) return sentence;
             }
-            std::string twice = repeated_append_sentence(history_, reduced_);
+            std::string twice = repeated_append_sentence(history_, reduced_, &origins_);
             if (!twice.empty()) return twice;
             if (is_appended_to()) {
-                std::string text = append_sentence(history_, reduced_);
+                std::string text = append_sentence(history_, reduced_, &origins_);
                 if (!text.empty()) return text;
             }
             for (const auto attempt :
@@ -75,9 +75,9 @@ class SentenceBuilder {
                 std::string sentence = (this->*attempt)();
                 if (!sentence.empty()) return sentence;
             }
-            std::string text = append_sentence(history_, reduced_);
+            std::string text = append_sentence(history_, reduced_, &origins_);
             if (!text.empty()) return text;
-            std::string too_often = came_back_too_often(history_, reduced_);
+            std::string too_often = came_back_too_often(history_, reduced_, &origins_);
             if (!too_often.empty()) return too_often;
         }
         return does_not_fit();
@@ -99,13 +99,13 @@ class SentenceBuilder {
     std::string called() const { return history_.when(culprit_.call_time); }
     std::string key() const { return printable(all_.key); }
 
-    std::string contradicts_itself() const {
+    std::string contradicts_itself() {
         if (culprit_.response.outcome != Outcome::failed_seeing) return {};
         if (!culprit_.request.expects(value_)) return {};
         return answer_ + ", which is the value that it expected";
     }
 
-    std::string never_written() const {
+    std::string never_written() {
         if (value_ == history_.initial()) return {};
         const Operation* later = nullptr;
         for (const OperationRef& ref : all_.refs) {
@@ -122,7 +122,7 @@ class SentenceBuilder {
         const std::string act = value_ ? fmt::format("written {} to {}", value, key())
                                        : fmt::format("removed {}", key());
         return fmt::format("{}, but nothing had {} by then: {} was called at {}", answer_, act,
-                           describe(*later), history_.when(later->call_time));
+                           origin_text(*later, &origins_), history_.when(later->call_time));
     }
 
     // Finds a write of another value that was acknowledged before the culprit was called.
@@ -279,6 +279,7 @@ class SentenceBuilder {
     Position ended_ = 0;  // when all operations that could bring value_ about had returned
     bool has_cas_to_itself_ = false;  // true if there is a cas from value_ to value_
     std::optional<std::uint32_t> contradicted_by_;
+    Origins origins_;
 };
 
 }  // namespace

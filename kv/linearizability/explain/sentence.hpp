@@ -16,6 +16,8 @@ struct ViolationSentence {
     // The operation that contradicts the culprit, if the sentence is about these two. The rest of
     // the core then only shows that nothing else can have brought the culprit's value back.
     std::optional<std::uint32_t> contradicted_by;
+
+    std::vector<OperationId> origins{};  // see Violation::origins
 };
 
 // Describes the culprit, what contradicts it, and when. Claims only what was checked, and says so
