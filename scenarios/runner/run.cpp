@@ -245,6 +245,7 @@ class Run {
     void add_not_linearizable(const linearizability::Violation& violation) {
         result_.findings.push_back(finding_of(
             violation, [this](OperationId op) { return cluster_.operations().result_of(op); }));
+        result_.findings.back().summary = violation.sentence;
         result_.findings.back().sentence += server_details(violation);
         result_.findings.back().signature = "linearizability";
     }

@@ -54,6 +54,7 @@ struct Finding {
     std::vector<raft::EntryId> entries{};  // a term of 0 is unknown
     std::vector<sim::Seq> events{};
     std::vector<OperationId> operations{};
+    std::string summary{};  // if not empty, the sentence without the details at its end
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

@@ -78,7 +78,9 @@ TEST(ReplayPage, ContainsTheReportAsJson) {
     EXPECT_EQ(json["exit"], 1);
     EXPECT_EQ(json["findings"][0]["name"], "election_safety");
     EXPECT_EQ(json["findings"][0]["sentence"], "two leaders");
-    EXPECT_EQ(json["findings"][0]["time"], 1500);
+    EXPECT_EQ(json["findings"][0]["at_us"], 1500);
+    EXPECT_EQ(json["findings"][0]["title"], "Two leaders in one term");
+    EXPECT_EQ(json["findings"][0]["severity"], "property");
     EXPECT_EQ(json["findings"][0]["event"], 1);
     EXPECT_EQ(json["explanation"][0]["text"], "two leaders");
     EXPECT_EQ(json["explanation"][0]["events"][0], 1);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { bugFrom } from '../library.mjs';
 import { engine } from './engine.mjs';
-import { out, root, whitewater } from './support.mjs';
+import { out, reportOf, root, whitewater } from './support.mjs';
 
 const {
   bugs, bugNamed, listed, healthy, busy, runs, readTrace, Run, parseReport, conflictOf,
@@ -85,9 +85,9 @@ test('each bug fails, and the same run passes without it', () => {
 test('the picture of a bug shows the moment at which it fails', async () => {
   for (const { name, run } of bugs) {
     const path = join(folder, `${name}.trace`);
-    const report = simulate(run, run.scenario, path);
+    simulate(run, run.scenario, path);
     const trace = new Run(await readTrace(new Uint8Array(readFileSync(path))));
-    const conflict = conflictOf(trace, parseReport(JSON.stringify(report), trace));
+    const conflict = conflictOf(trace, parseReport(reportOf(path), trace));
     assert.ok(conflict, name);
     const late = run.picture.time - conflict.time;
     assert.ok(late >= 0 && late <= 1_000, `${name}: fails at ${conflict.time} µs`);

@@ -9,10 +9,9 @@ import { canonical, draws, liveRun, out, tenRuns, whitewater } from './support.m
 
 const {
   readTrace, Run, stateHash, stateText, eventText, parseQuery, parseReport, Landmarks, historyLines,
-  formatTime, formatDuration, reformatTimes, verdictText, votesFor, framesOf, awayFromRun, labelled,
+  formatTime, formatDuration, verdictText, votesFor, framesOf, awayFromRun, labelled,
   aboutOf, mutationOf, gaugeCells, gaugeText, LabelSpace,
-  spellEntries,
-} = await engine(['engine/entry_names']);
+} = await engine();
 const runs = tenRuns.map(liveRun);
 
 for (const { name, bytes, states } of runs) {
@@ -172,7 +171,7 @@ test('steps about events outside of the run are left out', async () => {
   assert.deepEqual(report.explanation, [step([1, run.last])]);
   const alone = parseReport('not JSON', run);
   assert.deepEqual(alone.explanation, []);
-  assert.deepEqual([alone.verdict, alone.exit], ['safety', 1]);
+  assert.deepEqual([alone.verdict, alone.findings], ['not judged', []]);
 });
 
 test('the history equals that of the command-line tool and gets the same verdict as the run', async () => {
@@ -213,36 +212,20 @@ test('times show all digits, and durations are rounded', () => {
     ['0.000 000 s', '0.000 007 s', '0.999 999 s', '1.000 000 s', '12.345 678 s', '100.000 001 s']);
   assert.deepEqual([0, 345, 14_240, 140_000, 1_234_567].map(formatDuration).map(flat),
     ['0 µs', '345 µs', '14.2 ms', '140 ms', '1.23 s']);
-  assert.equal(flat(reformatTimes('c2’s get returned "at 3s" at 1.204s, after 0.453510s, at 0.453510s')),
-    'c2’s get returned "at 3s" at 1.204 000 s, after 0.453510s, at 0.453 510 s');
 });
 
-test('a long verdict is cut between phrases, and the details list all of it', () => {
-  const verdictOf = (text) => verdictText([{ name: 'linearizability', sentence: text }]);
-  const sentence = 'c2\'s get of x returned "1; [c1\'s" at 0.5s, but c1\'s put was acknowledged';
-  const operations = ['c2\'s get of x: served by n1, which believed it was leader of term 1', 'c1\'s put of "2" to x: index 3'];
-  assert.deepEqual(verdictOf(`${sentence} [${operations.join('; ')}]`), { summary: sentence, details: operations });
-  assert.deepEqual(verdictOf(sentence), { summary: sentence, details: [] });
+test('a long verdict is cut between words, and the details list all of it', () => {
+  const finding = (name, sentence, summary = sentence) => ({ name, sentence, summary });
+  const verdictOf = (...words) => verdictText([finding('linearizability', ...words)]);
+  assert.deepEqual(verdictOf('short [more]', 'short'), { summary: 'short', details: ['short [more]'] });
+  assert.deepEqual(verdictOf('short'), { summary: 'short', details: [] });
   const long = Array.from({ length: 40 }, (_, i) => `phrase number ${i}`).join(', ');
   const { summary, details } = verdictOf(long);
-  assert.match(summary, /^phrase number 0, .*phrase number \d+ …$/);
+  assert.match(summary, /^phrase number 0, .* (phrase|number|\d+,) …$/);
   assert.ok(summary.length > 200 && summary.length < 270);
   assert.deepEqual(details, [long]);
-  const two = verdictText([{ name: 'durability', sentence: 'a' }, { name: 'unobserved_violation', sentence: 'b' }]);
+  const two = verdictText([finding('durability', 'a'), finding('unobserved_violation', 'b')]);
   assert.deepEqual(two, { summary: 'a', details: ['also unobserved violation: b'] });
-});
-
-test('without a report, the verdict comes from the header of the trace', async () => {
-  for (const [name, verdict, kind] of [['lost_write', 'safety', 'durability'], ['two_leaders', 'safety', 'election_safety'], ['stale_read', 'not linearizable', 'linearizability']]) {
-    const run = new Run(await readTrace(new Uint8Array(readFileSync(canonical(name)))));
-    const report = parseReport('{}', run);
-    assert.deepEqual([report.verdict, report.exit, report.findings.length], [verdict, 1, 1]);
-    const [{ name: found, sentence, event }] = report.findings;
-    assert.equal(found, kind);
-    assert.doesNotMatch(sentence, /^(safety|durability|election_safety|linearizability|not lin)/);
-    if (verdict === 'safety') assert.equal(spellEntries(run.text(event)), `${kind}: ${sentence}`);
-    else assert.equal(event, 0);
-  }
 });
 
 test('the votes for a leader are the ones that it had counted', async () => {

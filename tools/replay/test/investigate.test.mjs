@@ -189,9 +189,9 @@ test('each step of an explanation outlines the entries that it speaks of', async
   assert.equal(drawnAgain, 1);
   await page.keyboard.press('Home');
   await settled(page);
-  assert.deepEqual(await outlined(), [{ index: 2, term: 1 }], 'the one that most steps are about');
+  assert.deepEqual(await outlined(), [{ index: 2, term: 1 }], 'that of the main finding');
   assert.ok((await legend()).includes('entry 2 (term 1)'));
-  assert.doesNotMatch(await page.evaluate(() => document.body.innerText), /\d\^\d/);
+  assert.doesNotMatch(await page.evaluate(() => document.querySelector('.tour').textContent), /\d\^\d/);
   await close();
 });
 

@@ -4,10 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { engine } from './engine.mjs';
 import { axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, tenRuns, view, whitewater } from './support.mjs';
-
-const { reformatTimes } = await engine();
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -296,7 +293,7 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
       await settled(page);
       assert.equal(await seqOf(page), events[0], text);
       assert.match(await page.textContent('#inspector-body'), new RegExp(`step ${i + 1} of ${tour.length}`));
-      assert.ok(flat(await page.textContent('.tour li.here')).includes(flat(reformatTimes(text))));
+      assert.ok(flat(await page.textContent('.tour li.here')).includes(flat(text)));
     }
     assert.deepEqual(problems, { requests: [], errors: [] });
     await close();

@@ -266,12 +266,12 @@ test('the center shows the majority unless something else has the attention', ()
 });
 
 test('a conflict connects its parties in red, and says what each did', () => {
-  const conflict = { parties: [{ address: 2, words: 'leader of term 1' }, { address: 4, words: 'leads, too' }, { address: 1, words: 'voted twice' }] };
+  const conflict = { parties: [2, 4], remarks: new Map([[1, 'voted twice'], [2, 'outdated leader']]) };
   const { pen, layout } = drawn(stranded, timeOf(stranded, 300), { conflict });
   const [n2, n4] = [2, 4].map((node) => layout.servers.get(node));
   assert.ok(pen.marks.some(({ kind, x1, y1, x2, y2, stroke }) => kind === 'line' && stroke === light.violation &&
     x1 === n2.x && y1 === n2.y && x2 === n4.x && y2 === n4.y));
-  for (const { words } of conflict.parties) assert.ok(pen.has(words) && !pen.has('leader'));
+  for (const words of conflict.remarks.values()) assert.ok(pen.has(words) && !pen.has('leader'));
 });
 
 test('an open menu fades everything but its server', () => {

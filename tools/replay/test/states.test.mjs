@@ -8,8 +8,8 @@ import { engine } from './engine.mjs';
 import { canonical, converted, out, whitewater } from './support.mjs';
 
 const {
-  readTrace, Run, Landmarks, timelineOf, eventText, parseReport, spellEntries, entriesIn,
-} = await engine(['engine/entry_names']);
+  readTrace, Run, Landmarks, timelineOf, eventText,
+} = await engine();
 
 const traceOf = (file) => readTrace(new Uint8Array(readFileSync(file)));
 const recorded = async (name) => new Run(await readTrace(new Uint8Array(converted(name))));
@@ -80,33 +80,6 @@ wait 10ms
   const isolated = steps.find((seq) => run.text(seq) === 'isolate n2');
   assert.deepEqual([states(isolated)[12], states(isolated)[21]], ['slow', 'open'], 'before the isolation');
   assert.ok(Object.values(states(healed + 20)).every((state) => state === 'open'));
-});
-
-test('names of entries are in words, except in keys and values', () => {
-  const spelled = {
-    'n3 became leader of term 2 without entry 2^1, which had been committed.':
-      'n3 became leader of term 2 without entry 2 (term 1), which had been committed.',
-    'n3 committed entry 2^2, but 2^1 had already been committed.':
-      'n3 committed entry 2 (term 2), but entry 2 (term 1) had already been committed.',
-    'removed entries 7^3 to 9^4 and 1^1': 'removed entries 7 (term 3) to 9 (term 4) and entry 1 (term 1)',
-    'executed it as entry 2 of term 1 (2^1).': 'executed it as entry 2 (term 1).',
-    'Entry 4 of term 2 (4^2) was durable': 'Entry 4 (term 2) was durable',
-    'put "2^1" as 3^1, "a\\"4^1" and 2^x': 'put "2^1" as entry 3 (term 1), "a\\"4^1" and 2^x',
-  };
-  for (const [text, words] of Object.entries(spelled)) assert.equal(spellEntries(text), words);
-  assert.deepEqual(entriesIn('entry 2 (term 1), "3 (term 1)", 2 (term 1), Entry 4 (term 2)'),
-    [{ index: 2, term: 1 }, { index: 4, term: 2 }]);
-});
-
-test('findings, explanations, and events name entries in words', async () => {
-  const run = await recorded('lost_write');
-  const violations = [...run.kinds.of('violation')].map((seq) => eventText(run, seq));
-  assert.ok(violations.some((text) => /without entry 2 \(term 1\)/.test(text)), violations.join('\n'));
-  const { findings: [finding] } = parseReport('{}', run);
-  assert.match(finding.sentence, /without entry 2 \(term 1\)/);
-  const report = parseReport(JSON.stringify({ explanation: [{ text: 'n1 lost entry 2^1.', events: [1] }] }), run);
-  assert.equal(report.explanation[0].text, 'n1 lost entry 2 (term 1).');
-  for (const text of [...violations, finding.sentence]) assert.doesNotMatch(text, /\d\^\d/);
 });
 
 // A loop over all indices would never end.

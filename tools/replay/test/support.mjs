@@ -81,6 +81,12 @@ export function view(trace, page) {
   return spawnSync(whitewater, ['view', trace, '-o', page], { encoding: 'utf8' });
 }
 
+// Returns the report about a trace as JSON, as its page contains it.
+export function reportOf(trace) {
+  const page = execFileSync(whitewater, ['view', trace, '-o', '-'], { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  return /<script type="application\/json" id="story">(.*?)<\/script>/.exec(page)[1];
+}
+
 // Returns the page of a recorded run.
 export function pageOfRun(name) {
   const page = join(out, `${name}.html`);

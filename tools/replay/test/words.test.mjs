@@ -5,20 +5,20 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
 import { simulator } from './simulator.mjs';
-import { converted, root } from './support.mjs';
+import { canonical, converted, reportOf, root } from './support.mjs';
 
 const {
   readTrace, Run, parseReport, captionsOf, Narrator, Clock, isIdle, centerAt, stepsOf, conflictOf,
-  howItHappened, answerOf, effectOf, propertyAccount, ruleAccount, violationOf,
+  howItHappened, answerOf, effectOf, violationCaptions,
 } = await engine(['clock', 'words/captions', 'words/narrator', 'words/center', 'words/steps',
-  'words/conflict', 'words/causes', 'words/answer', 'words/phrases', 'words/violation',
-  'words/property_accounts', 'words/rule_accounts'].map((name) => `watch/${name}`));
+  'words/conflict', 'words/answer', 'words/phrases'].map((name) => `watch/${name}`));
 
 const names = ['healthy_election', 'stranded_leader', 'two_leaders', 'lost_write', 'stale_read',
   'crashed_leader', 'power_cut', 'weather'];
 const runs = new Map(await Promise.all(names.map(async (name) =>
   [name, new Run(await readTrace(new Uint8Array(converted(name))))])));
 const none = (run) => parseReport('{}', run);
+const reported = (name) => parseReport(reportOf(canonical(name)), runs.get(name));
 const seconds = (time) => (time / 1e6).toFixed(3);
 
 // Plays a run like the page does. Returns each sentence with its start and end in ms.
@@ -85,11 +85,11 @@ test('after a jump, the sentence fits the moment at once', () => {
 
 test('a violation doesn’t wait', () => {
   const run = runs.get('two_leaders');
-  const captions = captionsOf(run, conflictOf(run, none(run)));
+  const captions = captionsOf(run, violationCaptions(run, reported('two_leaders')));
   const { time } = captions.find(({ priority }) => priority >= violation);
   const narrator = new Narrator(captions);
   narrator.at(time - 20, 0, 5);
-  assert.equal(narrator.at(time, 16, 5).text, 'Two leaders in term 1.');
+  assert.equal(narrator.at(time, 16, 5).text, 'Two leaders in one term.');
 });
 
 test('a sentence that moves a little stays, and the one before it doesn’t come back', () => {
@@ -187,47 +187,53 @@ test('a step without effect is marked', () => {
 });
 
 test('two leaders: who voted twice, and how it happened', () => {
-  const run = runs.get('two_leaders');
-  const conflict = conflictOf(run, none(run));
-  assert.equal(conflict.title, 'Two leaders in term 1.');
-  assert.equal(conflict.detail, 'n3 voted for n1, lost that vote in a crash, and voted for n2. ' +
-    'Raft allows one leader per term.');
-  assert.deepEqual(conflict.parties.map(({ address }) => address), [1, 2, 3]);
-  const words = howItHappened(run, none(run)).map((row) => row.words);
-  assert.deepEqual(words.filter((line) => !/cut off/.test(line)), [
-    'n3 sends its vote for n1 before the vote is on disk', 'n1 becomes leader of term 1',
-    'n3 crashes and loses its vote for n1', 'n3 restarts', 'n3 votes twice in term 1',
-    'n2 becomes leader of term 1, too',
-  ]);
+  const [run, report] = [runs.get('two_leaders'), reported('two_leaders')];
+  const conflict = conflictOf(run, report);
+  assert.equal(conflict.title, 'Two leaders in one term.');
+  assert.match(conflict.detail, /^n2 became leader of term 1, but n1 /);
+  assert.deepEqual(conflict.parties, [2, 1]);
+  assert.deepEqual([...conflict.remarks], [[3, 'voted twice']]);
+  const rows = howItHappened(run, report, conflict);
+  const told = report.explanation.slice(0, -1); // the last step is about the end of the run
+  assert.deepEqual(rows.map(({ seq, words, detail }) => [seq, detail || words]),
+    told.map(({ events, text }) => [events[0], text]));
+  assert.deepEqual(rows.filter(({ icon }) => icon === 'violation').map(({ words }) => words),
+    ['A server promises what isn\'t on its disk', 'Two leaders in one term']);
+  assert.equal(rows.filter(({ icon }) => icon === 'leader').length, 3);
 });
 
-test('a stale read: what was expected, and who returned something else', () => {
-  const run = runs.get('stale_read');
-  const event = run.operations.all.findLast(({ verb }) => verb === 'get').result;
-  const findings = [{
-    verdict: 'not linearizable', name: 'linearizability', sentence: '', time: 0, event, line: 0,
-  }];
-  const report = parseReport(JSON.stringify({ verdict: 'not linearizable', findings }), run);
-  const { title, detail, parties } = conflictOf(run, report);
-  assert.equal(title, 'c2 read stale data.');
-  assert.equal(detail, '2 was acknowledged just before c2 sent its read, but n4 returned 1.');
-  assert.deepEqual(parties.map(({ words }) => words), ['returned 1', 'expected 2']);
-  assert.match(howItHappened(run, report).at(-1).words, /^n4 returns 1 without checking/);
+test('a wrong answer is between a server and its client, and a lost write has a client', () => {
+  const stale = conflictOf(runs.get('stale_read'), reported('stale_read'));
+  assert.equal(stale.title, 'A client gets a wrong answer.');
+  assert.match(stale.detail, /^c2's get of x returned "1" /);
+  assert.deepEqual(stale.parties.slice(0, 2), [4, 66]);
+  assert.equal(stale.remarks.get(4), 'outdated leader');
+  assert.deepEqual(conflictOf(runs.get('lost_write'), reported('lost_write')).parties, [3, 65]);
 });
 
-test('every check has a sentence', () => {
-  const run = runs.get('lost_write');
-  const header = readFileSync(join(root, 'raft/safety/names.hpp'), 'utf8');
-  const list = /enum class Check[^{]*\{(.*?)\};/s.exec(header)[1].replace(/\/\/.*/g, '');
-  const checks = list.match(/\w+/g).filter((check) => check !== 'linearizability');
-  assert.ok(checks.length > 20);
-  const sentence = 'n3 became leader of term 2 without entry 2 (term 1), which n1 had.';
-  for (const check of checks) {
-    const found = violationOf(run, run.last, check, sentence);
-    const account = propertyAccount(found) ?? ruleAccount(found);
-    assert.match(account?.title ?? '', /^\S.*\.$/, check);
-    assert.doesNotMatch(account.title + account.detail, /undefined|NaN/, check);
+test('rewording the report changes nothing but words', () => {
+  const reworded = (key, value) => (/^(sentence|summary|text)$/.test(key) ? 'n5 lost entry 9 (term 9)' : value);
+  for (const name of ['two_leaders', 'lost_write', 'stale_read']) {
+    const run = runs.get(name);
+    const shown = (report) => {
+      const conflict = conflictOf(run, report);
+      const rows = howItHappened(run, report, conflict).map(({ seq, icon }) => [seq, icon]);
+      return [{ ...conflict, detail: '' }, rows, violationCaptions(run, report).map(({ seq }) => seq)];
+    };
+    const report = reported(name);
+    assert.deepEqual(shown(JSON.parse(JSON.stringify(report, reworded))), shown(report), name);
   }
+});
+
+test('a check that the page has never heard of is shown like any other', () => {
+  const run = runs.get('lost_write');
+  const finding = {
+    name: 'new_rule', id: 'new_rule.broken', severity: 'rule', title: 'A new rule is broken',
+    summary: 'It went wrong.', event: 100, servers: ['n2', 'n1'], entries: [],
+  };
+  const report = parseReport(JSON.stringify({ verdict: 'safety', findings: [finding] }), run);
+  const { property, title, detail, parties } = conflictOf(run, report);
+  assert.deepEqual([property, title, detail, parties], ['new rule', 'A new rule is broken.', 'It went wrong.', [2, 1]]);
 });
 
 test('the answer claims only what was checked', () => {
@@ -238,7 +244,7 @@ test('the answer claims only what was checked', () => {
   assert.doesNotMatch(answerOf(run, open, run.last), /survived/);
   assert.match(answerOf(run, passed, run.seqAt(100_000)), /^Write a value/);
   const lost = runs.get('lost_write');
-  assert.equal(answerOf(lost, none(lost), lost.last), '3 crashes: x = precious is lost.');
+  assert.equal(answerOf(lost, reported('lost_write'), lost.last), '3 crashes. An acknowledged write is lost.');
 });
 
 test('hostile keys and values stay short and harmless', () => {

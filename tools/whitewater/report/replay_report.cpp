@@ -3,9 +3,38 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raft/safety/names.hpp"
 #include "scenarios/runner/report.hpp"
 
 namespace whitewater::tools {
+
+namespace {
+
+using Ordered = nlohmann::ordered_json;
+
+// Adds what the row of the finding's check says, unless nothing was violated.
+void add_check(const scenarios::Finding& finding, Ordered& json) {
+    const auto check = raft::check_named(finding.name);
+    const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
+    json["title"] = is_violation ? row_of(*check).title : "";
+    json["severity"] = !is_violation ? "" : is_property(*check) ? "property" : "rule";
+}
+
+Ordered step_json(const kv::Sentence& step) {
+    const auto check = raft::check_named(step.check);
+    Ordered json = {{"title", check ? row_of(*check).title : ""},
+                    {"text", step.text},
+                    {"events", step.events},
+                    {"entries", Ordered::array()},
+                    {"remarks", Ordered::array()}};
+    for (const raft::EntryId entry : step.entries)
+        json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
+    for (const kv::Remark& remark : step.remarks)
+        json["remarks"].push_back({{"server", name_of(remark.server)}, {"words", remark.words}});
+    return json;
+}
+
+}  // namespace
 
 ReplayReport report_of(std::vector<scenarios::Finding> findings,
                        const kv::Explanation& explanation) {
@@ -14,13 +43,19 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
 }
 
 std::string report_json(const ReplayReport& report) {
-    using Ordered = nlohmann::ordered_json;
     Ordered json;
     json["verdict"] = name_of(report.verdict);
     json["exit"] = exit_code(report.verdict);
     json["findings"] = scenarios::findings_json(report.findings);
-    for (Ordered& finding : json["findings"]) finding["time"] = Ordered(finding["at_us"]);
-    json["explanation"] = scenarios::sentences_json(report.explanation);
+    for (std::size_t i = 0; i < report.findings.size(); ++i) {
+        const scenarios::Finding& finding = report.findings[i];
+        Ordered& shown = json["findings"][i];
+        shown["summary"] = finding.summary.empty() ? finding.sentence : finding.summary;
+        add_check(finding, shown);
+    }
+    json["explanation"] = Ordered::array();
+    for (const kv::Sentence& step : report.explanation)
+        json["explanation"].push_back(step_json(step));
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.

@@ -23,9 +23,9 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
                        const kv::Explanation& explanation);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
-// and `exit` (its code); `findings`, each with `verdict`, `name`, `sentence`, `time` in
-// microseconds, `event` and `line` (0: none); `explanation`, each with `text` and `events`;
-// `reproduction`.
+// and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,
+// its check's `title` and `severity` ("property" or "rule"); `explanation`, each step with `title`,
+// `text`, `events`, `entries`, and `remarks`; `reproduction`.
 std::string report_json(const ReplayReport& report);
 
 }  // namespace whitewater::tools

@@ -1,5 +1,5 @@
 // The verdict, the findings, and the explanation, which the command-line tool adds to a trace.
-import { spellEntries } from './entry_names.js';
+import type { EntryName } from './entry_names.js';
 import type { Run } from './run.js';
 import { escapeUnsafe } from './text.js';
 import type { Seq } from './trace.js';
@@ -7,19 +7,27 @@ import type { Seq } from './trace.js';
 export interface Finding {
   verdict: string;
   name: string;
+  id: string;
+  severity: 'property' | 'rule' | ''; // '': not a violation
+  title: string;
   sentence: string;
-  time: number;
+  summary: string; // the sentence without its details
   event: Seq;
   line: number;
+  servers: string[];
+  entries: EntryName[];
 }
 
-// One step of the guided tour. The page jumps to its first event.
+// One step of the explanation. The page jumps to its first event.
 export interface TourStep {
+  title: string; // of the check that it reports as violated, or ''
   text: string;
   events: Seq[];
+  entries: EntryName[];
+  remarks: { server: string; words: string }[];
 }
 
-// tools/whitewater/report/replay_page.hpp describes its JSON form.
+// tools/whitewater/report/replay_report.hpp describes its JSON form.
 export interface Report {
   verdict: string;
   exit: number;
@@ -28,38 +36,21 @@ export interface Report {
   reproduction: string;
 }
 
-// Parses the report and drops steps that name events outside of this run. Without a report, uses
-// the verdict in the trace's header.
+// Parses the report and drops steps that name events outside of this run.
 export function parseReport(text: string, run: Run): Report {
   let raw: Partial<Report>;
   try {
-    raw = JSON.parse(text) as Partial<Report>;
+    raw = JSON.parse(text, (_, value) => (typeof value === 'string' ? escapeUnsafe(value) : value));
   } catch {
     raw = {};
-  }
-  if (raw.verdict === undefined) {
-    const finding = findingOfHeader(run);
-    raw.verdict = finding?.verdict ?? escapeUnsafe(run.trace.header.verdict);
-    raw.findings ??= finding && [finding];
   }
   const isEvent = (seq: Seq) => seq >= 1 && seq <= run.last;
   return {
     verdict: raw.verdict || 'not judged',
-    exit: raw.exit ?? (raw.verdict === 'passed' || raw.verdict === '' ? 0 : 1),
-    findings: (raw.findings ?? []).map((finding) =>
-      ({ ...finding, sentence: spellEntries(escapeUnsafe(finding.sentence)) })),
+    exit: raw.exit ?? 0,
+    findings: raw.findings ?? [],
     explanation: (raw.explanation ?? [])
-      .filter((step) => step.events.length > 0 && step.events.every(isEvent))
-      .map(({ text: words, events }) => ({ text: spellEntries(escapeUnsafe(words)), events })),
-    reproduction: escapeUnsafe(raw.reproduction ?? ''),
+      .filter(({ events }) => events.length > 0 && events.every(isEvent)),
+    reproduction: raw.reproduction ?? '',
   };
-}
-
-// Returns the finding in the trace's header, such as "safety: durability: n3 became leader ...".
-function findingOfHeader(run: Run): Finding | undefined {
-  const match = /^([^:]+): ([^:]+): (.*)$/s.exec(escapeUnsafe(run.trace.header.verdict));
-  if (!match) return undefined;
-  const [, verdict, name, sentence] = match;
-  const event = run.kinds.of('violation').find((seq) => run.text(seq).startsWith(`${name}: `)) ?? 0;
-  return { verdict, name, sentence, time: run.trace.events.time[event], event, line: 0 };
 }

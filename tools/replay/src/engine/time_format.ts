@@ -21,9 +21,3 @@ export function formatDuration(microseconds: number): string {
   if (span < 1e6) return `${sign}${(span / 1e3).toFixed(span < 1e5 ? 1 : 0)}\u202fms`;
   return `${sign}${(span / 1e6).toFixed(2)}\u202fs`;
 }
-
-// Formats the times in a sentence of the tool, such as "... returned 3 at 1.204s".
-export function reformatTimes(sentence: string): string {
-  return sentence.replace(/\bat (\d+)\.(\d{3}(?:\d{3})?)s\b/g, (_, whole: string, rest: string) =>
-    `at ${formatTime(Number(whole) * 1e6 + Number(rest.padEnd(6, '0')))}`);
-}

@@ -1,6 +1,5 @@
 // Describes events in one sentence each.
-import { formatDuration, formatTime, reformatTimes } from './time_format.js';
-import { spellEntries } from './entry_names.js';
+import { formatDuration, formatTime } from './time_format.js';
 import { contentWords, replyWords } from './message_words.js';
 import { nameOf } from './names.js';
 import type { Run } from './run.js';
@@ -95,7 +94,7 @@ const phrases: Record<string, Phrase> = {
   read_served: (e) => `${e.node} serves ${e.op} from its store, which has applied entry ${e.a}`,
   step: (e) => e.label === 'closing' ? livenessPhaseText : e.text,
   converged: () => 'all running servers have the same log and state',
-  violation: (e) => violationText(e.text),
+  violation: (e) => `violation of ${e.text}`,
   proposed: (e) => `${e.node}, as leader, appends ` +
     `${e.run.logs.opensSession(e.a, e.term) ? 'a new session' : e.op} to its log as entry ${e.a}`,
   configured: (e) => `${e.node} uses ${configurationText(e)}: ${e.text}`,
@@ -192,13 +191,6 @@ function clockText(e: Event): string {
   const rate = Math.abs(drift);
   const words = rate < 1000 ? `${rate} ppm` : `${rate / 1e4}%`;
   return `${off} and runs ${words} too ${drift > 0 ? 'fast' : 'slow'}`;
-}
-
-// Formats the text of a violation, such as "election_safety: n3 became leader ...".
-function violationText(text: string): string {
-  const [name] = /^\w+(?=: )/.exec(text) ?? [''];
-  const sentence = spellEntries(reformatTimes(text.slice(name.length)));
-  return `violation of ${name.replaceAll('_', ' ')}${sentence}`;
 }
 
 function roleText(e: Event): string {

@@ -4,7 +4,6 @@ import { cross, crown, messageShape } from '../drawing/shapes.js';
 import type { Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
-import { printable } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { type Hit, type Picture, point, LabelSpace } from './drawing.js';
@@ -346,7 +345,8 @@ function drawViolations(picture: Picture): void {
   const { model, pen, theme, layout, first, last } = picture;
   const { violation } = model.landmarks.lists;
   const inSight = violation.slice(countUpTo(violation, first - 1), countUpTo(violation, last));
-  const nameAt = (seq: Seq) => printable(model.run.text(seq)).split(':', 1)[0];
+  const { kind, label } = model.run.trace.events;
+  const nameAt = (seq: Seq) => model.run.names.labelWord(kind[seq], label[seq]);
   const flags = inSight.map((seq) =>
     ({ seq, name: nameAt(seq), isMain: seq === model.verdictEvent }));
   const main = model.verdictEvent;

@@ -1,37 +1,24 @@
 // The Explain tab: a guided tour through the steps of the explanation.
 import { h } from '../drawing/dom.js';
-import { entriesIn, type EntryName, nameOfEntry } from '../engine/entry_names.js';
+import type { EntryName } from '../engine/entry_names.js';
 import type { TourStep } from '../engine/report.js';
-import { formatTime, reformatTimes } from '../engine/time_format.js';
+import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventLink, shortText } from './event_link.js';
 import type { Model } from './model.js';
 
-// Returns the entry that most steps mention, if there are at least three.
-function mainEntryOf(steps: TourStep[]): EntryName | undefined {
-  const counts = new Map<string, { entry: EntryName; count: number }>();
-  for (const entry of steps.flatMap(({ text }) => entriesIn(text))) {
-    const name = nameOfEntry(entry);
-    counts.set(name, { entry, count: (counts.get(name)?.count ?? 0) + 1 });
-  }
-  const [most] = [...counts.values()].sort((a, b) => b.count - a.count);
-  return most && most.count > 2 ? most.entry : undefined;
-}
-
 export class TourPanel {
   readonly steps: TourStep[];
-  private readonly mainEntry: EntryName | undefined;
   step = -1; // the last step that the user went to
 
   constructor(private readonly model: Model) {
     this.steps = model.report.explanation;
-    this.mainEntry = mainEntryOf(this.steps);
   }
 
-  // Returns the entries that the current step speaks of, or else the one that most steps mention.
+  // Returns the entries that the current step is about, or else those of the main finding.
   entries(): EntryName[] {
-    const spoken = entriesIn(this.steps[this.current()]?.text ?? '');
-    return spoken.length > 0 || !this.mainEntry ? spoken : [this.mainEntry];
+    const own = this.steps[this.current()]?.entries ?? [];
+    return own.length > 0 ? own : this.model.report.findings[0]?.entries ?? [];
   }
 
   // Returns the index of the current step, or -1. If several steps are about the current event, it
@@ -85,7 +72,7 @@ export class TourPanel {
         class: isHere ? 'event-link here' : 'event-link',
         'aria-current': isHere ? 'step' : undefined, click: go,
       }, h('span', { class: 'when' }, formatTime(time)),
-        shortText(reformatTimes(step.text))),
+        shortText(step.text)),
       ...further.map((seq) => h('div', { class: 'further' }, eventLink(this.model, seq))));
   }
 }

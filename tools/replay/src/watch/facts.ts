@@ -15,10 +15,10 @@ export interface Conflict {
   seq: Seq; // the event that violated the property
   time: number;
   property: string; // "election safety"
-  title: string; // "Two leaders in term 1."
-  detail: string; // one or two sentences that say how it happened
-  // Servers and clients. The first two are connected by a line.
-  parties: { address: number; words: string }[]; // words beside the party, such as "voted twice"
+  title: string; // "Two leaders in one term."
+  detail: string; // one to three sentences that say what happened
+  parties: number[]; // servers and clients; the first two are connected by a line
+  remarks: Map<number, string>; // words beside servers, such as "voted twice"
 }
 
 // One sentence that says who does what right now.
@@ -37,6 +37,7 @@ export interface StepRow {
   line: number; // of the scenario; 0: not caused directly, such as an election
   icon: 'leader' | 'client' | 'fault' | 'heal' | 'wait' | 'violation' | 'event';
   words: string; // "c1 writes city = Pune"
+  detail?: string; // more about it, in smaller letters
   source: string; // "c1 put city Pune"; empty if `line` is 0
   hasNoEffect: boolean;
 }

@@ -4,8 +4,7 @@ import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Caption, Conflict, StepRow } from './facts.js';
 import { captionsOf } from './words/captions.js';
-import { howItHappened } from './words/causes.js';
-import { conflictOf } from './words/conflict.js';
+import { conflictOf, howItHappened, violationCaptions } from './words/conflict.js';
 import { stepsOf } from './words/steps.js';
 
 // The kinds of events after which the picture differs.
@@ -19,17 +18,14 @@ export class RunFacts {
   readonly captions: Caption[];
   readonly rows: StepRow[];
   readonly conflict: Conflict | undefined;
-  private cachedCauses: StepRow[] | undefined;
+  readonly causes: StepRow[];
   private cachedTimes: Float64Array | undefined;
 
   constructor(readonly run: Run, readonly report: Report) {
     this.rows = stepsOf(run, report);
     this.conflict = conflictOf(run, report);
-    this.captions = captionsOf(run, this.conflict);
-  }
-
-  get causes(): StepRow[] {
-    return (this.cachedCauses ??= howItHappened(this.run, this.report));
+    this.causes = this.conflict ? howItHappened(run, report, this.conflict) : [];
+    this.captions = captionsOf(run, violationCaptions(run, report));
   }
 
   // Returns the times at which the picture changes, in order.

@@ -283,7 +283,7 @@ export class Watch {
       this.hasConflict = !this.hasConflict;
       return this.layOut();
     }
-    gestures.clients.show(moment, (conflict?.parties ?? []).map(({ address }) => address));
+    gestures.clients.show(moment, conflict?.parties ?? []);
     gestures.spots.describe(moment);
     this.logs.show(moment);
     this.showSteps(moment, isPast, conflict !== undefined);

@@ -54,7 +54,8 @@ void read_items(std::vector<Item>& items, Reader& from) {
 
 void write_finding(const Finding& finding, Writer& to) {
     to.u8(static_cast<std::uint8_t>(finding.verdict));
-    write_texts({finding.name, finding.sentence, finding.signature, finding.id}, to);
+    write_texts({finding.name, finding.sentence, finding.signature, finding.id, finding.summary},
+                to);
     to.u64(bits(finding.at.us));
     to.u64(finding.event);
     for (const int number : {finding.where.line, finding.where.column, finding.where.length})
@@ -73,6 +74,7 @@ Finding read_finding(Reader& from) {
     finding.sentence = texts[1];
     finding.signature = texts[2];
     finding.id = texts[3];
+    finding.summary = texts[4];
     finding.at.us = read_signed(from);
     finding.event = from.u64();
     for (int* number : {&finding.where.line, &finding.where.column, &finding.where.length})

@@ -23,12 +23,13 @@ export class StepItem {
   private readonly time = h('span', { class: 'w-when' });
   private readonly mark = h('span', { class: 'w-mark' });
   private readonly words = h('span', { class: 'w-words' });
+  private readonly detail = h('span', { class: 'w-step-detail' });
   private readonly source = h('code', { class: 'w-source' });
   private readonly tools: HTMLElement;
 
   constructor(private readonly actions: ItemActions) {
     this.button = h('button', { class: 'w-step-go', tabindex: -1 },
-      this.time, this.mark, this.words, this.source);
+      this.time, this.mark, this.words, this.detail, this.source);
     const tool = (name: string, act: (row: StepRow) => void) =>
       h('button', { tabindex: -1, click: () => this.row && act(this.row) }, name);
     this.tools = h('span', { class: 'w-step-tools' },
@@ -87,11 +88,13 @@ export class StepItem {
     this.look = look;
     this.element.dataset.icon = row.icon;
     this.element.classList.toggle('w-caused', row.line > 0);
+    this.element.classList.toggle('w-numbered', look.number > 0);
     this.time.textContent = formatSeconds(row.time);
     this.mark.replaceChildren(look.number > 0 ? String(look.number) : stepIcon(row.icon));
     this.words.replaceChildren(row.words);
     this.words.title = row.words;
     if (row.hasNoEffect) this.words.append(' ', h('em', {}, 'no effect'));
+    this.detail.textContent = row.detail ?? '';
     this.source.textContent = this.source.title = row.source;
     this.source.hidden = row.source === '';
     this.tools.hidden = !this.canChange;

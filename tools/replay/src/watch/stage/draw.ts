@@ -42,8 +42,7 @@ export function drawStage(
     // Hides the links behind a faded server.
     const { x, y } = layout.servers.get(server.node)!;
     if (own !== pen) pen.circle(x, y, reachOf(layout.radius), { fill: theme.paper });
-    const isConflicting = conflict?.parties.slice(0, 2)
-      .some(({ address }) => address === server.node) ?? false;
+    const isConflicting = conflict?.parties.slice(0, 2).includes(server.node) ?? false;
     drawServer(own, theme, server, {
       layout, time: moment.time, isConflicting,
       isSelected: isSelected && !focus?.link && focus?.servers.length === 1,
@@ -65,11 +64,12 @@ function drawNetwork(
 
 // Returns the words beside a server: its part in a conflict, or its role, and its faults.
 function labelsOf(theme: Theme, server: ServerFacts, { conflict }: StageOptions): Label[] {
-  const party = conflict?.parties.find(({ address }) => address === server.node);
+  const remark = conflict?.remarks.get(server.node);
   const faults = server.faults.map((text) => ({ text, color: theme.fault }));
-  if (party) return [{ text: party.words, color: theme.bad }, ...faults];
+  if (remark) return [{ text: remark, color: theme.bad }, ...faults];
   if (!server.isUp) return faults;
-  if (server.role === 'leader') return [{ text: 'leader', color: theme.good }, ...faults];
+  const color = conflict?.parties.includes(server.node) ? theme.bad : theme.good;
+  if (server.role === 'leader') return [{ text: 'leader', color }, ...faults];
   if (!server.role.endsWith('candidate')) return faults;
   return [{ text: server.role.replace('_', '-'), color: theme.role.candidate }, ...faults];
 }
@@ -84,9 +84,8 @@ function statusOf(theme: Theme, server: ServerFacts, time: number): Label[] {
   ].filter(({ text }) => text !== '');
 }
 
-function drawConflictLine(
-  pen: Pen, theme: Theme, layout: StageLayout, parties: { address: number }[]): void {
-  const [from, to] = parties.map(({ address }) =>
+function drawConflictLine(pen: Pen, theme: Theme, layout: StageLayout, parties: number[]): void {
+  const [from, to] = parties.map((address) =>
     layout.servers.get(address) ?? layout.clients.get(address));
   if (from && to)
     pen.line(from.x, from.y, to.x, to.y, { stroke: theme.violation, width: 3 });

@@ -28,7 +28,7 @@ export function drawThumbnail(
   drawBridges(pen, theme, layout, groups);
   drawLinks(pen, theme, moment, { places: layout.servers, radius: layout.radius });
   drawPartition(pen, theme, layout, groups, false);
-  const parties = options.conflict?.parties.slice(0, 2).map(({ address }) => address) ?? [];
+  const parties = options.conflict?.parties.slice(0, 2) ?? [];
   connect(pen, theme, layout, parties);
   drawFlights(pen, theme, flightsAt(moment, layout), {
     time: moment.time, messageTime: messageTime(moment.run), style: 'thumbnail',

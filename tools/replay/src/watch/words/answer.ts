@@ -14,7 +14,7 @@ export function answerOf(run: Run, report: Report, upTo: Seq): string {
   const conflict = conflictOf(run, report);
   const start = faults.length === 0 ? 'Nothing was broken' : faults.join(', ');
   if (conflict && conflict.seq <= upTo)
-    return `${faults.length === 0 ? 'Without any fault' : start}: ${lowered(conflict.title)}`;
+    return `${start}. ${conflict.title}`;
   // People haven't seen this violation yet, so the answer doesn't give it away.
   if (conflict) return `${start}. No rule of Raft was violated so far.`;
   const failed = report.findings.find(({ verdict }) => verdict === 'expectation');
@@ -33,11 +33,6 @@ export function answerOf(run: Run, report: Report, upTo: Seq): string {
   return faults.length === 0
     ? `${capitalized(all)} survived, but nothing was broken. Crash a server.`
     : `${start}: ${all} survived.`;
-}
-
-// Titles start with a name or a word. Names keep their case.
-function lowered(title: string): string {
-  return /^(Two|A|An|The|Only)\b/.test(title) ? title[0].toLowerCase() + title.slice(1) : title;
 }
 
 // A step without effect doesn't make the other checks less true.

@@ -3,7 +3,7 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import { nameOf } from '../../engine/names.js';
-import type { Caption, Conflict } from '../facts.js';
+import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import { changeCaptions } from './change_captions.js';
 import {
@@ -14,21 +14,17 @@ import { faultCaptions, situation } from './fault_captions.js';
 import { logCaptions } from './log_captions.js';
 import { capitalized, countWord, nodeList, noMajorityWords, shareWords } from './phrases.js';
 import { caption } from './priorities.js';
-import { violationCaptions } from './violation_captions.js';
 import { writeCaptions } from './write_captions.js';
 
 const most = 20; // heartbeats to look at until there is something to say
 const quiet = 2.6; // after so many message times without a sentence, say how things are
 
-// Returns the sentences in order of time. The first one is at time 0. `conflict` is where Watch
-// stops.
-export function captionsOf(run: Run, conflict?: Conflict): Caption[] {
+// Returns the sentences in order of time. The first one is at time 0.
+export function captionsOf(run: Run, violations: Caption[] = []): Caption[] {
   const events = [
     startCaption(run), ...faultCaptions(run), ...electionCaptions(run), ...writeCaptions(run),
-    ...logCaptions(run), ...changeCaptions(run), ...violationCaptions(run, conflict?.seq),
+    ...logCaptions(run), ...changeCaptions(run), ...violations,
   ];
-  if (conflict)
-    events.push(caption(run, conflict.seq, 'violation', [conflict.title, conflict.detail]));
   events.sort((x, y) => x.time - y.time || x.seq - y.seq || y.priority - x.priority);
   return [...events, ...quietCaptions(run, events)]
     .sort((x, y) => x.time - y.time || x.seq - y.seq || y.priority - x.priority);

@@ -1,42 +1,80 @@
-// Says who contradicts whom when a property is violated.
-import type { Finding, Report } from '../../engine/report.js';
+// Shows violations as the report tells them. The page knows nothing about any single check.
+import { addressOf } from '../../engine/names.js';
+import type { Finding, Report, TourStep } from '../../engine/report.js';
 import type { Run } from '../../engine/run.js';
-import type { Conflict } from '../facts.js';
-import { propertyAccount } from './property_accounts.js';
-import { answerAccount } from './read_account.js';
-import { ruleAccount } from './rule_accounts.js';
-import {
-  type Account, isProperty, type Violation, violationOf, violationsOf,
-} from './violation.js';
+import type { Caption, Conflict, StepRow } from '../facts.js';
+import { hasLabel } from './cluster.js';
+import { caption } from './priorities.js';
 
 // Returns the first violated property or, if only rules were broken, the first of them. Returns
 // undefined if the run violated nothing.
 export function conflictOf(run: Run, report: Report): Conflict | undefined {
-  const first = firstViolation(run, report);
+  const all = violationsOf(run, report);
+  const first = all.find(({ severity }) => severity === 'property') ?? all[0];
   if (!first) return undefined;
-  const { check, seq } = first;
-  const { detail, parties, title } = accountOf(first);
-  const property = check.replaceAll('_', ' ');
-  return { seq, time: run.trace.events.time[seq], property, title, detail, parties };
+  const time = run.trace.events.time[first.event];
+  const [title, detail] = wordsOf(first);
+  const remarks = stepsUntil(run, report, time).flatMap((step) => step.remarks);
+  return {
+    seq: first.event,
+    time,
+    property: first.name.replaceAll('_', ' '),
+    title,
+    detail,
+    parties: partiesOf(run, first),
+    remarks: new Map(remarks.map(({ server, words }) => [addressOf(server), words])),
+  };
 }
 
-export function firstViolation(run: Run, report: Report): Violation | undefined {
-  const found = [...violationsOf(run), ...wrongAnswers(run, report)].sort((a, b) => a.seq - b.seq);
-  return found.find(({ check }) => isProperty(check)) ?? found[0];
+// Returns a sentence for the first violation of each kind, and at most one for each instant.
+export function violationCaptions(run: Run, report: Report): Caption[] {
+  const { time } = run.trace.events;
+  const conflict = conflictOf(run, report);
+  if (!conflict) return [];
+  const captions = [caption(run, conflict.seq, 'violation', [conflict.title, conflict.detail])];
+  const kinds = new Set<string>();
+  for (const finding of violationsOf(run, report)) {
+    if (!kinds.has(finding.id) && captions.every((known) => known.time !== time[finding.event]))
+      captions.push(caption(run, finding.event, 'fault', wordsOf(finding)));
+    kinds.add(finding.id);
+  }
+  return captions;
 }
 
-// The history is checked after the run, so wrong answers have no violation events.
-function wrongAnswers(run: Run, report: Report): Violation[] {
-  const isKnown = ({ event, name, verdict }: Finding) =>
-    name === 'linearizability' && verdict !== 'undecided' && event > 0 && event <= run.last;
-  return report.findings.filter(isKnown)
-    .map(({ event, sentence }) => violationOf(run, event, 'linearizability', sentence));
+// Returns the steps of the explanation up to the conflict.
+export function howItHappened(run: Run, report: Report, conflict: Conflict): StepRow[] {
+  return stepsUntil(run, report, conflict.time).map(({ events: [seq], text, title }) => ({
+    seq,
+    time: run.trace.events.time[seq],
+    icon: title ? 'violation' : hasLabel(run, seq, 'leader') ? 'leader' : 'event',
+    words: title || text,
+    detail: title ? text : '',
+    line: 0,
+    source: '',
+    hasNoEffect: false,
+  }));
 }
 
-export function accountOf(violation: Violation): Account {
-  const { check, run, sentence, seq } = violation;
-  if (check === 'linearizability' && run.kindName(seq) === 'result') return answerAccount(run, seq);
-  const name = check.replaceAll('_', ' ') || 'A check';
-  return propertyAccount(violation) ?? ruleAccount(violation) ??
-    { title: `${name} is violated.`, detail: sentence, parties: [] };
+function violationsOf(run: Run, { findings }: Report): Finding[] {
+  return findings
+    .filter(({ event, severity }) => severity !== '' && event >= 1 && event <= run.last)
+    .sort((a, b) => a.event - b.event);
+}
+
+function stepsUntil(run: Run, { explanation }: Report, time: number): TourStep[] {
+  return explanation.filter(({ events: [seq] }) => run.trace.events.time[seq] <= time);
+}
+
+function wordsOf({ summary, title }: Finding): [string, string] {
+  return [`${title}.`, summary];
+}
+
+// Returns the finding's servers, and the client that got the answer or wrote the main entry. An
+// answer is a matter between the first server and its client.
+function partiesOf(run: Run, { entries: [entry], event, servers }: Finding): number[] {
+  const parties = servers.map(addressOf);
+  if (run.kindName(event) === 'result')
+    return [...parties.slice(0, 1), run.trace.events.node[event], ...parties.slice(1)];
+  const write = entry && run.operations.of(run.logs.operationIn(entry.index, entry.term));
+  return write ? [...parties, write.client] : parties;
 }
