@@ -6,8 +6,8 @@ import { drawLinkLegend, drawLinks } from '../drawing/links_view.js';
 import { CanvasPen, type Pen } from '../drawing/pen.js';
 import { messageShape, roleShape } from '../drawing/shapes.js';
 import type { Theme } from '../drawing/theme.js';
+import { electionTimer } from '../engine/election_timer.js';
 import { isClient, nameOf } from '../engine/names.js';
-import { countUpTo } from '../engine/rows.js';
 import type { ServerState } from '../engine/run.js';
 import { LabelSpace } from './drawing.js';
 import { drawGauge, gaugeCells } from './gauge.js';
@@ -224,8 +224,9 @@ export class RingView {
   private drawElectionTimer(
     pen: Pen, theme: Theme, s: ServerState, place: Place, time: number): void {
     if (!s.isUp || s.role === 'leader' || this.radius < 12) return;
-    if (!this.model.run.configurations.mayStand(s.node, this.model.view.seq)) return;
-    const share = Math.min(1, electionTimerShare(this.model, s.node, time));
+    const { run, view: { seq } } = this.model;
+    const timer = run.configurations.mayStand(s.node, seq) && electionTimer(run, s.node, seq);
+    const share = timer ? Math.min(1, (time - timer.since) / (timer.until - timer.since)) : 0;
     if (share <= 0.02) return;
     const points: number[] = [];
     const r = this.radius + 5;
@@ -265,35 +266,4 @@ export class RingView {
 function letterMark(pen: Pen, theme: Theme, letter: string, x: number, y: number): void {
   pen.circle(x, y, 8, { fill: theme.fault });
   pen.text(x, y, letter, { color: theme.panel, size: 10.5, weight: 700, align: 'center' });
-}
-
-// Returns how much of the longest election timeout has passed since the server last heard of a
-// leader.
-function electionTimerShare(model: Model, node: number, time: number): number {
-  const { run, view } = model;
-  const { events } = run.trace;
-  const own = run.eventsAt(node);
-  const append = run.names.label('message', 'append_entries');
-  const low = countUpTo(own, view.seq);
-  for (let i = low - 1; i >= Math.max(0, low - 400); --i) {
-    const seq = own[i];
-    const kind = run.kindName(seq);
-    const isWord = kind === 'deliver' && events.label[seq] === append;
-    if (isWord || kind === 'boot' || kind === 'timer_fired' || kind === 'vote_sent')
-      return (time - events.time[seq]) / electionTimeout(model);
-  }
-  return 0;
-}
-
-const timeouts = new WeakMap<Model, number>();
-
-// Returns the scenario's longest election timeout in microseconds.
-function electionTimeout(model: Model): number {
-  let found = timeouts.get(model);
-  if (found === undefined) {
-    const match = /election\s+\S+?\.\.([\d.]+)(us|ms|s)\b/.exec(model.run.trace.header.scenario);
-    found = match ? Number(match[1]) * { us: 1, ms: 1e3, s: 1e6 }[match[2] as 'us']! : 300_000;
-    timeouts.set(model, found);
-  }
-  return found;
 }
