@@ -130,6 +130,15 @@ TEST(PersistedBeforeAck, AcceptsAnAcknowledgementThatIsDurable) {
     EXPECT_EQ(harness.safety.comparisons(Check::persisted_before_sent), 2U);
 }
 
+TEST(PersistedBeforeAck, AcceptsAReceiverThatIsNoServer) {
+    CheckerHarness harness;
+    harness.term(n2, 1);
+    harness.append(n2, 1);
+    harness.sync(n2);
+    harness.ack(n2, client(9), 1);
+    EXPECT_EQ(harness.broken(), "");
+}
+
 // The acknowledgement was right when it was made, and its term is over.
 TEST(PersistedBeforeAck, AcceptsALateAcknowledgementToAnEarlierLeader) {
     CheckerHarness harness;
