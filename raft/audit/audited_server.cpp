@@ -53,7 +53,8 @@ void AuditedServer::decode_messages(Step& step) {
     sent_.clear();
     for (const Outgoing& outgoing : step.effects.messages) {
         const std::optional<Message> message = decode(step.effects.view(outgoing.bytes));
-        if (!message) Rule{step, "messages"}.fail("sent a message that nobody can read");
+        if (!message)
+            Rule{step, "messages"}.fail("unreadable", "sent a message that nobody can read");
         sent_.push_back(*message);
     }
     step.sent = sent_;
@@ -82,7 +83,7 @@ void AuditedServer::drops_forgeries(const Step& step) {
         Rule{step, "drops_forgeries"}.require(
             said.size() == 1 && said.front().kind == ObservationKind::dropped &&
                 static_cast<DropReason>(said.front().detail) == DropReason::malformed,
-            "then accepted a variant of that message that no server can send");
+            "accepted", "then accepted a variant of that message that no server can send");
     }
 }
 

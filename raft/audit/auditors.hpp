@@ -1,6 +1,7 @@
 // The parts of the audit. Each checks some rules, and remembers what they need of earlier steps.
 //
-// A broken rule is the finding `audit:RULE`. These are the rules, and what they ask of a server:
+// A broken rule is the finding `audit:RULE`, with the ID `audit_RULE.VARIANT`. These are the rules,
+// and what they ask of a server:
 //
 // - adopts_higher_terms, starts_elections, answers_candidates, ignores_disruptions, check_quorum,
 //   retires: it votes, starts elections, and steps down exactly when it should.

@@ -19,6 +19,7 @@ void adopts_higher_terms(const Step& step, const Message& message) {
     if (step.got<TimeoutNow>() != nullptr && step.has_heard_leader()) return;  // see transfers.cpp
     const Term term = std::visit([](const auto& m) { return m.term; }, message);
     Rule{step, "adopts_higher_terms"}.require(step.after.term == std::max(step.before.term, term),
+                                              "wrong_term",
                                               "did not end in the higher of the two terms");
 }
 
@@ -28,6 +29,7 @@ void starts_elections(const Step& step) {
     const MessageKind kind = has_pre_vote ? MessageKind::pre_vote : MessageKind::request_vote;
     Rule{step, "starts_elections"}.require(
         step.receivers_of(kind) == (step.peers() & step.after.configuration.voters()),
+        has_pre_vote ? "pre_votes" : "votes",
         has_pre_vote ? "did not ask everybody for a pre-vote" : "did not ask everybody for a vote");
 }
 
@@ -35,18 +37,19 @@ void starts_elections(const Step& step) {
 void answers_candidates(const Step& step, const RequestVote& request) {
     const Rule rule{step, "answers_candidates"};
     const auto* reply = step.reply<RequestVoteReply>();
-    if (reply == nullptr || reply->kind != request.kind) rule.fail("did not answer");
+    if (reply == nullptr || reply->kind != request.kind) rule.fail("no_answer", "did not answer");
     const State& voter = step.before;
     const bool is_free = voter.vote == nobody || voter.vote == step.from;
     const bool has_vote = request.term > voter.term || (request.term == voter.term && is_free);
     const bool is_deserved =
         has_vote && request.last >= std::max(voter.last, step.settings.joins_after);
     rule.require((reply->answer == VoteAnswer::granted) == is_deserved,
+                 is_deserved ? "refused" : "granted",
                  is_deserved ? "refused a good candidate" : "granted a vote that it must refuse");
-    rule.require(!step.has_granted_vote() || step.after.follows(),
+    rule.require(!step.has_granted_vote() || step.after.follows(), "kept_running",
                  "granted its vote, but went on with its own election");
     rule.require(request.kind == VoteKind::vote || step.effects.messages.front().after == Token{},
-                 "let the answer to a pre-vote wait for its disk");
+                 "waited_for_disk", "let the answer to a pre-vote wait for its disk");
 }
 
 }  // namespace
@@ -55,7 +58,7 @@ void Elections::check(const Step& step) {
     const auto* request = step.got<RequestVote>();
     if (request != nullptr && must_ignore(step, *request)) {
         Rule{step, "ignores_disruptions"}.require(
-            step.sent.empty() && step.after.term == step.before.term,
+            step.sent.empty() && step.after.term == step.before.term, "not_ignored",
             "did not ignore the request, although it had a current leader");
     } else if (step.message) {
         if (request != nullptr) answers_candidates(step, *request);
@@ -94,9 +97,9 @@ void Elections::check_quorum(const Step& step) const {
                             is_majority(in_contact, step.before.configuration);
     if (has_quorum && step.must_retire())
         return Rule{step, "retires"}.require(!step.after.leads() && !step.sent.empty(),
-                                             "did not hand over after its removal");
+                                             "no_handover", "did not hand over after its removal");
     Rule{step, "check_quorum"}.require(
-        step.after.leads() == has_quorum,
+        step.after.leads() == has_quorum, has_quorum ? "stepped_down" : "kept_leading",
         has_quorum ? "stepped down without a reason" : "went on without a quorum");
 }
 
@@ -106,6 +109,7 @@ void Elections::timer(const Step& step) {
     const Rule rule{step, "timer"};
     const bool needs_timer = step.after.leads() ? !step.peers().is_empty() : step.may_stand();
     rule.require((step.after.deadline != LocalTime::never()) == needs_timer,
+                 needs_timer ? "missing" : "needless",
                  needs_timer ? "had no timer" : "had a needless timer");
     if (!needs_timer) return;
     const bool has_new_job =
@@ -115,13 +119,15 @@ void Elections::timer(const Step& step) {
                           step.has_heard_leader() || step.has_granted_vote();
     const Duration left = step.after.deadline - step.now;
     if (!restarts) {
-        rule.require(step.after.deadline == step.before.deadline, "moved its timer");
+        rule.require(step.after.deadline == step.before.deadline, "moved", "moved its timer");
     } else if (step.after.leads()) {
-        rule.require(left == step.settings.heartbeat, "did not wait for one heartbeat interval");
-        rule.require(step.has_asked_all_followers(), "did not send everybody a heartbeat");
+        rule.require(left == step.settings.heartbeat, "heartbeat_interval",
+                     "did not wait for one heartbeat interval");
+        rule.require(step.has_asked_all_followers(), "missed_heartbeat",
+                     "did not send everybody a heartbeat");
     } else {
         rule.require(left >= step.settings.election_min && left <= step.settings.election_max,
-                     "did not wait for one election timeout");
+                     "election_timeout", "did not wait for one election timeout");
         randomized_timeouts(step, left);
     }
 }
@@ -137,7 +143,7 @@ void Elections::randomized_timeouts(const Step& step, Duration timeout) {
     }
     timeout_ = timeout;
     timeout_term_ = step.after.term;
-    Rule{step, "randomized_timeouts"}.require(equal_draws_ < 4 + draws_ / 10,
+    Rule{step, "randomized_timeouts"}.require(equal_draws_ < 4 + draws_ / 10, "repeated",
                                               "used the same election timeout again and again");
 }
 

@@ -43,6 +43,7 @@ void torn_vote(const Step& step, const SavedFiles& files, const FileWrite& write
         return contents == nullptr ? std::nullopt : std::optional(contents->version);
     };
     Rule{step, "torn_vote"}.require(version_in(torn[meta_file]) == version_in(files[meta_file]),
+                                    "lost",
                                     "began a write during which a crash loses its last vote");
 }
 
@@ -55,8 +56,9 @@ void torn_log(const Step& step, const SavedFiles& files, const Recovered& found)
     const FileWrite kept = before_crash.append(record, out.bytes);
     const auto restarted = recovered_from(with(files, kept, out.view(kept.bytes)));
     const Rule rule{step, "torn_log"};
-    if (!restarted) rule.fail("would take a torn write for corruption");
-    rule.require(restarted->log_end.offset == found.log_end.offset, "would revive a torn write");
+    if (!restarted) rule.fail("refused", "would take a torn write for corruption");
+    rule.require(restarted->log_end.offset == found.log_end.offset, "revived",
+                 "would revive a torn write");
 }
 
 // Any byte that stays after the last record could become part of a valid one.
@@ -66,32 +68,33 @@ void cuts_torn_tail(const Step& step, SavedFiles& files) {
     Rule{step, "torn_log"}.require(
         is_state_of(step.raft, found) &&
             found->log_end.offset == files.log_begin + files[log_file].size(),
-        "kept a torn write");
+        "kept", "kept a torn write");
 }
 
 // Rot is aimed at the offsets that these two check. Without any, that fault would test nothing.
 void rot_in_meta(const Step& step, SavedFiles files) {
     const Rule rule{step, "rot"};
     const auto copies = MetaFile::protected_offsets(files[meta_file]);
-    rule.require(copies.size() == 2, "did not keep two copies of its vote");
+    rule.require(copies.size() == 2, "vote_copies", "did not keep two copies of its vote");
     files[meta_file].at(static_cast<std::size_t>(copies.back().max)) ^= 1U;
-    rule.require(is_state_of(step.raft, recovered_from(files)),
+    rule.require(is_state_of(step.raft, recovered_from(files)), "lost_vote",
                  "would lose its vote with one rotten sector");
-    rule.require(MetaFile::protected_offsets(files[meta_file]).empty(),
+    rule.require(MetaFile::protected_offsets(files[meta_file]).empty(), "counted_copy",
                  "would count a rotten sector as a copy of its vote");
 }
 
 void rot_in_log(const Step& step, const SavedFiles& files) {
     const Rule rule{step, "rot"};
     auto ranges = LogFile::snapshot_offsets(files[log_file], files.log_begin);
-    rule.require(files.log_begin == 0 || !ranges.empty(), "did not protect its snapshot from rot");
+    rule.require(files.log_begin == 0 || !ranges.empty(), "snapshot_unprotected",
+                 "did not protect its snapshot from rot");
     for (const auto& range : LogFile::protected_offsets(files[log_file], files.log_begin))
         ranges.push_back(range);
-    rule.require(!ranges.empty(), "did not protect its log from rot");
+    rule.require(!ranges.empty(), "log_unprotected", "did not protect its log from rot");
     for (const auto& range : ranges) {
         SavedFiles rotten = files;
         rotten[log_file].at(static_cast<std::size_t>(range.max - files.log_begin)) ^= 1U;
-        rule.require(!recovered_from(rotten), "would start with a rotten log");
+        rule.require(!recovered_from(rotten), "rotten_log", "would start with a rotten log");
     }
 }
 
@@ -101,7 +104,8 @@ void saves_chunks(const Step& step, ByteView file) {
     const bool agrees = step.input == nullptr
                             ? saved.bytes == partial.bytes
                             : saved.size_of(partial.snapshot) >= partial.bytes.size();
-    Rule{step, "saves_chunks"}.require(agrees, "would not resume a transfer after a restart");
+    Rule{step, "saves_chunks"}.require(agrees, "not_resumed",
+                                       "would not resume a transfer after a restart");
 }
 
 // These records have a valid checksum, but no server can write them.
@@ -118,11 +122,12 @@ void forged_records(const Step& step, const SavedFiles& files, const Recovered& 
                                  Record{state, next(end), {}}, Record{state, end, too_new}}) {
         Bytes bytes;
         const FileWrite write = LogFile(found.log_end).append(record, bytes);
-        rule.require(!recovered_from(with(files, write, bytes)), "would read an impossible log");
+        rule.require(!recovered_from(with(files, write, bytes)), "log",
+                     "would read an impossible log");
     }
     Bytes bytes;
     const FileWrite write = MetaFile(found.meta_version).write(impossible, 0, bytes);
-    rule.require(is_state_of(step.raft, recovered_from(with(files, write, bytes))),
+    rule.require(is_state_of(step.raft, recovered_from(with(files, write, bytes))), "term",
                  "would read an impossible term");
 }
 
@@ -146,19 +151,21 @@ void Files::check(const Step& step) {
     for (const FileSync& each : step.effects.syncs) history(each.file).begin_sync();
     bool is_durable = true;
     for (const History& file : histories_) {
-        Rule{step, "syncs"}.require(file.is_syncing || !file.is_dirty, "did not sync a write");
+        Rule{step, "syncs"}.require(file.is_syncing || !file.is_dirty, "missing",
+                                    "did not sync a write");
         is_durable = is_durable && !file.is_syncing;
     }
     if (step.effects.log_begin > 0) discard(step);
     if (sync == nullptr || !is_durable) return;
-    Rule{step, "compaction"}.require(files_.log_begin >= snapshot_at_,
+    Rule{step, "compaction"}.require(files_.log_begin >= snapshot_at_, "kept_replaced",
                                      "kept what a durable snapshot replaces");
     if (++pauses_ < next_check_) return;
     next_check_ *= 8;
 
     const Rule rule{step, "recovery"};
     const std::optional<Recovered> found = recovered_from(files_);
-    if (!found || !is_state_of(step.raft, found)) rule.fail("would restart with another state");
+    if (!found || !is_state_of(step.raft, found))
+        rule.fail("different_state", "would restart with another state");
     if (histories_[meta_file].was_synced) rot_in_meta(step, files_);
     if (histories_[log_file].was_extended) rot_in_log(step, files_);
     lost_files(step);
@@ -169,7 +176,7 @@ void Files::check(const Step& step) {
 void Files::discard(const Step& step) {
     const std::uint64_t count = step.effects.log_begin - files_.log_begin;
     Rule{step, "compaction"}.require(count > 0 && count < files_[log_file].size(),
-                                     "discarded nothing or all of its log");
+                                     "discarded_wrongly", "discarded nothing or all of its log");
     files_[log_file].erase(files_[log_file].begin(),
                            files_[log_file].begin() + static_cast<std::ptrdiff_t>(count));
     files_.log_begin = step.effects.log_begin;
@@ -197,12 +204,13 @@ void Files::lost_files(const Step& step) const {
         if (!histories_[file].is_vouched_for) continue;
         SavedFiles rest = files_;
         rest[file].clear();
-        rule.require(!recovered_from(rest), "would start without one of its files");
+        rule.require(!recovered_from(rest), "missing_file", "would start without one of its files");
     }
     if (!histories_[meta_file].was_extended) return;
     SavedFiles garbled = files_;
     std::fill(garbled[meta_file].begin(), garbled[meta_file].end(), UINT8_MAX);
-    rule.require(!recovered_from(garbled), "would start without any copy of its vote");
+    rule.require(!recovered_from(garbled), "missing_vote",
+                 "would start without any copy of its vote");
 }
 
 }  // namespace whitewater::raft::audit

@@ -20,7 +20,7 @@ void leaves_joint(const Step& step) {
     Configuration expected = step.before.configuration;
     if (step.has_timed_out() && step.was_settled())
         expected = Configuration(expected.new_voters(), expected.learners());
-    Rule{step, "leaves_joint"}.require(step.after.configuration == expected,
+    Rule{step, "leaves_joint"}.require(step.after.configuration == expected, "wrong_time",
                                        "did not leave a joint configuration at the right time");
 }
 
@@ -30,13 +30,13 @@ void Membership::check(const Step& step) {
     const Configuration& now = step.after.configuration;
     const bool is_learner = (now.members() - now.voters()).contains(step.settings.self);
     Rule{step, "learners"}.require(
-        !step.after.follows() || (step.after.role == Role::learner) == is_learner,
+        !step.after.follows() || (step.after.role == Role::learner) == is_learner, "wrong_role",
         "was wrong about whether it is a learner");
     if (!step.after.leads() || step.was_set_back) learners_.clear();
     if (!step.after.leads()) return;
     Rule{step, "changes_members"}.require(
         step.after.configured == step.before.configured || now != step.before.configuration,
-        "appended a configuration that changes nothing");
+        "no_change", "appended a configuration that changes nothing");
     if (const auto* request = std::get_if<ChangeMembers>(step.input))
         changes_members(step, *request);
     else
@@ -63,6 +63,7 @@ void Membership::changes_members(const Step& step, const ChangeMembers& request)
                      learners_.at(id).has_reached(step.now - step.settings.election_max);
     Rule{step, "changes_members"}.require(
         step.after.configuration == (may_change ? next : before),
+        may_change ? "no_next_step" : "too_early",
         may_change ? "did not take the next step" : "changed them too early");
 }
 

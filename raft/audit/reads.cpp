@@ -14,7 +14,8 @@ void Reads::check(const Step& step) {
     const bool had_lease =
         step.now < step.effects.lease_end && step.after.read_round == step.before.read_round;
     if (step.is<ReadRequest>() && had_lease)
-        return Rule{step, "lease"}.require(step.effects.reads.size() == 1, "did not use its lease");
+        return Rule{step, "lease"}.require(step.effects.reads.size() == 1, "unused",
+                                           "did not use its lease");
     if (const auto* read = std::get_if<ReadRequest>(step.input))
         waiting_.push_back({read->id, step.before.commit, step.before.read_round + 1});
     if (step.after.leads()) read_rounds(step);
@@ -34,14 +35,14 @@ void Reads::lease(const Step& step) {
     }
     const bool knows_commits = step.raft.log().matches({step.after.term, step.after.commit});
     if (wants_lease_ && step.after.read_round > step.before.read_round) {
-        rule.require(!step.is<ReadRequest>() || !knows_commits || step.now >= lease_end_,
+        rule.require(!step.is<ReadRequest>() || !knows_commits || step.now >= lease_end_, "unused",
                      "did not use its lease");
         sent_[step.after.read_round] = step.now;
     }
     const Duration margin = settings.election_min * settings.drift_bound.ppm / Ratio::one;
     for (; !sent_.empty() && is_confirmed(step, sent_.begin()->first); sent_.erase(sent_.begin()))
         lease_end_ = sent_.begin()->second + settings.election_min - margin;
-    rule.require(step.effects.lease_end == (knows_commits ? lease_end_ : std::nullopt),
+    rule.require(step.effects.lease_end == (knows_commits ? lease_end_ : std::nullopt), "wrong_end",
                  "was wrong about the end of its lease");
 }
 
@@ -61,10 +62,11 @@ void Reads::read_rounds(const Step& step) const {
     const bool is_free = step.has_appended_command() || step.has_timed_out();
     const bool is_due = (is_needed && (is_free || is_confirmed(step, round))) ||
                         (wants_lease_ && step.has_timed_out());
-    if (step.after.read_round == round) return rule.require(!is_due, "let reads wait for a round");
+    if (step.after.read_round == round)
+        return rule.require(!is_due, "delayed", "let reads wait for a round");
     const bool is_retry = !waiting_.empty() && step.has_timed_out();
-    rule.require(is_due || is_retry, "started a needless round");
-    rule.require(is_free || step.has_asked_all_followers(),
+    rule.require(is_due || is_retry, "needless", "started a needless round");
+    rule.require(is_free || step.has_asked_all_followers(), "not_broadcast",
                  "did not send the new round to everybody");
 }
 
@@ -75,18 +77,18 @@ void Reads::read_index(const Step& step) {
         return step.after.leads() && knows_commits && is_confirmed(step, read.round);
     };
     for (const ReadAnswer& answer : step.effects.reads) {
-        rule.require(!waiting_.empty() && waiting_.front().id == answer.id,
+        rule.require(!waiting_.empty() && waiting_.front().id == answer.id, "out_of_order",
                      "answered a read twice or out of order");
         const Waiting& read = waiting_.front();
         if (answer.answer == ReadAnswer::Answer::at_index)
-            rule.require(is_safe(read) && answer.index >= read.commit,
+            rule.require(is_safe(read) && answer.index >= read.commit, "stale",
                          "allowed a read that may be stale");
         else
-            rule.require(!step.after.leads(), "refused a read although it leads");
+            rule.require(!step.after.leads(), "refused", "refused a read although it leads");
         waiting_.pop_front();
     }
     rule.require(waiting_.empty() || (step.after.leads() && !is_safe(waiting_.front())),
-                 "left a read without its answer");
+                 "unanswered", "left a read without its answer");
 }
 
 }  // namespace whitewater::raft::audit

@@ -51,27 +51,31 @@ void Replication::check(const Step& step) {
 void Replication::consistency_check(const Step& step, const AppendEntries& request) const {
     const Rule rule{step, "consistency_check"};
     const auto* reply = step.reply<AppendEntriesReply>();
-    if (reply == nullptr) rule.fail("did not answer");
+    if (reply == nullptr) rule.fail("no_answer", "did not answer");
     if (!step.has_heard_leader())
-        return rule.require(reply->outcome == AppendOutcome::stale_term,
+        return rule.require(reply->outcome == AppendOutcome::stale_term, "stale_term",
                             "did not tell the sender that its term is over");
-    rule.require(step.after.leader == step.from, "did not follow the sender");
-    rule.require(reply->read_round == request.read_round, "did not return the read round");
+    rule.require(step.after.leader == step.from, "not_followed", "did not follow the sender");
+    rule.require(reply->read_round == request.read_round, "read_round",
+                 "did not return the read round");
 
     const Log& log = step.raft.log();
     if (request.prev.index >= step.after.base && !log.matches(request.prev)) {
-        rule.require(reply->outcome == AppendOutcome::conflict, "did not report the conflict");
-        return rule.require(reply->conflict == hint_for(log, request.prev.index),
+        rule.require(reply->outcome == AppendOutcome::conflict, "missed_conflict",
+                     "did not report the conflict");
+        return rule.require(reply->conflict == hint_for(log, request.prev.index), "conflict_hint",
                             "did not say where the conflict begins");
     }
-    rule.require(reply->outcome == AppendOutcome::accepted, "refused entries that fit its log");
+    rule.require(reply->outcome == AppendOutcome::accepted, "refused",
+                 "refused entries that fit its log");
     const Index last = index_of(request);
     rule.require(step.after.commit == std::max(step.before.commit, std::min(request.commit, last)),
-                 "did not commit exactly what the message allows");
+                 "commit_index", "did not commit exactly what the message allows");
     if (request.entries.count > 0)
-        rule.require(reply->match == last, "did not acknowledge exactly the entries that it got");
+        rule.require(reply->match == last, "match_index",
+                     "did not acknowledge exactly the entries that it got");
     else
-        rule.require(step.effects.messages.front().after <= hard_state_written_,
+        rule.require(step.effects.messages.front().after <= hard_state_written_, "waited_for_log",
                      "let the answer to a heartbeat wait for its log");
 }
 
@@ -109,24 +113,25 @@ void Replication::flow_control(const Step& step) {
         const auto* m = std::get_if<AppendEntries>(&step.sent[i]);
         if (m == nullptr) continue;
         Peer& peer = peers_[step.effects.messages[i].to];
-        rule.require(next(m->prev.index) == peer.next, "skipped or repeated entries");
-        rule.require(m->entries.count <= step.settings.batch, "sent too large a batch");
+        rule.require(next(m->prev.index) == peer.next, "wrong_entries",
+                     "skipped or repeated entries");
+        rule.require(m->entries.count <= step.settings.batch, "batch", "sent too large a batch");
         if (m->entries.count == 0) continue;
         if (peer.is_probing) {
-            rule.require(peer.needs_probe, "did not wait for the answer to its probe");
+            rule.require(peer.needs_probe, "probe", "did not wait for the answer to its probe");
             peer.needs_probe = false;
         } else {
             peer.next = next(index_of(*m));
-            rule.require(peer.has_room(step.settings), "exceeded its window");
+            rule.require(peer.has_room(step.settings), "window", "exceeded its window");
             peer.inflight[index_of(*m)] = m->entries.bytes.size();
         }
     }
     for (const auto& [id, peer] : peers_) {
         rule.require(
             (step.raft.progress(id)->state() == Progress::State::snapshot) == peer.needs_snapshot,
-            "was wrong about whether a follower needs a snapshot");
+            "snapshot_state", "was wrong about whether a follower needs a snapshot");
         const bool is_behind = !peer.is_probing && peer.next <= step.after.last.index;
-        rule.require(!peer.needs_probe && !(is_behind && peer.has_room(step.settings)),
+        rule.require(!peer.needs_probe && !(is_behind && peer.has_room(step.settings)), "held_back",
                      "held back entries that a follower needs");
     }
 }

@@ -24,10 +24,12 @@ void Snapshots::compaction(const Step& step) const {
     const Rule rule{step, "compaction"};
     const std::uint64_t every = step.settings.snapshot_every;
     const bool is_due = every > 0 && step.after.commit.value - step.after.snapshot.value >= every;
-    rule.require(step.effects.wants_snapshot == is_due, "was wrong about when to take a snapshot");
+    rule.require(step.effects.wants_snapshot == is_due, "wrong_time",
+                 "was wrong about when to take a snapshot");
     const auto* request = std::get_if<Compact>(step.input);
     if (request == nullptr || request->applied == step.before.snapshot) return;
-    rule.require(step.after.snapshot == request->applied, "did not keep the snapshot");
+    rule.require(step.after.snapshot == request->applied, "lost_snapshot",
+                 "did not keep the snapshot");
 
     Index base{request->applied.value - std::min(request->applied.value, step.settings.keep)};
     for (const NodeId id : receivers_) {
@@ -38,7 +40,7 @@ void Snapshots::compaction(const Step& step) const {
                                  step.now - follower.heard() >= step.settings.election_max;
         if (!is_hopeless) base = std::min(base, has);
     }
-    rule.require(step.after.base == std::max(base, step.before.base),
+    rule.require(step.after.base == std::max(base, step.before.base), "wrong_base",
                  "kept more or less of its log than followers may need");
 }
 
@@ -54,16 +56,17 @@ void Snapshots::receives_chunks(const Step& step, const InstallSnapshot& request
         const auto* ack = step.reply<AppendEntriesReply>();
         return rule.require(ack != nullptr && ack->match == request.last.index &&
                                 step.after.commit >= request.last.index,
-                            "did not acknowledge a snapshot that it has");
+                            "no_acknowledgement", "did not acknowledge a snapshot that it has");
     }
     const auto* reply = step.reply<InstallSnapshotReply>();
     const InstallSnapshotReply expected{request.term, request.read_round, chunk.snapshot,
                                         chunk.offset, received};
-    rule.require(reply != nullptr && *reply == expected, "did not say how much it has received");
+    rule.require(reply != nullptr && *reply == expected, "wrong_progress",
+                 "did not say how much it has received");
     const bool is_saved =
         std::any_of(step.effects.writes.begin(), step.effects.writes.end(),
                     [](const FileWrite& w) { return w.file == FileId::snapshot; });
-    rule.require(is_saved == (received > before), "did not save each new chunk once");
+    rule.require(is_saved == (received > before), "not_saved", "did not save each new chunk once");
 }
 
 // A transfer begins again if the follower has made other progress, or if the log has moved on.
@@ -95,13 +98,15 @@ void Snapshots::sends_chunks(const Step& step) {
         const auto* m = std::get_if<InstallSnapshot>(&step.sent[i]);
         if (m == nullptr || m->chunk.bytes.empty()) continue;
         Transfer& transfer = transfers_[step.effects.messages[i].to];
-        rule.require(std::exchange(transfer.needs_chunk, false), "did not wait for an answer");
+        rule.require(std::exchange(transfer.needs_chunk, false), "no_wait",
+                     "did not wait for an answer");
         const std::uint64_t size = std::min(step.settings.chunk, m->size - transfer.offset);
         rule.require(m->chunk.snapshot == transfer.snapshot.id() &&
                          m->chunk.offset == transfer.offset && m->chunk.bytes.size() == size,
-                     "did not send the next chunk");
+                     "wrong_chunk", "did not send the next chunk");
     }
-    for (const auto& each : transfers_) rule.require(!each.second.needs_chunk, "held back a chunk");
+    for (const auto& each : transfers_)
+        rule.require(!each.second.needs_chunk, "held_back", "held back a chunk");
 }
 
 }  // namespace whitewater::raft::audit

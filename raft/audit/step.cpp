@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/old_signatures.hpp"
 
 namespace whitewater::raft::audit {
 
@@ -119,12 +120,12 @@ bool Step::has_granted_vote() const {
     return m != nullptr && m->kind == VoteKind::vote && m->answer == VoteAnswer::granted;
 }
 
-void Rule::fail(std::string_view what) const {
+void Rule::fail(std::string_view variant, std::string_view what) const {
     throw ConsensusFailure{
         fmt::format("audit:{}", name),
         fmt::format("{} was a {} in term {} when {}. It {}.", name_of(step.settings.self),
                     name_of(step.before.role), step.before.term.value, occasion_of(step), what),
-        fmt::format("a server {}", what)};
+        old_relation(name, variant, what), std::string(variant), step.settings.self};
 }
 
 }  // namespace whitewater::raft::audit

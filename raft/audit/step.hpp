@@ -84,18 +84,27 @@ struct Step {
 };
 
 //     const Rule rule{step, "pre_vote"};
-//     rule.require(step.after.term == step.before.term, "changed its term");
+//     rule.require(step.after.term == step.before.term, "new_term", "changed its term");
 struct Rule {
     const Step& step;
     std::string_view name;
 
-    // Throws a ConsensusFailure unless the condition holds. `otherwise` says what the server did.
+    // Throws a ConsensusFailure unless the condition holds. `variant` is part of the finding's ID,
+    // so it never changes. `otherwise` says what the server did.
+    template <class Condition>
+    void require(const Condition& holds, std::string_view variant,
+                 std::string_view otherwise) const {
+        if (!holds) [[unlikely]]
+            fail(variant, otherwise);
+    }
+    [[noreturn]] void fail(std::string_view variant, std::string_view what) const;
+
+    // These only keep old programs working.
     template <class Condition>
     void require(const Condition& holds, std::string_view otherwise) const {
-        if (!holds) [[unlikely]]
-            fail(otherwise);
+        require(holds, "", otherwise);
     }
-    [[noreturn]] void fail(std::string_view what) const;
+    [[noreturn]] void fail(std::string_view what) const { fail("", what); }
 };
 
 }  // namespace whitewater::raft::audit

@@ -10,9 +10,10 @@ void takes_over(const Step& step) {
     const auto* m = step.got<TimeoutNow>();
     for (const Message& sent : step.sent)
         if (const auto* request = std::get_if<RequestVote>(&sent))
-            rule.require(request->is_transfer == (m != nullptr), "was wrong about why it stands");
+            rule.require(request->is_transfer == (m != nullptr), "wrong_reason",
+                         "was wrong about why it stands");
     if (m == nullptr || !step.has_heard_leader()) return;
-    rule.require(step.after.term == (step.may_stand() ? next(m->term) : m->term),
+    rule.require(step.after.term == (step.may_stand() ? next(m->term) : m->term), "wrong_term",
                  "did not start an election exactly if it may");
 }
 
@@ -43,7 +44,8 @@ void Transfers::transfer(const Step& step) {
     NodeId told = before;
     for (const Observation& said : step.effects.observations)
         if (said.kind == ObservationKind::transferring) told = said.peer;
-    rule.require(told == successor_, "did not begin or end a transfer at the right time");
+    rule.require(told == successor_, "wrong_time",
+                 "did not begin or end a transfer at the right time");
 
     const bool has_news = step.from == successor_ && step.has_said(ObservationKind::match_advanced);
     const bool is_due = is_in_progress() &&
@@ -51,16 +53,16 @@ void Transfers::transfer(const Step& step) {
                         step.raft.progress(successor_)->match() == step.after.last.index;
     rule.require(step.receivers_of(MessageKind::timeout_now) ==
                      (is_due ? NodeSet::of(successor_) : NodeSet()),
-                 "did not send timeout_now exactly when its successor was ready");
+                 "timeout_now", "did not send timeout_now exactly when its successor was ready");
 }
 
 void Transfers::takes_commands(const Step& step) const {
     const Rule rule{step, "takes_commands"};
     const std::uint64_t uncommitted = step.before.last.index.value - step.before.commit.value;
     const bool is_overloaded = !is_in_progress() && uncommitted >= step.settings.uncommitted;
-    rule.require(step.has_appended_command() != (is_in_progress() || is_overloaded),
+    rule.require(step.has_appended_command() != (is_in_progress() || is_overloaded), "wrong_answer",
                  "was wrong about whether it can take a command");
-    rule.require(step.has_said(ObservationKind::overloaded) == is_overloaded,
+    rule.require(step.has_said(ObservationKind::overloaded) == is_overloaded, "overload",
                  "did not say whether it is overloaded");
 }
 

@@ -37,7 +37,7 @@ void Guest::perform(ww_harness* harness, const char* function, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
     Guest& guest = ours.owner;
     if (!ours.is_in_call)
-        return guest.fail("adapter",
+        return guest.fail("adapter", "outside_of_call",
                           fmt::format("{}() was called outside of start() and step()", function));
     if (guest.failure_) return;
     try {
@@ -45,7 +45,7 @@ void Guest::perform(ww_harness* harness, const char* function, Act act) {
     } catch (const ConsensusFailure& failure) {
         guest.failure_ = failure;
     } catch (const CheckFailure& failure) {
-        guest.fail("adapter", fmt::format("{}(): {}", function, failure.what()));
+        guest.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
     }
 }
 
@@ -68,13 +68,13 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     fail = [](ww_harness* h, const char* reason) {
         Guest::perform(h, "fail", [&](Guest& g) {
-            g.fail("failure", reason == nullptr ? "it gave no reason" : reason);
+            g.fail("failure", "reported", reason == nullptr ? "it gave no reason" : reason);
         });
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
         Guest::perform(h, "take_snapshot", [&](Guest& g) {
             if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
-                g.fail("adapter", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
+                g.fail("adapter", "no_snapshots", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
             g.wanted_ = {index};
         });
     };
@@ -85,10 +85,11 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
 
 // -- Actions --------------------------------------------------------------------------------------
 
-void Guest::fail(std::string name, std::string sentence) {
+void Guest::fail(std::string name, std::string variant, std::string sentence) {
     if (failure_) return;
-    failure_ = ConsensusFailure{
-        std::move(name), fmt::format("{}: {}", name_of(settings_.self), std::move(sentence))};
+    failure_ = ConsensusFailure{std::move(name),
+                                fmt::format("{}: {}", name_of(settings_.self), std::move(sentence)),
+                                "", std::move(variant), settings_.self};
 }
 
 // The state includes the commands that were still to be applied.
@@ -104,7 +105,8 @@ void Guest::restore(Index index, ByteView state) {
 
 void Guest::save(const ww_save& save) {
     if (save.id != 0 && save.id <= last_save_)
-        return fail("adapter", fmt::format("save() got the ID {} after {}", save.id, last_save_));
+        return fail("adapter", "save_id",
+                    fmt::format("save() got the ID {} after {}", save.id, last_save_));
     last_save_ = std::max(last_save_, save.id);
     const Token token = disk_.save(save, *effects_, written_);
     saves_.push_back({token, save.id});
@@ -115,9 +117,9 @@ void Guest::send(const ww_message& message) {
     const NodeId to{message.to};
     const NodeSet servers = settings_.voters | settings_.learners | settings_.spares;
     if (!is_node(to) || !servers.contains(to) || to == settings_.self)
-        return fail("adapter", fmt::format("send() got the receiver {}", message.to));
+        return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
-        return fail("adapter", fmt::format("send() got the kind {}", message.kind));
+        return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));
     Outgoing outgoing = described(message);
     const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
     const auto begin = static_cast<std::uint32_t>(effects_->bytes.size());
@@ -168,16 +170,17 @@ void Guest::apply_command(const CommandToApply& asked) {
     const Index expected = next(applied_);
     const Index at = asked.index == 0 ? expected : Index{asked.index};
     if (at != expected)
-        return fail("impossible state",
+        return fail("impossible state", "out_of_order",
                     fmt::format("it applied the command at index {}, but the next one is at index "
                                 "{}",
                                 at.value, expected.value));
     if (at > log.last().index)
-        return fail("impossible state",
+        return fail("impossible state", "beyond_log",
                     fmt::format("it applied a command at index {}, but its log ends at {}",
                                 at.value, log.last().index.value));
     if (at <= log.base().index)
-        return fail("impossible state", "it applied a command without restoring its snapshot");
+        return fail("impossible state", "not_restored",
+                    "it applied a command without restoring its snapshot");
     const Entry entry = log.at(at);
     const ByteView saved = Disk::data_of(entry);
     const ByteView command =
@@ -185,7 +188,7 @@ void Guest::apply_command(const CommandToApply& asked) {
             .subspan(asked.command.begin, asked.command.end - asked.command.begin);
     if (!std::equal(saved.begin(), saved.end(), command.begin(), command.end()))
         return fail(
-            "impossible state",
+            "impossible state", "other_command",
             fmt::format("it applied {} bytes at index {}, which are not the {} bytes of the "
                         "entry that it saved there",
                         command.size(), at.value, saved.size()));
@@ -215,7 +218,8 @@ void Guest::refuse(std::uint64_t id, NodeId leader) {
 
 void Guest::serve_read(std::uint64_t id, Index index) {
     if (id % 2 == 0)
-        return fail("adapter", fmt::format("serve_read() got {}, which is not a read", id));
+        return fail("adapter", "not_a_read",
+                    fmt::format("serve_read() got {}, which is not a read", id));
     results_.reads.push_back({{id / 2}, ReadAnswer::Answer::at_index, index, nobody});
 }
 

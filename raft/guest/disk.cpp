@@ -13,8 +13,8 @@ namespace whitewater::raft::guest {
 
 namespace {
 
-ConsensusFailure impossible(std::string sentence) {
-    return {"impossible log", std::move(sentence)};
+ConsensusFailure impossible(const char* variant, std::string sentence) {
+    return {"impossible log", std::move(sentence), "", variant};
 }
 
 }  // namespace
@@ -66,9 +66,11 @@ Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>
 void Disk::save_snapshot(const ww_snapshot& given, std::vector<Observation>& seen) {
     const EntryId last{{given.term}, {given.index}};
     if (last.index < snapshot_.last().index || last.term > hard_state_.term)
-        throw impossible(fmt::format(
-            "it saved a snapshot up to {}^{} in term {}, after one up to index {}", given.index,
-            given.term, hard_state_.term.value, snapshot_.last().index.value));
+        throw impossible(
+            "snapshot",
+            fmt::format("it saved a snapshot up to {}^{} in term {}, after one up to index {}",
+                        given.index, given.term, hard_state_.term.value,
+                        snapshot_.last().index.value));
     const SealedState state = SealedState::open(view_of(given.state), last.index);
     snapshot_ =
         Snapshot(last, state.contents.log_hash(), view_of(given.state), view_of(given.metadata));
@@ -97,10 +99,12 @@ Index Disk::first_new(const ww_save& save) {
     Index index{save.first_index};
     if (index <= snapshot_.last().index)
         throw impossible(
+            "before_snapshot",
             fmt::format("it saved entries from index {} on, but its snapshot ends at {}",
                         index.value, snapshot_.last().index.value));
     if (index > next(log_.last().index))
-        throw impossible(fmt::format("it saved entries from index {} on, but its log ends at {}",
+        throw impossible("gap",
+                         fmt::format("it saved entries from index {} on, but its log ends at {}",
                                      index.value, log_.last().index.value));
     for (std::size_t i = 0; i < save.entry_count && index <= log_.last().index; ++i) {
         const Entry ours = log_.at(index);
@@ -122,10 +126,10 @@ void Disk::truncate_from(Index first, std::vector<Observation>& seen) {
 
 void Disk::append(const ww_entry& entry, std::vector<Observation>& seen) {
     if (Term{entry.term} < log_.last().term || Term{entry.term} > hard_state_.term)
-        throw impossible(fmt::format(
-            "it saved an entry of term {} at index {}, after one of term {} and in its own term {}",
-            entry.term, next(log_.last().index).value, log_.last().term.value,
-            hard_state_.term.value));
+        throw impossible("term", fmt::format("it saved an entry of term {} at index {}, after one "
+                                             "of term {} and in its own term {}",
+                                             entry.term, next(log_.last().index).value,
+                                             log_.last().term.value, hard_state_.term.value));
     const EntryId id = log_.append(encoded(entry));
     note_entry(id);
     Observation& appended = observe(ObservationKind::appended, id, seen);

@@ -28,22 +28,6 @@ std::uint64_t event_id(ReadId id) {
     return id.value * 2 + 1;
 }
 
-// Returns "handled an append_entries". The phrases are made only once, because this is called for
-// every message.
-std::string_view receipt_of(MessageKind message) {
-    static const std::vector<std::string> phrases = [] {
-        std::vector<std::string> made;
-        for (int kind = 0; kind <= static_cast<int>(MessageKind::other); ++kind) {
-            const std::string name = name_of(static_cast<MessageKind>(kind));
-            const bool has_vowel = std::string("aeio").find(name.front()) != std::string::npos;
-            made.push_back(fmt::format("handled {} {}", has_vowel ? "an" : "a", name));
-        }
-        made.back() = "handled a message";
-        return made;
-    }();
-    return phrases[std::min(static_cast<std::size_t>(message), phrases.size() - 1)];
-}
-
 }  // namespace
 
 Guest::Guest(Adapter& adapter, const Settings& settings)
@@ -129,11 +113,11 @@ void Guest::boot() {
     from.first_index = next(base.index).value;
     from.entries = entries.data();
     from.entry_count = entries.size();
-    const ServerCall call(settings_.self, "started");
+    const ServerCall call(settings_.self, "start");
     harness_->is_in_call = true;
     server_ = adapter_.functions().start(harness_.get(), &from);
     harness_->is_in_call = false;
-    if (server_ == nullptr) fail("start", "start() returned NULL");
+    if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
     report();
 }
 
@@ -209,7 +193,7 @@ void Guest::deliver(const Event& event) {
     out.now_us = static_cast<std::uint64_t>(now_us_);
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
-    const ServerCall call(settings_.self, phrase_for(event),
+    const ServerCall call(settings_.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
     harness_->is_in_call = true;
     adapter_.functions().step(server_, &out);
@@ -217,25 +201,25 @@ void Guest::deliver(const Event& event) {
     report();
 }
 
-// Completes "while n2 ...".
-std::string_view Guest::phrase_for(const Event& event) {
+// Returns the word for Activity::call. IDs contain it, so it never changes.
+std::string_view Guest::word_for(const Event& event) {
     switch (event.kind) {
         case WW_TICK:
-            return "handled a tick";
+            return "tick";
         case WW_SAVED:
-            return "handled the end of a save";
+            return "end_of_save";
         case WW_PROPOSE:
-            return "handled a proposal";
+            return "proposal";
         case WW_READ:
-            return "handled a read";
+            return "read";
         case WW_CHANGE_MEMBERS:
-            return "handled a membership change";
+            return "membership_change";
         case WW_TRANSFER_LEADERSHIP:
-            return "handled a transfer";
+            return "transfer";
         case WW_SNAPSHOT_TAKEN:
-            return "handled a snapshot";
+            return "snapshot";
         default:
-            return receipt_of(event.message);
+            return event.message < MessageKind::other ? name_of(event.message) : "message";
     }
 }
 

@@ -90,7 +90,7 @@ class Guest final : public Consensus {
     void accept(const Compact& state);
     void accept(const ChangeMembers& request);
     void deliver(const Event& event);
-    static std::string_view phrase_for(const Event& event);
+    static std::string_view word_for(const Event& event);
     void synced(const Synced& sync);
     void catch_up();
     void conclude(LocalTime now);
@@ -109,7 +109,7 @@ class Guest final : public Consensus {
     void refuse(std::uint64_t id, NodeId leader);
     void serve_read(std::uint64_t id, Index index);
     void restore(Index index, ByteView state);
-    void fail(std::string name, std::string sentence);
+    void fail(std::string name, std::string variant, std::string sentence);
 
     // -- report.cpp: what becomes visible after a call
     ww_status status();

@@ -42,7 +42,8 @@ Configuration configuration_of(std::span<const ww_member> members) {
     for (const ww_member& member : members) {
         if (!is_node({member.id}) || member.voter >= with.size())
             throw ConsensusFailure{
-                "adapter", fmt::format("its members include {{{}, {}}}", member.id, member.voter)};
+                "adapter", fmt::format("its members include {{{}, {}}}", member.id, member.voter),
+                "", "members"};
         with[member.voter].insert({member.id});
     }
     if ((with[2] | with[3]).is_empty()) return Configuration(with[1], with[0]);

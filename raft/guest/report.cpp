@@ -75,8 +75,9 @@ void Guest::release_messages() {
     for (Message& message : messages_) {
         Outgoing& outgoing = message.outgoing;
         if (message.after_save > last_save_) {
-            fail("adapter", fmt::format("a message waits for save {}, which doesn't exist",
-                                        message.after_save));
+            fail("adapter", "unknown_save",
+                 fmt::format("a message waits for save {}, which doesn't exist",
+                             message.after_save));
             throw ConsensusFailure(*failure_);
         }
         for (const Save& save : saves_)

@@ -32,7 +32,8 @@ struct SealedState {
                 "impossible snapshot",
                 fmt::format("a snapshot up to index {} has {}", index.value,
                             found ? fmt::format("the state at index {}", found->last().index.value)
-                                  : "a state that no server had")};
+                                  : "a state that no server had"),
+                "", "wrong_state"};
         Reader facts(found->metadata());
         return {*found, facts.u64(), {{facts.u64()}, {facts.u64()}}};
     }

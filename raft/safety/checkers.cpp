@@ -74,7 +74,8 @@ void Checkers::add_violation(Check check, ViolationDetails details) {
     details.involved.erase(std::unique(details.involved.begin(), details.involved.end()),
                            details.involved.end());
     if (!details.involved.empty())
-        violation.signature = old_signature(violation.id, server(details.involved.front()).role);
+        violation.signature =
+            old_signature(violation.id, {name_of(server(details.involved.front()).role)});
     violation.at = now_;
     violation.event = event_;
     violation.involved = std::move(details.involved);

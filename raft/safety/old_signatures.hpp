@@ -4,13 +4,18 @@
 
 #include <string>
 #include <string_view>
-
-#include "raft/observation.hpp"
+#include <vector>
 
 namespace whitewater::raft {
 
-// Returns the old signature of the finding with this ID, or the ID if it had none. A few contain
-// the role of the main server.
-std::string old_signature(std::string_view id, Role role = Role::follower);
+// Returns the old signature of the finding with this ID. Some contained `parts` of the run or the
+// scenario, such as a role or a step. Returns the ID if it had none, or if parts are missing.
+std::string old_signature(std::string_view id, const std::vector<std::string>& parts = {});
+
+// These return such a part: what followed the name of a rule of the audit, the old path of a source
+// file, and what a server did when its process died (see Activity::call).
+std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what);
+std::string old_path(const std::string& file);
+std::string old_circumstances(std::string_view call);
 
 }  // namespace whitewater::raft

@@ -84,7 +84,7 @@ std::optional<EmptyStep> StepRunner::unanswered_operations() const {
                 fmt::format("'{}' achieved nothing", step.text),
                 "no operation of the scenario got an answer; if that is right, name one "
                 "with 'as NAME' and write 'expect NAME -> timeout'",
-                step.at};
+                step.at, "no_success", step.text};
     return std::nullopt;
 }
 
@@ -101,8 +101,10 @@ std::vector<EmptyStep> StepRunner::empty_steps() const {
     for (const auto& [index, reason] : inputs.missing()) {
         const Step& step = scenario_.steps[index];
         if (is_precaution(step)) continue;
-        const char* what = std::holds_alternative<Load>(step.action) ? "achieved" : "checked";
-        empty.push_back({fmt::format("'{}' {} nothing", step.text, what), reason, step.at});
+        const bool is_load = std::holds_alternative<Load>(step.action);
+        empty.push_back(
+            {fmt::format("'{}' {} nothing", step.text, is_load ? "achieved" : "checked"), reason,
+             step.at, is_load ? "no_success" : "no_input", step.text});
     }
     if (const std::optional<EmptyStep> operation = unanswered_operations())
         empty.push_back(*operation);

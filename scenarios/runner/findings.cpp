@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/safety/old_signatures.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {
 
@@ -31,14 +32,48 @@ void add_once(std::vector<Item>& items, Item item) {
 
 }  // namespace
 
-Finding make_finding(Verdict verdict, std::string id, std::string sentence) {
+Finding make_finding(Verdict verdict, std::string id, std::string sentence,
+                     const std::vector<std::string>& parts) {
     Finding finding;
     finding.verdict = verdict;
     finding.name = raft::check_in(id);
     finding.sentence = std::move(sentence);
-    finding.signature = raft::old_signature(id);
+    finding.signature = raft::old_signature(id, parts);
     finding.id = std::move(id);
     return finding;
+}
+
+std::string id_for(std::string_view stem, std::string_view code) {
+    return fmt::format("{}_{:08x}", stem, hash_text(code) >> 32);
+}
+
+Finding finding_of(const raft::ConsensusFailure& failure) {
+    std::string id = failure.name;
+    std::replace_if(
+        id.begin(), id.end(), [](char c) { return c == ' ' || c == ':' || c == '.'; }, '_');
+    if (!failure.variant.empty())
+        id += "." + failure.variant;
+    else
+        id = id_for(id + ".reported", failure.relation);
+    Finding finding = make_finding(Verdict::safety, id, failure.sentence);
+    finding.name = failure.name;
+    finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
+    if (failure.server != nobody) finding.servers = {failure.server};
+    return finding;
+}
+
+Finding finding_of(const CheckFailure& failure, Verdict verdict) {
+    const std::string stem = verdict == Verdict::safety ? "invariant.condition" : "check.condition";
+    Finding finding = make_finding(verdict, id_for(stem, failure.condition()), failure.what(),
+                                   {raft::old_path(failure.file())});
+    finding.name += ":" + failure.file();
+    return finding;
+}
+
+Finding finding_of(const std::exception& failure) {
+    if (const auto* check = dynamic_cast<const CheckFailure*>(&failure))
+        return finding_of(*check, Verdict::internal_error);
+    return make_finding(Verdict::internal_error, "exception.uncaught", failure.what());
 }
 
 std::vector<Finding> findings_of(const raft::Findings& violations) {

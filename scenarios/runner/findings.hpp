@@ -1,19 +1,34 @@
 // Makes findings from what the checkers report, and stores them in traces.
 #pragma once
 
+#include <exception>
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
+#include "raft/consensus.hpp"
 #include "raft/safety/findings.hpp"
 #include "scenarios/runner/verdict.hpp"
+#include "sim/base/check_failure.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {
 
-// Returns a finding whose name and signature follow from its ID, which is `check.variant`.
-Finding make_finding(Verdict verdict, std::string id, std::string sentence);
+// Returns a finding whose name and signature follow from its ID, which is `check.variant`. Only
+// the signatures in old_signatures.cpp need `parts`.
+Finding make_finding(Verdict verdict, std::string id, std::string sentence,
+                     const std::vector<std::string>& parts = {});
+
+// Returns `stem` with a hash of `code`, such as a step or a C++ condition: "await.step_5c0e1f7a".
+std::string id_for(std::string_view stem, std::string_view code);
+
+// These return the finding for what ended a run. With Verdict::safety, a failed CHECK is a bug in
+// the Raft under test.
+Finding finding_of(const raft::ConsensusFailure& failure);
+Finding finding_of(const CheckFailure& failure, Verdict verdict);
+Finding finding_of(const std::exception& failure);
 
 // Returns the violations, first the one that names the verdict.
 std::vector<Finding> findings_of(const raft::Findings& violations);

@@ -25,7 +25,7 @@ std::string headline(const Scenario& scenario, const RunResult& result);
 std::string details(const RunResult& result);
 
 // Describes a failure: the verdict, the line of the scenario, what happened, and when. Then come
-// other findings, the signature, and the command that reproduces the run.
+// other findings, the ID, and the command that reproduces the run.
 std::string failure(const Scenario& scenario, const RunResult& result,
                     const std::string& reproduction);
 

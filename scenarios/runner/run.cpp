@@ -151,7 +151,7 @@ class Run {
         if (!limits_.is_exceeded(cluster_.world())) [[likely]]
             return false;
         const RunLimits::Exceeded limit = limits_.exceeded(cluster_.world());
-        add(Verdict::undecided, limit.name, limit.sentence);
+        add(Verdict::undecided, limit.id, limit.sentence);
         return true;
     }
 
@@ -167,23 +167,22 @@ class Run {
     bool is_interrupted() {
         const bool is_due = cluster_.world().steps() % 1'024 == 0;
         if (!is_due || !options_.is_interrupted || !options_.is_interrupted()) return false;
-        add(Verdict::interrupted, "interrupted",
+        add(Verdict::interrupted, "interrupted.by_user",
             fmt::format("interrupted at {}", to_text(cluster_.world().now())));
         return true;
     }
 
     void add_limit_exceeded(Time limit) {
-        add(Verdict::liveness, "limit",
+        add(Verdict::liveness, "limit.reached",
             fmt::format("the steps did not finish within the limit of {} because {}: {}",
                         to_text(limit), steps_.what_is_running(), describe(cluster_)));
     }
 
-    void add(Verdict verdict, std::string name, std::string sentence) {
-        Finding finding;
-        finding.verdict = verdict;
-        finding.id = finding.signature = name;
-        finding.name = std::move(name);
-        finding.sentence = std::move(sentence);
+    void add(Verdict verdict, std::string id, std::string sentence) {
+        add(make_finding(verdict, std::move(id), std::move(sentence)));
+    }
+
+    void add(Finding finding) {
         finding.at = cluster_.world().now();
         finding.event = cluster_.world().recorder().last();
         result_.findings.push_back(std::move(finding));
@@ -198,7 +197,8 @@ class Run {
         if (result_.findings.empty() && !options_.until) {
             result_.findings = vacuity.vacuous();
             if (cluster_.world().steps() == 0)
-                add(Verdict::vacuous, "vacuity_check", "the run ended before anything happened");
+                add(Verdict::vacuous, "vacuity_check.nothing_happened",
+                    "the run ended before anything happened");
         }
         result_.warnings = vacuity.warnings();
         judge_unobserved_violations();
@@ -211,19 +211,17 @@ class Run {
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
     // unless Raft has already violated a property that the other code relies on.
     void judge_failed_check() {
-        if (const auto& broken = cluster_.failed_consensus()) {
-            add(Verdict::safety, broken->name,
-                fmt::format("at {}: {}", to_text(cluster_.world().now()), broken->sentence));
-            if (!broken->relation.empty())
-                result_.findings.back().signature += ": " + broken->relation;
-        }
+        const auto add_with_time = [this](Finding finding) {
+            finding.sentence.insert(0, fmt::format("at {}: ", to_text(cluster_.world().now())));
+            add(std::move(finding));
+        };
+        if (const auto& broken = cluster_.failed_consensus()) add_with_time(finding_of(*broken));
         const std::optional<CheckFailure>& failure = cluster_.failed_check();
         if (!failure.has_value()) return;
         const bool is_raft_bug =
             failure->file().starts_with("raft/") || cluster_.first_property() != nullptr;
-        add(is_raft_bug ? Verdict::safety : Verdict::internal_error,
-            fmt::format("{}:{}", is_raft_bug ? "invariant" : "check", failure->file()),
-            fmt::format("at {}: {}", to_text(cluster_.world().now()), failure->what()));
+        add_with_time(
+            finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
     }
 
     // Describes where and by whom the first few conflicting operations were executed.
@@ -247,7 +245,6 @@ class Run {
             violation, [this](OperationId op) { return cluster_.operations().result_of(op); }));
         result_.findings.back().summary = violation.sentence;
         result_.findings.back().sentence += server_details(violation);
-        result_.findings.back().signature = "linearizability";
     }
 
     void judge_history() {
@@ -262,7 +259,7 @@ class Run {
         if (verdict.judgement == linearizability::Judgement::not_linearizable) {
             add_not_linearizable(*verdict.violation);
         } else if (verdict.judgement == linearizability::Judgement::undecided) {
-            add(Verdict::undecided, "linearizability",
+            add(Verdict::undecided, "linearizability.undecided",
                 fmt::format(
                     "it is unknown whether the history of {} operations is linearizable: the "
                     "search stopped after {} steps",
@@ -279,7 +276,7 @@ class Run {
         const std::string more =
             watch.count() > 1 ? fmt::format(" (and {} more)", watch.count() - 1) : "";
         if (options_.strict)
-            add(Verdict::safety, "unobserved_violation", first.sentence + more);
+            add(Verdict::safety, "unobserved_violation.real_time_order", first.sentence + more);
         else
             result_.warnings.push_back(
                 "the store broke real-time order, but no client noticed: " + first.sentence + more);
@@ -353,11 +350,12 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
     return result;
 }
 
-void ignore_known(RunResult& result, const std::set<std::string>& signatures) {
+void ignore_known(RunResult& result, const std::set<std::string>& known) {
     std::erase_if(result.findings, [&](const Finding& finding) {
-        const bool is_known = signatures.contains(finding.signature);
-        if (is_known) result.known.insert(finding.signature);
-        return is_known;
+        std::set<std::string> excuses = raft::excuses_for(finding.id, finding.signature, known);
+        if (known.contains(finding.name)) excuses.insert(finding.name);
+        result.known.insert(excuses.begin(), excuses.end());
+        return !excuses.empty();
     });
     exempt_known(result.known, result.exemptions);
     if (!result.known.empty() && result.verdict != Verdict::interrupted)

@@ -32,7 +32,7 @@ struct RunOptions {
     std::uint64_t max_events = default_max_events;
     linearizability::SearchBudget budget;
     bool strict = false;  // also fail if the store broke real-time order without a client noticing
-    std::set<std::string> known;  // signatures of violations to ignore
+    std::set<std::string> known;  // findings to ignore: IDs, names of checks, or old signatures
     kv::ConsensusFactory consensus = kv::our_raft;
     std::string raft;  // names the Raft under test: "libmine 1.4.0, 5f0c21ab"; empty: ours
 
@@ -62,7 +62,7 @@ struct RunResult {
     Verdict verdict = Verdict::passed;
     std::vector<Finding> findings;      // most important first; the first one sets the verdict
     std::vector<std::string> warnings;  // these don't affect the verdict
-    std::set<std::string> known;        // signatures in RunOptions::known that were found
+    std::set<std::string> known;        // the words of RunOptions::known that excused something
     std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
     std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
@@ -74,9 +74,10 @@ struct RunResult {
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.
 RunResult run(const Scenario& scenario, const RunOptions& options);
 
-// Removes the findings with these signatures, notes them in `result.known`, and names the verdict
-// again. run() does this; call it for results that no run returned, such as that of a crash.
-void ignore_known(RunResult& result, const std::set<std::string>& signatures);
+// Removes the findings that `known` excuses, notes its words in `result.known`, and names the
+// verdict again. run() does this; call it for results that no run returned, such as that of a
+// crash.
+void ignore_known(RunResult& result, const std::set<std::string>& known);
 
 // Returns whether Ctrl-C ended the run early. It may have failed before.
 bool was_interrupted(const RunResult& result);

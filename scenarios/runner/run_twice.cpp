@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/base/printable.hpp"
 
@@ -68,14 +69,12 @@ RunResult run_twice(const Scenario& scenario, const RunOptions& options) {
     if (was_interrupted(repeated)) return result.findings.empty() ? repeated : result;
     const std::optional<std::string> difference = first_difference(*traced.trace, second);
     if (difference.has_value()) {
-        Finding finding;
-        finding.verdict = Verdict::nondeterministic;
-        finding.name = "determinism";
-        finding.signature = "determinism";
-        finding.sentence = "two runs with the same seed differ: " + *difference;
-        result.findings.push_back(finding);
+        result.findings.push_back(
+            make_finding(Verdict::nondeterministic, "determinism.runs_differ",
+                         "two runs with the same seed differ: " + *difference));
         rank(result.findings);
         result.verdict = result.findings.front().verdict;
+        ignore_known(result, options.known);
     }
     return result;
 }

@@ -14,6 +14,8 @@ struct EmptyStep {
     std::string problem;  // "'never leader among n3' checked nothing"
     std::string reason;
     Spot at;
+    std::string variant{};  // of the finding's ID
+    std::string step{};     // its text
 };
 
 // Some steps succeed if they have no input: "never leader among n3" while n3 is down. This class

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -246,11 +247,8 @@ void StepRunner::stop_everything() {
 
 void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
                       const std::string& sentence) {
-    Finding finding;
-    finding.verdict = verdict;
-    finding.name = name;
-    finding.sentence = sequence_.where() + sentence;
-    finding.signature = fmt::format("{}: {}", std::move(name), step.text);
+    Finding finding = make_finding(verdict, id_for(std::move(name) + ".step", step.text),
+                                   sequence_.where() + sentence, {step.text});
     finding.at = cluster_.world().now();
     finding.event = cluster_.world().recorder().last();
     finding.where = step.at;

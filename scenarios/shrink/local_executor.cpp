@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <exception>
+#include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -14,12 +15,7 @@ RunResult run_here(const Scenario& scenario, RunOptions options) {
         RunResult result;
         result.seed = options.seed;
         result.verdict = Verdict::internal_error;
-        result.findings.push_back({.verdict = result.verdict,
-                                   .name = "exception",
-                                   .sentence = failure.what(),
-                                   .signature = "exception",
-                                   .at = {},
-                                   .where = {}});
+        result.findings.push_back(finding_of(failure));
         return result;
     }
 }

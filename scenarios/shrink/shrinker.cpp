@@ -68,7 +68,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
 
 bool Shrinker::is_same_failure(const RunResult& result) const {
     return !result.findings.empty() && result.verdict == best_.finding.verdict &&
-           result.findings.front().signature == best_.finding.signature;
+           result.findings.front().id == best_.finding.id;
 }
 
 void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {

@@ -47,8 +47,8 @@ struct Activity {
     // False while Whitewater judges a run. That may take long without any event.
     bool is_simulating = false;
 
-    // The server whose code is running, and what it does: "handled an append_entries". `peer` is
-    // the sender of the message, if there is one.
+    // The server whose code is running, and a word for what it handles: "start", "tick",
+    // "append_entries". `peer` is the sender of the message, if there is one.
     NodeId server = nobody;
     NodeId peer = nobody;
     ShortText<64> call = {};

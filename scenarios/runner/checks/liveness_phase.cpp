@@ -10,6 +10,7 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/selection.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
@@ -233,32 +234,27 @@ bool LivenessPhase::is_excused() const {
            !void_reason(cluster_).empty();
 }
 
+// Returns the variant of the finding, and a clause that describes it.
+std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
+    if (const NodeSet down = required_ - cluster_.up(); !down.is_empty())
+        return {"refused_files",
+                list_of(down) + " refused to start, although no fault had destroyed synced data"};
+    const std::string by = "by " + to_text(deadline());
+    if (cluster_.leader_count() == 0)
+        return {"no_leader", by + " the cluster had not elected a leader"};
+    if (open_writes_ > 0) return {"no_service", by + " the cluster had not served every client"};
+    if (const Step* request = administrator_.unfinished())
+        return {"open_request", fmt::format("{}, '{}' had not taken effect", by, request->text)};
+    return {"no_convergence",
+            by + " the cluster had not converged because " + convergence(cluster_)};
+}
+
 Finding LivenessPhase::failure() const {
-    Finding finding;
-    finding.verdict = Verdict::liveness;
-    finding.name = "recovery";
-    const char* missing = cluster_.leader_count() == 0 ? "had not elected a leader"
-                          : open_writes_ > 0           ? "had not served every client"
-                                                       : "had not converged";
-    const bool has_served = cluster_.leader_count() > 0 && open_writes_ == 0;
-    const std::string why = has_served ? " because " + convergence(cluster_) : "";
-    finding.sentence =
-        fmt::format("all faults were healed at {}, but by {} the cluster {}{}: {}", to_text(began_),
-                    to_text(deadline()), missing, why, describe(cluster_));
-    finding.signature = fmt::format("recovery: {}", missing);
-    if (const Step* request = administrator_.unfinished(); request != nullptr && has_served) {
-        finding.sentence =
-            fmt::format("all faults were healed at {}, but by {}, '{}' had not taken effect: {}",
-                        to_text(began_), to_text(deadline()), request->text, describe(cluster_));
-        finding.signature = "recovery: a request had not taken effect";
-    }
-    if (const NodeSet down = required_ - cluster_.up(); !down.is_empty()) {
-        finding.sentence = fmt::format(
-            "all faults were healed at {}, but {} refused to start, although no fault had "
-            "destroyed synced data: {}",
-            to_text(began_), list_of(down), describe(cluster_));
-        finding.signature = "recovery: a server refused its own files";
-    }
+    const auto [variant, problem] = what_is_missing();
+    Finding finding = make_finding(Verdict::liveness, fmt::format("recovery.{}", variant),
+                                   fmt::format("all faults were healed at {}, but {}: {}",
+                                               to_text(began_), problem, describe(cluster_)));
+    for (const NodeId id : required_ - cluster_.up()) finding.servers.push_back(id);
     finding.at = cluster_.world().now();
     finding.event = cluster_.world().recorder().last();
     return finding;

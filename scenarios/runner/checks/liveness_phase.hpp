@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
@@ -45,6 +46,7 @@ class LivenessPhase {
     std::vector<Exemption> exemptions() const;
 
   private:
+    std::pair<const char*, std::string> what_is_missing() const;
     void allow(const char* variant, std::string what, std::string reason);
     void set_deadline(const Setup& setup);
     NodeSet choose_core(std::uint64_t seed);

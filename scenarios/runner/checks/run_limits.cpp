@@ -26,18 +26,23 @@ bool RunLimits::is_exceeded(sim::World& world) const {
 RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
     if (world.steps() - steps_before_ >= max_events_per_instant)
         return Exceeded{
-            "time", fmt::format("{} events at {} without time advancing: set a network latency, a "
-                                "disk sync time, or a think time for the load",
-                                max_events_per_instant, to_text(instant_))};
+            "time",
+            fmt::format("{} events at {} without time advancing: set a network latency, a "
+                        "disk sync time, or a think time for the load",
+                        max_events_per_instant, to_text(instant_)),
+            "time.stands_still"};
     if (world.messages_in_flight() >= max_messages_in_flight)
-        return Exceeded{"flood", fmt::format("{} messages are in flight at {}, which is the limit: "
-                                             "hold or duplicate fewer messages, or let servers and "
-                                             "clients send less",
-                                             max_messages_in_flight, to_text(world.now()))};
+        return Exceeded{"flood",
+                        fmt::format("{} messages are in flight at {}, which is the limit: "
+                                    "hold or duplicate fewer messages, or let servers and "
+                                    "clients send less",
+                                    max_messages_in_flight, to_text(world.now())),
+                        "flood.messages"};
     return Exceeded{"events",
                     fmt::format("the run reached its limit of {} events at {}: allow more "
                                 "with --max-events, or shorten the scenario",
-                                max_events_, to_text(world.now()))};
+                                max_events_, to_text(world.now())),
+                    "events.too_many"};
 }
 
 }  // namespace whitewater::scenarios

@@ -30,6 +30,7 @@ class RunLimits {
     struct Exceeded {
         std::string name;  // of the finding
         std::string sentence;
+        std::string id{};
     };
     bool is_exceeded(sim::World& world) const;
     // Returns the limit that the run has reached. REQUIRES: is_exceeded().

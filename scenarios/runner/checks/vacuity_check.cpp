@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -38,32 +39,30 @@ VacuityCheck::VacuityCheck(const FaultCounts& faults,
                            const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
                            const std::vector<EmptyStep>& empty_steps) {
     for (const FaultCounts::Idle& idle : faults.never_fired())
-        add(fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at);
-    for (const EmptyStep& empty : empty_steps) add(empty.problem, empty.reason, empty.at);
+        add({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at, "no_effect",
+             idle.step});
+    for (const EmptyStep& empty : empty_steps) add(empty);
     warnings_ = faults.needless();
     for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs)) {
         const sim::ChaosInjector::ClauseReport& report = clause.report;
         if (report.fired > 0 || clause.is_precaution) continue;
         const std::string problem =
             fmt::format("the chaos clause '{}' never took effect", report.text);
-        if (clause.is_too_rare)
-            add(problem, "the chaos ends before its first turn", clause.at);
-        else if (report.expected >= expected_enough)
-            add(problem, fmt::format("it was due {} times", report.attempted), clause.at);
+        const std::string reason = clause.is_too_rare
+                                       ? "the chaos ends before its first turn"
+                                       : fmt::format("it was due {} times", report.attempted);
+        if (clause.is_too_rare || report.expected >= expected_enough)
+            add({problem, reason, clause.at, "idle_clause", report.text});
         else
             warnings_.push_back(problem);
     }
 }
 
-// The signature leaves out the reason, which contains times.
-void VacuityCheck::add(const std::string& problem, const std::string& reason, Spot at) {
-    Finding finding;
-    finding.verdict = Verdict::vacuous;
-    finding.name = "vacuity_check";
-    finding.signature = "vacuity_check: " + problem;
-    finding.sentence = problem + ": " + reason;
-    finding.where = at;
-    vacuous_.push_back(std::move(finding));
+void VacuityCheck::add(const EmptyStep& empty) {
+    vacuous_.push_back(make_finding(Verdict::vacuous,
+                                    id_for("vacuity_check." + empty.variant, empty.step),
+                                    empty.problem + ": " + empty.reason, {empty.step}));
+    vacuous_.back().where = empty.at;
 }
 
 }  // namespace whitewater::scenarios

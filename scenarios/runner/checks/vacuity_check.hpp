@@ -28,7 +28,7 @@ class VacuityCheck {
     const std::vector<std::string>& warnings() const { return warnings_; }
 
   private:
-    void add(const std::string& problem, const std::string& reason, Spot at);
+    void add(const EmptyStep& empty);
 
     std::vector<Finding> vacuous_;
     std::vector<std::string> warnings_;

@@ -66,7 +66,8 @@ sim::Seq announce(const Request& request, kv::Cluster& cluster) {
 }
 
 EmptyStep without_effect(const Step& step, std::string reason) {
-    return {fmt::format("'{}' never took effect", step.text), std::move(reason), step.at};
+    return {fmt::format("'{}' never took effect", step.text), std::move(reason), step.at,
+            "no_effect", step.text};
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ class Faulty : public raft::Consensus {
         raft_->start(now, disk, effects);
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
-        const ServerCall call(self_, "handled an input");
+        const ServerCall call(self_, "input");
         fault_(++steps_);
         raft_->step(now, input, effects);
     }

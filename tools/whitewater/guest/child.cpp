@@ -129,7 +129,8 @@ std::string Child::ending() {
 void Child::fail(const char* name, const std::string& what) {
     const std::string words = last_words();
     throw raft::ConsensusFailure{
-        name, fmt::format("'{}' {}{}", command_, what, words.empty() ? "" : ": " + words)};
+        name, fmt::format("'{}' {}{}", command_, what, words.empty() ? "" : ": " + words), "",
+        "program"};
 }
 
 // Returns the last line that the program wrote to its standard error.

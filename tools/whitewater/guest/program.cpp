@@ -85,7 +85,7 @@ void Program::expect_end(const FrameReader& frame) {
 
 void Program::fail(const std::string& what) {
     stop();
-    throw ConsensusFailure{"adapter", fmt::format("'{}' {}", command_, what)};
+    throw ConsensusFailure{"adapter", fmt::format("'{}' {}", command_, what), "", "protocol"};
 }
 
 }  // namespace whitewater::tools

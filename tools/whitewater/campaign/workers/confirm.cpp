@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {
@@ -13,7 +14,12 @@ using scenarios::Verdict;
 
 namespace {
 
-constexpr const char* keeps_state = "determinism: keeps state from one run to the next";
+constexpr const char* keeps_state = "determinism.keeps_state";
+
+std::pair<std::string, sim::Seq> ending_of(const RunResult& result) {
+    if (result.findings.empty()) return {};
+    return {result.findings.front().id, result.findings.front().event};
+}
 
 std::string outcome_of(const RunResult& result) {
     if (result.findings.empty()) return "it passes";
@@ -26,27 +32,25 @@ std::string outcome_of(const RunResult& result) {
 void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
              const Assignment& assignment, RunResult& result) {
     if (was_interrupted(result)) return;
-    const RunResult alone = run_alone(scenarios, task, assignment).result;
+    RunResult alone = run_alone(scenarios, task, assignment).result;
+    ignore_known(alone, task.options.known);
     if (was_interrupted(alone)) return;
-    const std::string together = outcome_of(result);
-    const std::string by_itself = outcome_of(alone);
-    if (alone.fingerprint == result.fingerprint && by_itself == together) return;
+    const bool ends_the_same = ending_of(alone) == ending_of(result);
+    if (alone.fingerprint == result.fingerprint && ends_the_same) return;
 
-    Finding finding;
-    finding.verdict = Verdict::nondeterministic;
-    finding.name = "determinism";
-    finding.signature = keeps_state;
-    finding.sentence = fmt::format(
-        "the code under test keeps state from one run to the next\n"
-        "    after other seeds: {}\n    alone: {}",
-        together, by_itself == together ? "the same, after other events" : by_itself);
-    result.findings.push_back(finding);
+    result.findings.push_back(scenarios::make_finding(
+        Verdict::nondeterministic, keeps_state,
+        fmt::format("the code under test keeps state from one run to the next\n"
+                    "    after other seeds: {}\n    alone: {}",
+                    outcome_of(result),
+                    ends_the_same ? "the same, after other events" : outcome_of(alone))));
     rank(result.findings);
     result.verdict = result.findings.front().verdict;
+    ignore_known(result, task.options.known);
 }
 
 bool depends_on_earlier_runs(const RunResult& result) {
-    return !result.findings.empty() && result.findings.front().signature == keeps_state;
+    return !result.findings.empty() && result.findings.front().id == keeps_state;
 }
 
 }  // namespace whitewater::tools

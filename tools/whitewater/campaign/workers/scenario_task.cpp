@@ -1,13 +1,10 @@
 // Executes runs in a worker, and decodes their results in the main process.
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
-#include <fmt/format.h>
-
 #include <exception>
 #include <optional>
 
 #include "scenarios/runner/findings.hpp"
-#include "sim/base/check_failure.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/campaign/workers/death_finding.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
@@ -17,18 +14,12 @@ namespace whitewater::tools {
 using scenarios::RunOptions;
 using scenarios::RunResult;
 using scenarios::Scenario;
-using scenarios::Verdict;
 
 namespace {
 
 // Returns the result of a run that an exception ended.
 RunResult result_of(const std::exception& failure, std::uint64_t seed) {
-    const auto* check = dynamic_cast<const CheckFailure*>(&failure);
-    scenarios::Finding finding;
-    finding.verdict = Verdict::internal_error;
-    finding.name = check == nullptr ? "exception" : "check:" + check->file();
-    finding.signature = finding.name;
-    finding.sentence = failure.what();
+    scenarios::Finding finding = scenarios::finding_of(failure);
     finding.at = activity().now;
     finding.event = activity().event;
     RunResult result;

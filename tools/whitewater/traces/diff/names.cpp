@@ -31,7 +31,6 @@ enum Part : std::uint32_t {
     b_part = 64,
     cause_part = 128,
     text_part = 256,
-    property_part = 512,  // the text up to its first colon
 };
 
 struct Identity {
@@ -89,7 +88,7 @@ constexpr std::array identities = {
     Identity{"read_served", "", op_part},
     Identity{"proposed", "", op_part},
     Identity{"converged", "", 0},
-    Identity{"violation", "", property_part},
+    Identity{"violation", "", label_part, text_part | a_part},
 };
 constexpr Identity any_other{"", "",
                              node_part | peer_part | label_part | op_part | a_part | cause_part};
@@ -170,8 +169,8 @@ class EventNamer {
 
     std::uint64_t content_of(const Record& record, std::string_view text) {
         const Row& row = rows_[static_cast<std::size_t>(record.kind)];
-        std::uint32_t parts = ~(row.identity.by | row.identity.noise | cause_part | property_part);
-        if (is_end(record)) parts = ~std::uint32_t{cause_part | property_part};
+        std::uint32_t parts = ~(row.identity.by | row.identity.noise | cause_part);
+        if (is_end(record)) parts = ~std::uint32_t{cause_part};
         if (record.kind == Kind::deliver && is_end(record)) parts &= ~std::uint32_t{b_part};
         std::uint64_t content =
             fold(hash_text(names_.kinds().word(static_cast<std::uint64_t>(record.kind))), record,
@@ -203,7 +202,6 @@ class EventNamer {
         if ((parts & cause_part) != 0)
             hash = combine(hash, record.cause == 0 ? 0 : result_.names[record.cause - 1]);
         if ((parts & text_part) != 0 && !text.empty()) hash = hash_text(text, hash);
-        if ((parts & property_part) != 0) hash = hash_text(text.substr(0, text.find(':')), hash);
         return hash;
     }
 

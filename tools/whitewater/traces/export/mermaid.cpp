@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <regex>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -53,21 +52,10 @@ std::string shortened(const std::string& text) {
     return std::string(utf8_prefix(text, most)) + "...";
 }
 
-// Returns the time of the failure: that of the event that the verdict names, or else the first time
-// in the verdict's text. Returns Time::never() if the run did not fail.
+// Returns the time of the failure, or Time::never() if the run did not fail at any event.
 Time failed_at(const Trace& trace) {
-    std::smatch finding;
-    if (!std::regex_search(trace.verdict, finding, std::regex("^[^:]+: ([^:]+: )")))
-        return Time::never();
-    for (const Trace::TextOf& text : trace.texts) {
-        const Record& record = trace.records[text.seq - 1];
-        if (text.text.starts_with(finding[1].str())) return record.time;
-    }
-    std::smatch moment;
-    const std::regex at(R"( at (\d{1,9})\.(\d{3})(\d{3})?s)");
-    if (!std::regex_search(trace.verdict, moment, at)) return Time::never();
-    const std::string digits = moment[1].str() + moment[2].str() + moment[3].str();
-    return Time{std::stoll(digits) * (moment[3].matched ? 1 : 1000)};
+    const bool has_time = !trace.findings.empty() && trace.findings.front().event != 0;
+    return has_time ? trace.findings.front().at : Time::never();
 }
 
 // A range of lines, [first, last).

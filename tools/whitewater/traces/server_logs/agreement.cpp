@@ -23,7 +23,7 @@ void Agreement::add_leader(const ServerEvent& event) {
     const ServerEvent& first = *leaders_.emplace(event.term, &event).first->second;
     verdict_.count(Check::election_safety);
     if (first.server == event.server) return;
-    verdict_.add(Check::election_safety,
+    verdict_.add(Check::election_safety, "two_leaders", {{&event, &first}},
                  fmt::format("{} and {} both became leader of term {}. A term can have only one "
                              "leader.",
                              verdict_.name(first), verdict_.name(event), event.term.value));
@@ -39,6 +39,8 @@ void Agreement::add_entry(const ServerEvent& event, Term parent) {
     const bool has_other_data = hashes_differ(known.data, event.data);
     if (has_other_data || differ(known.parent, parent))
         verdict_.add(Check::log_matching,
+                     has_other_data ? "different_contents" : "different_predecessor",
+                     {{&event, known.event}, {event.entry}},
                      fmt::format("{} and {} both have {}, but with different {}. Logs that share "
                                  "an entry must be identical up to it.",
                                  verdict_.name(*known.event), verdict_.name(event),
@@ -68,15 +70,18 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
     const std::string first = verdict_.name(*known.event);
     const std::string second = verdict_.name(*entry.event);
     if (differ(known.entry.term, entry.entry.term)) {
-        verdict_.add(Check::state_machine_safety,
+        verdict_.add(Check::state_machine_safety, "committed_other_entry",
+                     {{entry.event, known.event}, {entry.entry, known.entry}},
                      fmt::format("{} committed {}, but {} committed {}.", first, text(known.entry),
                                  second, text(entry.entry)));
     } else if (hashes_differ(known.data, entry.data)) {
-        verdict_.add(Check::state_machine_safety,
+        verdict_.add(Check::state_machine_safety, "applied_other_entry",
+                     {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} applied different data at index {}.", first, second,
                                  entry.entry.index.value));
     } else if (hashes_differ(known.state, entry.state)) {
-        verdict_.add(Check::state_machine_safety,
+        verdict_.add(Check::state_machine_safety, "different_states",
+                     {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} had different states after applying index {}.", first,
                                  second, entry.entry.index.value));
     }
@@ -103,7 +108,7 @@ void Agreement::leader_completeness(const Leadership& leader) {
         verdict_.count(Check::leader_completeness);
         if (own == committed.entry) return;
         verdict_.add(
-            Check::leader_completeness,
+            Check::leader_completeness, "at_election", {{leader.elected}, {committed.entry, own}},
             fmt::format("{} led term {} without {}, which had been committed in term {} or "
                         "earlier ({}). It had {} instead.",
                         verdict_.name(*leader.elected), leader.elected->term.value,

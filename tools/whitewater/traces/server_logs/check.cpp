@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/report.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -19,16 +21,6 @@ namespace {
 Verdict verdict_of(const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty()) return Verdict::safety;
     return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
-}
-
-// Returns the violations, the one that names the verdict first.
-std::vector<const raft::Violation*> ranked(const raft::Findings& findings) {
-    std::vector<const raft::Violation*> all;
-    if (findings.is_empty()) return all;
-    all.push_back(findings.verdict());
-    for (const raft::Violation& each : findings.all())
-        if (&each != all.front()) all.push_back(&each);
-    return all;
 }
 
 // Lists the checks that better logs would allow, and counts the others.
@@ -54,8 +46,8 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
                     counted(logs.events.size(), "event"));
     if (!judged.findings.is_empty()) {
         print_out("FAILED  {}\n", what);
-        for (const raft::Violation* each : ranked(judged.findings))
-            print_out("  safety: {}: {}\n", each->property, printable(each->sentence));
+        for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
+            print_out("  safety: {}: {}\n", each.name, printable(each.sentence));
         return;
     }
     print_out("{}  {}\n", name_of(verdict_of(judged)), what);
@@ -72,11 +64,13 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["events"] = logs.events.size();
     line["verdict"] = name_of(verdict);
     line["exit"] = exit_code(verdict);
-    line["findings"] = Json::array();
-    for (const raft::Violation* each : ranked(judged.findings))
-        line["findings"].push_back({{"verdict", name_of(Verdict::safety)},
-                                    {"name", each->property},
-                                    {"sentence", each->sentence}});
+    const std::vector<scenarios::Finding> findings = scenarios::findings_of(judged.findings);
+    line["findings"] = scenarios::findings_json(findings);
+    for (std::size_t i = 0; i < findings.size(); ++i) {  // these servers have their own names
+        Json& names = line["findings"][i]["servers"] = Json::array();
+        for (const NodeId id : findings[i].servers)
+            names.push_back(logs.servers[id.value - 1].name);
+    }
     line["not_checked"] = Json::array();
     for (const NotChecked& each : judged.not_checked)
         line["not_checked"].push_back({{"check", name_of(each.check)}, {"reason", each.reason}});

@@ -74,7 +74,7 @@ class ServerFollower {
     void monotonic_term(const ServerEvent& e) {
         if (term_ != Term{}) verdict_.count(Check::monotonic_term);
         if (e.term < term_)
-            verdict_.add(Check::monotonic_term,
+            verdict_.add(Check::monotonic_term, "decreased", {{&e}},
                          fmt::format("{} went back from term {} to term {}.", verdict_.name(e),
                                      term_.value, e.term.value));
         term_ = e.term;
@@ -85,7 +85,7 @@ class ServerFollower {
             verdict_.count(Check::vote_once_per_term);
             if (vote_->term == e.term && vote_->candidate != e.candidate)
                 verdict_.add(
-                    Check::vote_once_per_term,
+                    Check::vote_once_per_term, "two_votes", {{&e}},
                     fmt::format("{} voted for {} in term {}, although it had already voted "
                                 "for {} in that term ({}).",
                                 verdict_.name(e), logs_.servers[e.candidate].name, e.term.value,
@@ -116,14 +116,14 @@ class ServerFollower {
     void remove_from(const ServerEvent& e) {
         const EntryId removed{log_->term_at(e.entry.index), e.entry.index};
         if (elected_ != nullptr)
-            verdict_.add(Check::leader_append_only,
+            verdict_.add(Check::leader_append_only, "removed_own_entries", {{&e}, {removed}},
                          fmt::format("{}, leader of term {}, removed {} from its own log. A leader "
                                      "may only append.",
                                      verdict_.name(e), e.term.value, text(removed)));
         verdict_.count(Check::keeps_committed);
         if (removed.index <= commit_)
             verdict_.add(
-                Check::keeps_committed,
+                Check::keeps_committed, "removed", {{&e}, {removed}},
                 fmt::format("{} removed {} from its log, although it knew that the log was "
                             "committed up to index {}.",
                             verdict_.name(e), text(removed), commit_.value));
@@ -134,7 +134,7 @@ class ServerFollower {
         const Index index = e.entry.index;
         if (commit_ != Index{}) verdict_.count(Check::monotonic_commit);
         if (index < commit_)
-            verdict_.add(Check::monotonic_commit,
+            verdict_.add(Check::monotonic_commit, "decreased", {{&e}},
                          fmt::format("{} lowered its commit index from {} to {}.", verdict_.name(e),
                                      commit_.value, index.value));
         // The server has entries that it didn't log, so the known part may be outdated, too.
@@ -154,7 +154,7 @@ class ServerFollower {
         verdict_.count(Check::commits_own_term_only);
         const EntryId last{log_->term_at(e.entry.index), e.entry.index};
         if (!differ(last.term, e.term)) return;
-        verdict_.add(Check::commits_own_term_only,
+        verdict_.add(Check::commits_own_term_only, "other_term", {{&e}, {last}},
                      fmt::format("{}, leader of term {}, advanced its commit index to {}. A later "
                                  "leader can still overwrite it, even if a majority has it.",
                                  verdict_.name(e), e.term.value, text(last)));

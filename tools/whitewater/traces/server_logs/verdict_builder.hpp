@@ -5,10 +5,16 @@
 
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "tools/whitewater/traces/server_logs/judge.hpp"
 
 namespace whitewater::tools {
+
+struct Involved {
+    std::vector<const ServerEvent*> events;  // one for each server, the main one first
+    std::vector<raft::EntryId> entries{};
+};
 
 class VerdictBuilder {
   public:
@@ -16,10 +22,12 @@ class VerdictBuilder {
 
     // Counts a comparison of two things that could have differed.
     void count(raft::Check check) { ++verdict_.comparisons[static_cast<std::size_t>(check)]; }
-    void add(raft::Check check, std::string sentence) {
-        raft::Violation violation;
-        violation.property = name_of(check);
-        violation.sentence = std::move(sentence);
+    // Use the variants of raft/safety. In the violation, node N is ServerLogs::servers[N - 1].
+    void add(raft::Check check, const char* variant, Involved involved, std::string sentence) {
+        raft::Violation violation = raft::violation_of(check, variant, std::move(sentence));
+        for (const ServerEvent* event : involved.events)
+            violation.involved.push_back(NodeId{static_cast<std::uint32_t>(event->server + 1)});
+        violation.entries = std::move(involved.entries);
         verdict_.findings.add(check, std::move(violation));
     }
 
