@@ -58,6 +58,7 @@ whitewater_script(manual/commands manual COMMAND ${tests}/source/manual/commands
 # What earlier versions stored or printed
 whitewater_script(stored/files stored
   COMMAND ${tests}/stored/check ${whitewater} ${PROJECT_SOURCE_DIR} PROPERTIES RESOURCE_LOCK ports)
+whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_slow(stored/signatures_of_limits stored

@@ -46,7 +46,7 @@ struct SentMessage {
 // If you can't observe something about a server, report `unreported` before anything else. The
 // checks that need it are then skipped, for all servers. names.hpp lists what each check needs.
 //
-// Each check has a name (names.hpp) and, except for exactly_once and linearizability, a method
+// Each check has a row (names.hpp) and, except for exactly_once and linearizability, a method
 // whose name starts with it. Beside the method are the words of the dissertation and the cost of
 // the check.
 //

@@ -11,6 +11,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/shrink/local_executor.hpp"
@@ -48,12 +49,9 @@ class PropertyExecutor : public scenarios::LocalExecutor {
         const std::string problem = property_ && has_ended ? property_(result) : "";
         if (problem.empty()) return result;
         result.verdict = Verdict::expectation;
-        result.findings.push_back({.verdict = result.verdict,
-                                   .name = "property",
-                                   .sentence = problem,
-                                   .signature = "property: " + problem,
-                                   .at = result.figures.ended,
-                                   .where = {}});
+        result.findings.push_back(
+            make_finding(result.verdict, "property.failed", problem, {problem}));
+        result.findings.back().at = result.figures.ended;
         return result;
     }
 

@@ -55,6 +55,7 @@ void upgrade(Trace& trace) {
             read_configuration(each.text, details);
         trace.add_details(event.seq, details.view());
     }
+    upgrade_findings(trace);
 }
 
 }  // namespace whitewater::sim

@@ -96,6 +96,8 @@ TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
             EXPECT_EQ(result.verdict, result.seed == 2 ? Verdict::safety : Verdict::passed);
         const scenarios::Finding& finding = all[1].findings.at(0);
         EXPECT_EQ(finding.name, "crash");
+        EXPECT_EQ(finding.id, "crash.sigsegv_in_input");
+        EXPECT_EQ(finding.servers.size(), 1U);
         EXPECT_EQ(finding.signature, "crash while a server handled an input: Segmentation fault");
         EXPECT_NE(finding.sentence.find("while n"), std::string::npos) << finding.sentence;
         EXPECT_GT(finding.event, 0U);
@@ -112,6 +114,7 @@ TEST(ScenarioTask, RecordsACrashingRunUpToTheCrash) {
     ASSERT_TRUE(bool(trace));
     EXPECT_EQ(trace.value().records.size(), crashed.findings.at(0).event);
     EXPECT_EQ(trace.value().verdict.substr(0, 14), "safety: crash:");
+    EXPECT_EQ(trace.value().findings.at(0).id, crashed.findings.at(0).id);
 }
 
 TEST(ScenarioTask, ReportsAnExceptionAsAnInternalError) {
@@ -134,6 +137,13 @@ TEST(Confirm, FindsStateThatARunKeepsForTheNext) {
     ASSERT_TRUE(outcome.has_value());
     RunResult result = answer_of(*outcome).result;
     EXPECT_EQ(result.verdict, Verdict::safety);
+    RunResult excused = result;
+    ScenarioTask knowing = task;
+    knowing.options.known = {"determinism: keeps state from one run to the next"};
+    confirm(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
+    EXPECT_EQ(excused.known, knowing.options.known);
+    EXPECT_EQ(excused.findings.at(0).id, "exit.in_input");
+
     confirm(scenarios, task, {0, outcome->seed, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::nondeterministic);
     EXPECT_NE(scenarios::complaint(result).find("keeps state from one run to the next"),

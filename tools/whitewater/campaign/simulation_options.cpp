@@ -67,7 +67,7 @@ void add_simulation_options(po::options_description& options) {
         "beyond-needs",
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
-        "ignore this finding, which you already know, so that it can't hide others")(
+        "ignore the finding with this ID, or all of this check, so that they can't hide others")(
         "strict", "also fail if the store broke real-time order without any client noticing");
 }
 

@@ -34,7 +34,9 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
     try {
         return task.is_twice ? run_twice(scenario, options) : run(scenario, options);
     } catch (const std::exception& failure) {
-        return result_of(failure, options.seed);
+        RunResult result = result_of(failure, options.seed);
+        if (options.recording != nullptr) scenarios::set_findings(*options.trace, result.findings);
+        return result;
     }
 }
 
@@ -51,13 +53,15 @@ Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions&
         recorded.seed = assignment.seed;
         recorded.trace = &trace;
         recorded.recording = &recording;
-        recorded.watch = [&death](const kv::Cluster& cluster) {
+        scenarios::Finding finding = finding_of(death);
+        recorded.watch = [&](const kv::Cluster& cluster) {
+            finding.event = activity().event;
             if (cluster.world().steps() >= death.activity.steps) throw EndOfRecording{};
         };
         try {
             run(scenarios[assignment.scenario], recorded);
         } catch (const EndOfRecording&) {
-            scenarios::set_findings(trace, {finding_of(death)});
+            scenarios::set_findings(trace, {finding});
         }
         trace.version = WHITEWATER_VERSION;
         return recording.file(trace);

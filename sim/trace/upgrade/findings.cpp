@@ -1,0 +1,185 @@
+// Gives an old trace its findings, from the texts of its violations and of its verdict. These don't
+// tell the variant, so the ID is only the name of the check.
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+// The numbers of kv/trace_schema.hpp
+constexpr Kind result_kind{81};
+constexpr Kind step_kind{83};
+constexpr Kind violation_kind{85};
+
+// The checks of format 3, in the order of their labels in format 4
+const std::vector<std::string> checks = {"election_safety",
+                                         "leader_append_only",
+                                         "log_matching",
+                                         "leader_completeness",
+                                         "state_machine_safety",
+                                         "durability",
+                                         "exactly_once",
+                                         "linearizability",
+                                         "persisted_before_sent",
+                                         "quorum_recount",
+                                         "counts_votes_sent",
+                                         "match_is_acknowledged",
+                                         "commits_own_term_only",
+                                         "leader_commits_first",
+                                         "commit_within_log",
+                                         "apply_within_commit",
+                                         "acknowledged_before_durable",
+                                         "contiguous_log",
+                                         "removes_only_conflicts",
+                                         "keeps_committed",
+                                         "durable_state_recovered",
+                                         "monotonic_term",
+                                         "monotonic_commit",
+                                         "monotonic_match",
+                                         "vote_once_per_term",
+                                         "overlapping_quorums",
+                                         "one_change_at_a_time",
+                                         "latest_configuration",
+                                         "exclusive_lease"};
+
+// Removes the text up to the first ": ", and returns it.
+std::string take_part(std::string_view& text) {
+    const std::string_view part = text.substr(0, text.find(": "));
+    text.remove_prefix(std::min(part.size() + 2, text.size()));
+    return std::string(part);
+}
+
+// Reads "7^3". Returns nullopt for any other word.
+std::optional<TraceFinding::Entry> entry_in(std::string_view word) {
+    TraceFinding::Entry entry;
+    const char* end = word.data() + word.size();
+    const auto index = std::from_chars(word.data(), end, entry.index);
+    if (index.ec != std::errc{} || index.ptr == end || *index.ptr != '^') return std::nullopt;
+    if (std::from_chars(index.ptr + 1, end, entry.term).ec != std::errc{}) return std::nullopt;
+    return entry;
+}
+
+template <class Item>
+void add_once(std::vector<Item>& items, Item item) {
+    if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
+}
+
+// Reads the servers and entries that the sentence names, in their order.
+void read_involved(TraceFinding& finding) {
+    std::string_view rest = finding.sentence;
+    while (!rest.empty()) {
+        const std::string_view word = rest.substr(0, rest.find_first_of(" ,.:;'()"));
+        rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+        const NodeId id = address_named(word).value_or(nobody);
+        if (is_node(id)) add_once(finding.servers, id);
+        if (const auto entry = entry_in(word)) add_once(finding.entries, *entry);
+    }
+}
+
+// Reads "election_safety: n5 became leader".
+TraceFinding finding_in(std::string verdict, std::string_view text) {
+    TraceFinding finding{.verdict = std::move(verdict), .name = take_part(text)};
+    finding.sentence = text;
+    finding.id = finding.name;
+    if (finding.id.starts_with("audit:")) finding.id[5] = '_';
+    finding.id = finding.id.substr(0, finding.id.find(':'));
+    std::replace(finding.id.begin(), finding.id.end(), ' ', '_');
+    if (finding.verdict == "safety") read_involved(finding);
+    return finding;
+}
+
+void place_at(const Record& event, TraceFinding& finding) {
+    finding.at = event.time;
+    finding.event = event.seq;
+}
+
+// A violation follows the event at which it was found.
+void read_violations(Trace& trace) {
+    std::vector<std::uint64_t> counts(checks.size());
+    const Record* found_at = nullptr;
+    for (Record& event : trace.records) {
+        if (event.kind != violation_kind) {
+            found_at = &event;
+            continue;
+        }
+        TraceFinding finding = finding_in("safety", trace.text_of(event.seq));
+        const auto check = std::find(checks.begin(), checks.end(), finding.name);
+        if (check == checks.end()) continue;
+        event.label = static_cast<std::uint8_t>(check - checks.begin());
+        event.a = ++counts[event.label];
+        place_at(found_at == nullptr ? event : *found_at, finding);
+        finding.events = {finding.event};
+        trace.findings.push_back(std::move(finding));
+    }
+}
+
+// The sentence begins with the client, and its first time is that of the answer.
+void find_wrong_answer(const Trace& trace, TraceFinding& finding) {
+    for (const Record& event : trace.records) {
+        if (event.kind != result_kind || !finding.sentence.starts_with(name_of(event.node) + "'s "))
+            continue;
+        const std::size_t time = finding.sentence.find(" at " + to_text(event.time));
+        if (time == std::string::npos) continue;
+        if (finding.event != 0 && time > finding.sentence.find(" at " + to_text(finding.at)))
+            continue;
+        place_at(event, finding);
+        finding.events = {event.seq};
+        finding.operations = {event.op};
+    }
+}
+
+// The sentence of a step's failure quotes the step.
+std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
+    if (finding.name == "recovery" || finding.name == "limit") return 0;
+    std::uint64_t line = 0;
+    for (const Trace::TextOf& each : trace.texts) {
+        const Record& event = trace.records[each.seq - 1];
+        if (event.kind == step_kind &&
+            finding.sentence.find("'" + std::string(each.text) + "'") != std::string::npos)
+            line = event.a;
+    }
+    return line;
+}
+
+// Reads "expectation: expect: the sentence".
+void read_verdict(Trace& trace) {
+    std::string_view text = trace.verdict;
+    std::string verdict = take_part(text);
+    if (text.empty()) return;
+    TraceFinding finding = finding_in(std::move(verdict), text);
+    std::vector<TraceFinding>& all = trace.findings;
+    const auto same = std::find_if(all.begin(), all.end(), [&finding](const TraceFinding& each) {
+        return each.name == finding.name && each.sentence == finding.sentence;
+    });
+    if (same != all.end()) {
+        std::rotate(all.begin(), same, same + 1);
+        return;
+    }
+    if (finding.verdict == "not linearizable") find_wrong_answer(trace, finding);
+    if (finding.event == 0 && finding.verdict != "vacuous" && !trace.records.empty())
+        place_at(trace.records.back(), finding);
+    finding.line = line_of(trace, finding);
+    all.insert(all.begin(), std::move(finding));
+}
+
+}  // namespace
+
+void upgrade_findings(Trace& trace) {
+    for (Schema::KindRow& row : trace.schema.kinds) {
+        if (row.kind != violation_kind || row.name != "violation") continue;
+        row.label = "check";
+        row.a = "ordinal";
+        trace.schema.labels.push_back({"check", checks});
+        read_violations(trace);
+    }
+    read_verdict(trace);
+}
+
+}  // namespace whitewater::sim
