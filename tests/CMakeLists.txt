@@ -89,6 +89,9 @@ whitewater_script(output tools
 whitewater_script(explore tools
   COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
 
+# Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
+whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
+
 # The program itself has the golden fingerprints, too, with whatever options it was built.
 whitewater_script(golden library COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 

@@ -15,6 +15,8 @@
 
 #include <gtest/gtest.h>
 
+#include <iostream>
+
 #include "scenarios/testing/scenario_test.hpp"
 
 namespace whitewater::testing {
@@ -31,6 +33,7 @@ class ScenarioTest : public ::testing::Test {
             first_failure(part_.scenario, part_.first, part_.last, part_.name);
         if (!failure.empty()) ADD_FAILURE() << failure;
     }
+    void TearDown() override { std::cout << take_exemptions(); }
 
   private:
     ScenarioPart part_;

@@ -14,6 +14,8 @@
 
 #include <rapidcheck.h>
 
+#include <iostream>
+
 #include "scenarios/swarm/random_scenario.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
@@ -23,7 +25,7 @@ namespace whitewater::testing {
 // `name` is for its files.
 inline bool holds_for_random_scenarios(const Property& property = {},
                                        const std::string& name = "random_scenario") {
-    return rc::check(name, [&] {
+    const bool holds = rc::check(name, [&] {
         // The shrinker simplifies the scenario itself. A smaller seed would not be simpler.
         const auto seed = *rc::gen::noShrink(
             rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint32_t>()));
@@ -32,6 +34,8 @@ inline bool holds_for_random_scenarios(const Property& property = {},
         const std::string failure = first_failure(scenario, seed, seed, name, property);
         if (!failure.empty()) RC_FAIL(failure);
     });
+    std::cout << take_exemptions();
+    return holds;
 }
 
 }  // namespace whitewater::testing

@@ -14,13 +14,13 @@
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/tally.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/trace/binary.hpp"
 
 namespace whitewater::testing {
 
-using scenarios::MustResult;
 using scenarios::RunResult;
 using scenarios::Scenario;
 using scenarios::Verdict;
@@ -31,6 +31,12 @@ namespace {
 std::unique_ptr<scenarios::GuestRaft>& guest() {
     static std::unique_ptr<scenarios::GuestRaft> raft;
     return raft;
+}
+
+// The runs since take_exemptions() was last called.
+scenarios::Tally& recent_runs() {
+    static scenarios::Tally tally;
+    return tally;
 }
 
 // Adds a finding to each run that lacks the property.
@@ -133,7 +139,14 @@ void use_raft(const ww_raft& raft) {
 std::string obstacle(Scenario& scenario) {
     if (guest() == nullptr) return {};
     std::string reason = guest()->obstacle(scenario);
-    if (reason.empty()) guest()->adapt(scenario);
+    if (reason.empty()) {
+        guest()->adapt(scenario);
+        return reason;
+    }
+    RunResult left_out;
+    left_out.seed = scenario.setup.seed;
+    left_out.exemptions = {{scenarios::not_applicable, scenario.source.file, reason}};
+    recent_runs().add(left_out);
     return reason;
 }
 
@@ -150,23 +163,25 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
                           const std::string& name, const Property& property) {
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
+    scenarios::Tally tally;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         seeded.setup.seed = seed;
-        const RunResult result = executor.judged(run_here(seeded, run_options()));
-        if (scenario.setup.must) {
-            const MustResult shown = judge_must(scenario, result);
-            if (shown == MustResult::expected) return {};
-            if (shown == MustResult::inconclusive) continue;
-        }
+        RunResult result = executor.judged(run_here(seeded, run_options()));
+        excuse_expected(scenario, result);
         // A random scenario need not have an effect.
-        const bool is_random = scenario.source.file.starts_with("swarm ");
-        if (result.verdict == Verdict::passed || (result.verdict == Verdict::vacuous && is_random))
-            continue;
-        return describe(seeded, result, name, executor);
+        if (scenario.source.file.starts_with("swarm ")) excuse_vacuous(result);
+        recent_runs().add(result);
+        if (tally.add(result)) return describe(seeded, result, name, executor);
+        if (tally.exemptions.contains(scenarios::expected_violation)) return {};
     }
     if (!scenario.setup.must) return {};
     return fmt::format("{}: none of {} seeds violates {}", scenario.source.file, last - first + 1,
                        scenario.setup.must->property);
+}
+
+std::string take_exemptions() {
+    return exemption_counts(std::exchange(recent_runs(), {}),
+                            [](scenarios::RunId run) { return fmt::format("seed {}", run.seed); });
 }
 
 std::vector<ScenarioPart> parts_of(const std::string& source, const std::string& file, int line) {

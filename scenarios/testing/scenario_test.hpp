@@ -41,6 +41,10 @@ std::string first_failure(const scenarios::Scenario& scenario, std::uint64_t fir
                           std::uint64_t last, const std::string& name,
                           const Property& property = {});
 
+// Returns a line for each kind of exemption in the runs since the last call: how many had it, and
+// why the first one did. A scenario with an obstacle counts as such a run.
+std::string take_exemptions();
+
 // A part of the seeds of a scenario: one test.
 struct ScenarioPart {
     std::string name;     // "split_brain_seeds_26_to_50"

@@ -76,8 +76,8 @@ TEST(Commands, RunRepeatsAllOptionsThatMatterInItsReproduction) {
         result_of(run_command, {file, "--seeds", "7..9", "--twice", "--strict", "--known", "a b",
                                 "--set", "nodes=5", "--set", "inert=crash", "--quiet"});
     EXPECT_NE(result.out.find("reproduce with\n  whitewater run " + file +
-                              " --seed 7 --set nodes=5 --set inert=crash --known 'a b' --twice "
-                              "--strict\n"),
+                              " --seed 7 --set nodes=5 --set inert=crash --known 'a b' --strict "
+                              "--twice\n"),
               std::string::npos)
         << result.out;
 }

@@ -2,6 +2,7 @@
 #include <filesystem>
 
 #include "tests/tools/support.hpp"
+#include "tools/whitewater/campaign/saved/folder.hpp"
 #include "tools/whitewater/campaign/saved/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
@@ -108,8 +109,9 @@ TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
         write_bytes(folder + "/a.scenario", as_bytes("nodes 3\n" + text));
         return explore({folder, "--seeds", "1..30", "--out", new_folder()}, more);
     };
-    expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run of");
-    expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0, "were vacuous");
+    expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run was vacuous");
+    expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0,
+                  " of 30 runs: vacuous.run, ");
     expect_result(result("expect leaders = 9\n", {"--swarm"}), 5, "in 6 runs, first with seed 1");
 }
 
@@ -142,7 +144,13 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
         return result_of(merge_command, {out});
     };
     expect_result(result(1), 0, "passed");
-    expect_result(result(2), 5, "budget: slow_reads");
+    expect_result(result(2), 5, "budget.slow_reads");
+    for (const char* known : {"budget.slow_reads", "budget: slow_reads"}) {
+        Plan plan = CampaignFolder(out).read_plan().value();
+        plan.options.known = {known};
+        write_bytes(out + "/campaign.json", as_bytes(to_json(plan)));
+        expect_result(result(2), 0, "exempt in all runs together: known.budget");
+    }
 }
 
 TEST(Explore, DrawsScenariosThatFitTheGivenSettings) {
@@ -205,8 +213,8 @@ TEST(Folders, OfAnotherFormatAreRefusedAsSuch) {
     const std::string failure = found_failure();
     const std::string campaign = fs::path(failure).parent_path().parent_path();
     for (const std::string& file : {failure + "/verdict.json", campaign + "/campaign.json"})
-        replace_in_file(file, "\"format\":1", "\"format\":2");
-    const std::string refusal = "is in version 2 of the format";
+        replace_in_file(file, "\"format\":2", "\"format\":3");
+    const std::string refusal = "is in version 3 of the format";
     expect_result(result_of(replay_command, {failure}), 2, refusal);
     expect_result(result_of(shrink_command, {failure}), 2, refusal);
     expect_result(result_of(merge_command, {campaign}), 2, refusal);

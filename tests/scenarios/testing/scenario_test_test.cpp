@@ -79,6 +79,16 @@ TEST(ScenarioFailures, DontExistIfTheBugIsExpected) {
               std::string::npos);
 }
 
+TEST(Exemptions, AreCountedUntilTheyAreTaken) {
+    take_exemptions();
+    const scenarios::Scenario scenario = scenario_of("nodes 1\nliveness off\nwait 1s\n");
+    EXPECT_EQ(first_failure(scenario, 4, 6, "unchecked"), "");
+    const std::string lines = take_exemptions();
+    EXPECT_TRUE(lines.starts_with("exempt in 3 of 3 runs: ")) << lines;
+    EXPECT_NE(lines.find("first with seed 4: "), std::string::npos) << lines;
+    EXPECT_EQ(take_exemptions(), "");
+}
+
 TEST(Properties, HoldForRandomScenarios) {
     std::uint64_t runs = 0;
     EXPECT_TRUE(holds_for_random_scenarios([&runs](const scenarios::RunResult&) {

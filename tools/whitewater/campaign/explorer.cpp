@@ -1,11 +1,11 @@
-// The main loop of a campaign.
+// Keeps the folder of a campaign up to date with its runs.
 #include "tools/whitewater/campaign/explorer.hpp"
 
 #include "scenarios/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
-#include "tools/whitewater/campaign/workers/confirm.hpp"
+#include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
@@ -19,121 +19,117 @@ Duration progress_interval() {
     return ProgressLine::is_visible() ? milliseconds(200) : seconds(30);
 }
 
+struct Explorer {
+    const Plan& plan;
+    const Runs& runs;
+    CampaignFolder& folder;
+    const ExploreOptions& options;
+    Summary summary{plan};
+    ShardProgress progress{};
+    ShardProgress at_start{};
+    Stopwatch watch{};
+    Duration next_progress = progress_interval();  // since the start
+    ProgressLine line{};
+
+    // The campaign may have been killed while it saved or shrank one of them.
+    void complete_earlier_failures() {
+        for (const auto& [id, group] : summary.total().failures) {
+            const Verdict verdict = group.example.verdict;
+            const bool needs_shrinking = options.shrinks && can_shrink(verdict);
+            const char* last = needs_shrinking ? failure_files::shrunk : failure_files::verdict;
+            if (folder.failure(id).has(last) || options.is_interrupted()) continue;
+            const RunResult result = result_alone(runs.scenario(group.first), options);
+            if (!was_interrupted(result) && result.verdict == verdict)
+                save_failure(group.first, result);
+        }
+    }
+
+    void search() {
+        print_err("exploring from seed {}{}; the results go to {}\n", plan.at(progress.runs).seed,
+                  plan.lasting ? " for " + to_text(*plan.lasting) : "", folder.path());
+        at_start = progress;
+        watch = {};
+        carry_out(
+            {{{0, progress.runs, plan.size() - 1}},
+             runs.task(),
+             [this](const Outcome& outcome) { return plan.at(outcome.seed); },
+             [this](const RunId& run) { return runs.scenario(run); },
+             [this](const RunId& run, const ScenarioAnswer& answer) { return take(run, answer); },
+             [this](const Activity&) { show_progress(); }},
+            options, summary);
+        line.clear();
+    }
+
+    Next take(const RunId& run, const ScenarioAnswer& answer) {
+        if (was_interrupted(answer.result)) return Next::nothing;
+        RunRecord record = runs.record_of(run, answer);
+        if (plan.lasting) record.elapsed = at_start.elapsed + watch.elapsed();
+        const std::size_t ways = summary.total().failures.size();
+        summary.add(record, folder);
+        if (!folder.append(record)) return Next::nothing;
+        progress.add(record, plan);
+        if (summary.total().failures.size() > ways) save_failure(run, answer.result);
+        show_progress();
+        return progress.is_complete(plan) || options.is_interrupted() ? Next::nothing : Next::run;
+    }
+
+    void save_failure(const RunId& run, const RunResult& result) {
+        const scenarios::Scenario scenario = runs.scenario(run);
+        const std::string& id = result.findings.front().id;
+        const FailureFolder failure = folder.failure(id);
+        line.clear();
+        print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, id);
+        if (!failure.save(scenario, result, options)) return;
+        if (!options.shrinks || !can_shrink(result.verdict)) return;
+        const auto shrunk =
+            failure.shrink(scenario, options, [this](const std::string& text) { line.show(text); });
+        line.clear();
+        if (shrunk) print_err_lines("\n" + to_text(*shrunk) + "\n");
+    }
+
+    void show_progress() {
+        const Duration passed = watch.elapsed();
+        if (passed < next_progress) return;
+        next_progress = passed + progress_interval();
+        const auto ratio = [](auto a, auto b) {
+            return static_cast<double>(a) / static_cast<double>(b);
+        };
+        const double of_time =
+            plan.lasting ? ratio((at_start.elapsed + passed).us, plan.lasting->us) : 0;
+        const double done = std::min(std::max(of_time, ratio(progress.runs, plan.size())), 1.0);
+        const std::string text =
+            fmt::format("{:.0f}%: {}, {:.0f} runs/s", 100 * done, summary.figures(),
+                        1e6 * ratio(progress.runs - at_start.runs, passed.us));
+        if (ProgressLine::is_visible())
+            line.show(text);
+        else
+            print_err("{}\n", text);
+    }
+};
+
 }  // namespace
 
-int Explorer::run() {
-    const Result<ShardProgress> earlier =
-        folder_.read_results(plan_, [this](const RunRecord& one) { summary_.add(one, folder_); });
+int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
+               const ExploreOptions& options) {
+    Explorer explorer{plan, runs, folder, options};
+    Summary& summary = explorer.summary;
+    const Result<ShardProgress> earlier = summary.add_saved(folder, plan);
     if (!earlier) return report_errors(earlier.errors());
-    if (!folder_.begin(plan_)) return exit_code(Verdict::undecided);
-    progress_ = at_start_ = earlier.value();
-    complete_earlier_failures();
-    started_ = Clock::now();
-    next_progress_ = progress_interval();
-    if (!progress_.is_complete(plan_)) search();
-    line_.clear();
-    return conclude();
-}
-
-// The campaign may have been killed while it saved or shrank one of them.
-void Explorer::complete_earlier_failures() {
-    for (const auto& [signature, failure] : summary_.failures()) {
-        const bool needs_shrinking = options_.shrinks && can_shrink(failure.verdict);
-        const char* last = needs_shrinking ? failure_files::shrunk : failure_files::verdict;
-        if (folder_.failure(signature).has(last) || options_.is_interrupted()) continue;
-        const RunResult result = result_alone(runs_.scenario(failure.first), options_);
-        if (!was_interrupted(result) && result.verdict == failure.verdict)
-            save_failure(failure.first, result);
-    }
-}
-
-void Explorer::search() {
-    print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
-              plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
-    Pool pool({{0, progress_.runs, plan_.size() - 1}}, runs_.task(),
-              {.jobs = options_.jobs,
-               .is_interrupted = options_.is_interrupted,
-               .report = [this](const Activity&) { show_progress(); }});
-    while (!progress_.is_complete(plan_) && !options_.is_interrupted() && take(*pool.next()))
-        show_progress();
-}
-
-// Returns false if the campaign can't go on.
-bool Explorer::take(const Outcome& outcome) {
-    const RunId run = plan_.at(outcome.seed);
-    MeasuredResult measured = runs_.result_of(outcome);
-    RunRecord record = runs_.record_of(run, measured);
-    if (record.signature == "lost") {  // somebody killed the worker, so the run gets another one
-        const Assignment again{0, outcome.seed, options_.is_interrupted};
-        measured = runs_.result_of(outcome_alone(runs_.task(), again));
-        record = runs_.record_of(run, measured);
-    } else if (is_new_failure(record) && !outcome.is_alone) {
-        confirm({runs_.scenario(run)}, {run_options(options_)},
-                {0, run.seed, options_.is_interrupted}, measured.result);
-        record = runs_.record_of(run, measured);
-    }
-    if (was_interrupted(measured.result)) return false;
-    if (plan_.lasting) record.elapsed = at_start_.elapsed + time_since_start();
-    const bool is_new = is_new_failure(record);
-    summary_.add(record, folder_);
-    if (!folder_.append(record)) return false;
-    progress_.add(record, plan_);
-    if (is_new) save_failure(run, measured.result);
-    return true;
-}
-
-bool Explorer::is_new_failure(const RunRecord& record) const {
-    return record.has_failed() && !summary_.failures().contains(record.signature);
-}
-
-void Explorer::save_failure(const RunId& run, const RunResult& result) {
-    const scenarios::Scenario scenario = runs_.scenario(run);
-    const std::string& signature = result.findings.front().signature;
-    const FailureFolder folder = folder_.failure(signature);
-    line_.clear();
-    print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, signature);
-    if (!folder.save(scenario, result, options_)) return;
-    if (!options_.shrinks || !can_shrink(result.verdict)) return;
-    const auto shrunk =
-        folder.shrink(scenario, options_, [this](const std::string& text) { line_.show(text); });
-    line_.clear();
-    if (shrunk) print_err_lines("\n" + to_text(*shrunk) + "\n");
-}
-
-Duration Explorer::time_since_start() const {
-    return {std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - started_).count()};
-}
-
-void Explorer::show_progress() {
-    const Duration passed = time_since_start();
-    if (passed < next_progress_) return;
-    next_progress_ = passed + progress_interval();
-    const auto ratio = [](auto a, auto b) {
-        return static_cast<double>(a) / static_cast<double>(b);
-    };
-    const double of_time =
-        plan_.lasting ? ratio((at_start_.elapsed + passed).us, plan_.lasting->us) : 0;
-    const double done = std::min(std::max(of_time, ratio(progress_.runs, plan_.size())), 1.0);
-    const std::string text =
-        fmt::format("{:.0f}%: {}, {:.0f} runs/s", 100 * done, summary_.figures(),
-                    1e6 * ratio(progress_.runs - at_start_.runs, passed.us));
-    if (ProgressLine::is_visible())
-        line_.show(text);
-    else
-        print_err("{}\n", text);
-}
-
-int Explorer::conclude() {
-    if (!progress_.is_complete(plan_))
-        summary_.add_gap(
-            options_.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
-            fmt::format("to go on: whitewater explore --resume {}{}", shell_word(folder_.path()),
-                        options_.guest ? " " + options_.guest->option() : ""));
-    const std::string report = summary_.report();
-    write_file(folder_.report_file(), report);
-    summary_.write_junit(options_.junit_file);
+    if (!folder.begin(plan)) return exit_code(Verdict::undecided);
+    explorer.progress = earlier.value();
+    explorer.complete_earlier_failures();
+    if (!explorer.progress.is_complete(plan) && !options.is_interrupted()) explorer.search();
+    if (!explorer.progress.is_complete(plan))
+        summary.add_gap(
+            options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
+            fmt::format("to go on: whitewater explore --resume {}{}", shell_word(folder.path()),
+                        options.guest ? " " + options.guest->option() : ""));
+    const std::string report = summary.report();
+    write_file(folder.report_file(), report);
+    folder.write_times(summary.times());
+    const int code = summary.finish(options.junit_file);
     print_wrapped(report);
-    return exit_code(summary_.verdict());
+    return code;
 }
 
 }  // namespace whitewater::tools

@@ -1,9 +1,12 @@
 // Numbers the runs of a shard, and compares plans.
 #include "tools/whitewater/campaign/plan.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "scenarios/language/quantity.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -56,8 +59,21 @@ RunId Plan::at(std::uint64_t position) const {
     return {first + position / scenarios.size() * shard.count, position % scenarios.size()};
 }
 
-std::string Plan::name_of_scenario(const RunId& run) const {
-    return is_planned_failure(run) ? "the planned failure" : scenarios[run.scenario].name;
+std::string Plan::name_of_scenario(std::size_t index) const {
+    return index == scenarios.size() ? "the planned failure" : scenarios[index].name;
+}
+
+Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scenario>& scenarios,
+             Plan plan) {
+    for (const scenarios::Scenario& scenario : scenarios)
+        plan.scenarios.push_back({printable(scenario.source.file),
+                                  fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
+    if (options.guest == nullptr) return plan;
+    plan.raft = options.raft();
+    plan.raft_title = options.guest->title();
+    plan.raft_option = options.guest->option();
+    plan.left_out = options.left_out;
+    return plan;
 }
 
 std::string difference(const Plan& a, const Plan& b) {

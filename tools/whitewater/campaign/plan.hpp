@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/runner/tally.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"
@@ -29,12 +30,8 @@ struct ScenarioText {
     friend bool operator==(const ScenarioText&, const ScenarioText&) = default;
 };
 
-// One run. Runs are ordered by their seeds.
-struct RunId {
-    std::uint64_t seed = 0;
-    std::size_t scenario = 0;  // the index in the plan; one past the last for the planned failure
-    friend auto operator<=>(const RunId&, const RunId&) = default;
-};
+// The planned failure counts as the scenario after the last one.
+using scenarios::RunId;
 
 // All scenarios run with the first seed, then all with the next one, and so on. So the runs that
 // are done can always be described by their number.
@@ -42,7 +39,10 @@ struct Plan {
     std::string version = WHITEWATER_VERSION;
     std::string sources{hash_of_sources()};  // empty in a plan of version 0.1.0
     std::string raft;                        // its title and hash; empty: ours
+    std::string raft_title;
+    std::string raft_option;  // only for commands that are printed
     std::vector<ScenarioText> scenarios;
+    std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
     VerdictOptions options;
     bool is_swarm = false;
     bool has_planned_failure = false;  // it is the first run of the first shard
@@ -58,8 +58,12 @@ struct Plan {
     // Returns a run of this shard. REQUIRES: position < size().
     RunId at(std::uint64_t position) const;
     bool is_planned_failure(const RunId& run) const { return run.scenario == scenarios.size(); }
-    std::string name_of_scenario(const RunId& run) const;
+    std::string name_of_scenario(std::size_t index) const;
 };
+
+// Returns `plan` with these scenarios, and with the Raft of the options.
+Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scenario>& scenarios,
+             Plan plan = {});
 
 // Returns why the plans can't be shards of one campaign, such as "other seeds". Returns an empty
 // string if they can.

@@ -7,29 +7,46 @@
 
 namespace whitewater::tools {
 
-std::string command_to_run(const RunCommandOptions& options, const std::string& file,
+namespace {
+
+std::string words_of(const VerdictOptions& options) {
+    std::string words;
+    for (const std::string& setting : options.settings) words += " --set " + shell_word(setting);
+    for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
+    if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
+    return words + (options.strict ? " --strict" : "");
+}
+
+// A comment ends the command, so these words come last.
+std::string words_of_raft(const Plan& plan) {
+    return plan.raft.empty() ? ""
+                             : fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
+}
+
+}  // namespace
+
+std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds) {
-    std::string command = fmt::format("whitewater run {} --seed", shell_word(file));
-    command += seeds.first == seeds.last ? fmt::format(" {}", seeds.first)
-                                         : fmt::format("s {}..{}", seeds.first, seeds.last);
-    for (const std::string& setting : options.settings)
-        command += fmt::format(" --set {}", shell_word(setting));
-    for (const std::string& signature : options.known)
-        command += fmt::format(" --known {}", shell_word(signature));
-    if (options.max_events) command += fmt::format(" --max-events {}", *options.max_events);
-    if (options.twice) command += " --twice";
-    if (options.strict) command += " --strict";
-    if (options.guest != nullptr)
-        command += fmt::format(" {}   # {}", options.guest->option(),
-                               printable(options.guest->title_and_hash()));
-    return command;
+    const std::string range = seeds.first == seeds.last
+                                  ? fmt::format("--seed {}", seeds.first)
+                                  : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
+    return fmt::format("whitewater run {} {}{}{}{}", shell_word(file), range, words_of(options),
+                       options.twice ? " --twice" : "", words_of_raft(plan_of(options, {})));
 }
 
 std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
                                  std::uint64_t seed) {
-    RunCommandOptions run;
-    static_cast<SimulationOptions&>(run) = without_setup(options);
-    return command_to_run(run, file, {seed, seed});
+    return command_to_run(without_setup(options), file, {seed, seed});
+}
+
+std::string command_to_repeat(const Plan& plan, const RunId& run) {
+    const bool is_planned = plan.is_planned_failure(run);
+    const ScenarioText& file = plan.scenarios[is_planned ? 0 : run.scenario];
+    return fmt::format("whitewater {}{} --seeds {}{}{}{}{}",
+                       plan.is_swarm || is_planned ? "explore" : "run",
+                       file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
+                       plan.is_swarm ? " --swarm" : "", is_planned ? " --planned-failure" : "",
+                       words_of(plan.options), words_of_raft(plan));
 }
 
 }  // namespace whitewater::tools

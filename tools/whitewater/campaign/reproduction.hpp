@@ -3,16 +3,18 @@
 
 #include <string>
 
-#include "tools/whitewater/campaign/run_scenarios.hpp"
+#include "tools/whitewater/campaign/plan.hpp"
 
 namespace whitewater::tools {
 
 // Returns "whitewater run FILE --seed N" with all options that can change a run or its verdict,
 // quoted for a shell.
-std::string command_to_run(const RunCommandOptions& options, const std::string& file,
+std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds);
 // Does the same for a scenario that Whitewater wrote, which already has the settings.
 std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
                                  std::uint64_t seed);
+// Returns the command for one run of a search. It needs nothing from the campaign's folder.
+std::string command_to_repeat(const Plan& plan, const RunId& run);
 
 }  // namespace whitewater::tools

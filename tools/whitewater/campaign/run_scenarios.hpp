@@ -1,4 +1,4 @@
-// Runs scenarios with many seeds and prints the results.
+// A campaign without a folder: runs one scenario after the other, and prints the results.
 #pragma once
 
 #include <optional>
@@ -20,7 +20,6 @@ struct RunCommandOptions : SimulationOptions {
     std::string junit_file;  // the results for a CI server
     bool explain = false;    // explain failures step by step
     bool json = false;
-    bool twice = false;
     bool quiet = false;
 };
 

@@ -4,7 +4,6 @@
 #include "scenarios/budgets/cost_meter.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -88,7 +87,7 @@ Scenario Runs::scenario(const RunId& run) const {
     else
         scenario = swarms_[run.scenario].base;
     scenario.setup.seed = run.seed;
-    scenario.source.file = plan_.name_of_scenario(run);
+    scenario.source.file = plan_.name_of_scenario(run.scenario);
     return scenario;
 }
 
@@ -114,45 +113,25 @@ Task Runs::task() const {
     };
 }
 
-MeasuredResult Runs::result_of(const Outcome& outcome) const {
-    ScenarioAnswer answer = answer_of(outcome);
-    MeasuredResult measured{std::move(answer.result)};
-    measured.result.seed = plan_.at(outcome.seed).seed;
-    measured.result.raft = plan_.raft;
-    ignore_known(measured.result, options_.known);  // also if the worker died
+RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const {
+    const RunResult& result = answer.result;
+    RunRecord record;
+    record.run = run;
+    record.result = result;
+    // A saved finding has no time, so failures of the same rank are ordered by their seeds.
+    if (!result.findings.empty()) record.result.findings.front().at = {};
+    // The author of a step didn't know the faults and timeouts that the swarm adds.
+    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
+        record.result.verdict = Verdict::vacuous;
+    for (const std::string& fault : result.figures.faults)
+        record.faults.push_back(fault.substr(0, fault.find(' ')));
     // After a violation, a cluster may do anything.
-    if (measured.result.verdict != Verdict::passed || !measured.result.known.empty())
-        return measured;
+    if (result.verdict != Verdict::passed || !result.known.empty()) return record;
     Reader reader(answer.trace);
-    for (scenarios::Cost& cost : measured.costs) {
+    for (scenarios::Cost& cost : record.costs) {
         cost.needless = reader.u64();
         cost.all = reader.u64();
     }
-    return measured;
-}
-
-RunRecord Runs::record_of(const RunId& run, const MeasuredResult& measured) const {
-    const RunResult& result = measured.result;
-    RunRecord record;
-    record.run = run;
-    record.verdict = result.verdict;
-    if (!result.findings.empty()) {
-        record.signature = result.findings.front().signature;
-        record.sentence = result.findings.front().sentence;
-    }
-    // The author of a step didn't know the faults and timeouts that the swarm adds.
-    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
-        record.verdict = Verdict::vacuous;
-    record.has_known_finding = !result.known.empty();
-    record.simulated = result.figures.ended - Time{};
-    record.answered = result.figures.answered;
-    for (const std::string& fault : result.figures.faults)
-        record.faults.push_back(fault.substr(0, fault.find(' ')));
-    record.warnings = result.warnings;
-    if (!result.void_reason.empty())
-        record.warnings.emplace_back(
-            "durability and recovery are void, because too many disks were lost");
-    record.costs = measured.costs;
     return record;
 }
 

@@ -8,33 +8,25 @@
 #include "scenarios/budgets/budgets.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"
-#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 
 // One line of the result log.
 struct RunRecord {
     RunId run;
-    scenarios::Verdict verdict{};
-    std::string signature;  // these two are empty if the run passed
-    std::string sentence;
-    bool has_known_finding = false;
-    Duration simulated;
-    std::uint64_t answered = 0;  // operations
-    Words faults;                // the kinds that took effect
-    Words warnings;
+    // Only the verdict, the words of the first finding, warnings, exemptions, and two figures are
+    // saved.
+    scenarios::RunResult result;
+    Words faults;  // the kinds that took effect
     scenarios::Costs costs{};
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
 
     // A vacuous run is no failure, as long as other runs of its scenario test something.
     bool has_failed() const {
-        return verdict != scenarios::Verdict::passed && verdict != scenarios::Verdict::vacuous;
+        using scenarios::Verdict;
+        return result.verdict != Verdict::passed && result.verdict != Verdict::vacuous;
     }
-};
-
-struct MeasuredResult {
-    scenarios::RunResult result;
-    scenarios::Costs costs{};
 };
 
 class Runs {
@@ -48,8 +40,7 @@ class Runs {
 
     // Returns the task for a pool that counts positions in the plan instead of seeds.
     Task task() const;
-    MeasuredResult result_of(const Outcome& outcome) const;
-    RunRecord record_of(const RunId& run, const MeasuredResult& measured) const;
+    RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
   private:
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}

@@ -44,6 +44,11 @@ std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Dia
     return std::nullopt;
 }
 
+Seeds own_seeds(const scenarios::Scenario& scenario) {
+    if (scenario.setup.must) return {1, scenario.setup.must->seeds};
+    return {scenario.setup.seed, scenario.setup.seed};
+}
+
 Result<Seeds> parse_seeds(const std::string& option, const std::string& text) {
     const std::size_t dots = text.find("..");
     const auto first = number(std::string_view(text).substr(0, dots));

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/language/condition.hpp"
+#include "scenarios/language/scenario.hpp"
 #include "sim/base/result.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -25,6 +25,9 @@ struct Seeds {
 void add_seed_options(boost::program_options::options_description& options);
 std::optional<Seeds> seeds_given(const boost::program_options::variables_map& given,
                                  std::vector<Diagnostic>& errors);
+
+// Returns the seed of the scenario, or those of its `must violate`.
+Seeds own_seeds(const scenarios::Scenario& scenario);
 
 // Parses "7" or "1..1000", the value of `option`.
 Result<Seeds> parse_seeds(const std::string& option, const std::string& text);

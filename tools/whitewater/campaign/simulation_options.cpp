@@ -11,7 +11,6 @@
 namespace whitewater::tools {
 
 namespace po = boost::program_options;
-using scenarios::Verdict;
 
 namespace {
 
@@ -100,9 +99,7 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                    : Guest::start(given["raft-command"].as<std::string>(), needs);
     if (!guest) return report_errors(guest.errors());
     options.guest = std::move(guest.value());
-    if (scenarios.empty()) return std::nullopt;
-    scenarios = options.guest->runnable(std::move(scenarios));
-    if (scenarios.empty()) return exit_code(Verdict::vacuous);
+    options.left_out = options.guest->keep_runnable(scenarios);
     return std::nullopt;
 }
 

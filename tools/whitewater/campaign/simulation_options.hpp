@@ -33,9 +33,11 @@ struct VerdictOptions {
 };
 
 struct SimulationOptions : VerdictOptions {
-    std::shared_ptr<Guest> guest;          // the Raft to test; null: ours
-    unsigned jobs = 1;                     // the number of runs at the same time
-    std::function<bool()> is_interrupted;  // called a few times per second
+    std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
+    unsigned jobs = 1;                           // the number of runs at the same time
+    std::function<bool()> is_interrupted;        // called a few times per second
+    bool twice = false;                          // run each seed twice and compare the runs
+    std::vector<scenarios::Exemption> left_out;  // the scenarios that the guest can't run
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
@@ -50,7 +52,7 @@ void add_simulation_options(boost::program_options::options_description& options
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
 
 // Opens the Raft to test, and leaves out the scenarios that it can't run. Returns the exit code if
-// that fails or if it leaves out all of them.
+// that fails.
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 

@@ -3,40 +3,42 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::budgets;
+using scenarios::make_finding;
+using scenarios::RunResult;
 using scenarios::Verdict;
 
-void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
-    ++runs_;
-    if (record.has_failed()) add_failure(record, folder);
-    if (plan_.is_planned_failure(record.run)) return;
-    if (record.has_known_finding) ++known_;
-    answered_ += record.answered;
-    simulated_us_ += static_cast<std::uint64_t>(record.simulated.us);
-    faults_.insert(record.faults.begin(), record.faults.end());
-    add_costs(record);
-
-    OfScenario& scenario = scenarios_[record.run.scenario];
-    if (scenario.runs++ == 0) scenario.warnings = record.warnings;
-    std::erase_if(scenario.warnings, [&record](const std::string& warning) {
-        return std::count(record.warnings.begin(), record.warnings.end(), warning) == 0;
-    });
-    if (record.has_failed()) ++scenario.failed;
-    if (record.verdict != Verdict::vacuous) return;
-    if (scenario.vacuous++ == 0 || record.run < scenario.first_vacuous->run)
-        scenario.first_vacuous = record;
+bool Summary::add(std::size_t scenario, const RunResult& result, const Words& leads) {
+    answered_ += result.figures.answered;
+    simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
+    total_.add(result, scenario);
+    if (!tallies_[scenario].add(result, scenario)) return false;
+    leads_[{result.seed, scenario}] = leads;
+    return true;
 }
 
-void Summary::add_failure(const RunRecord& record, const CampaignFolder& folder) {
-    ++failed_;
-    Problem& problem = failures_[record.signature];
-    if (problem.runs++ > 0 && problem.first < record.run) return;
-    problem = {record.verdict, record.signature, record.sentence,
-               problem.runs,   record.run,       folder.failure(record.signature).path()};
+void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
+    RunResult result = record.result;
+    excuse_vacuous(result);
+    Words leads;
+    if (record.has_failed())
+        leads = {command_to_repeat(plan_, record.run),
+                 folder.failure(result.findings[0].id).path()};
+    add(record.run.scenario, result, leads);
+    faults_.insert(record.faults.begin(), record.faults.end());
+    add_costs(record);
+}
+
+Result<ShardProgress> Summary::add_saved(CampaignFolder& folder, const Plan& shard) {
+    if (const auto errors = folder.add_times_to(times_); !errors.empty()) return errors;
+    return folder.read_results(shard, [&](const RunRecord& record) { add(record, folder); });
 }
 
 void Summary::add_costs(const RunRecord& record) {
@@ -51,59 +53,83 @@ void Summary::add_costs(const RunRecord& record) {
     }
 }
 
-void Summary::add_gap(Verdict verdict, std::string sentence) {
-    gaps_.push_back({verdict, "runs are missing", std::move(sentence)});
+void Summary::add_gap(Verdict verdict, const std::string& sentence, std::size_t scenario) {
+    const std::string before = gap_ ? gap_->finding.sentence + "; " : "runs are missing; ";
+    gap_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
+    finished_ = scenario;
 }
 
 bool Summary::is_judged(const OfBudget& budget) const {
-    return runs_ >= 100 && is_significant(budget.total);
+    return total_.runs >= 100 && is_significant(budget.total);
 }
 
-void Summary::judge_budgets(std::vector<Problem>& problems) const {
+// Returns a finding for each budget that is exceeded, or an exemption if that is known.
+RunResult Summary::judge_budgets() const {
+    RunResult all;
     for (std::size_t i = 0; i < budgets.size(); ++i) {
         const OfBudget& budget = budgets_[i];
-        const std::string signature = fmt::format("budget: {}", budgets[i].name);
         // A single unlucky run must not decide.
         const scenarios::Cost others{budget.total.needless - budget.most, budget.total.all};
         if (!is_judged(budget) || !exceeds(others, budgets[i])) continue;
-        if (plan_.options.known.contains(signature)) continue;
-        problems.push_back({Verdict::expectation, signature,
-                            fmt::format("{}. The worst run is {}; --print shows its scenario.",
-                                        to_text(budget.total, budgets[i]), name_of(budget.worst))});
+        all.findings.push_back(
+            make_finding(Verdict::expectation, fmt::format("budget.{}", budgets[i].name),
+                         fmt::format("{}. The worst run is {}; --print shows its scenario.",
+                                     to_text(budget.total, budgets[i]), name_of(budget.worst)),
+                         {std::string(budgets[i].name)}));
     }
+    ignore_known(all, plan_.options.known);
+    return all;
 }
 
 // A scenario has tested something only if one of its runs has.
 void Summary::judge_scenarios(std::vector<Problem>& problems) const {
-    for (std::size_t i = 0; i < scenarios_.size(); ++i) {
-        const OfScenario& scenario = scenarios_[i];
-        const std::string& name = plan_.scenarios[i].name;
-        if (scenario.runs == 0 && failures_.empty() && gaps_.empty())
-            problems.push_back({Verdict::undecided, name + " never ran",
-                                "give the campaign more time or more seeds"});
-        if (scenario.runs > 0 && scenario.vacuous == scenario.runs)
-            problems.push_back({Verdict::vacuous, "every run of " + name,
-                                fmt::format("with seed {}: {}", scenario.first_vacuous->run.seed,
-                                            scenario.first_vacuous->sentence)});
+    if (plan_.scenarios.empty())
+        problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",
+                                         "this Raft can run none of the scenarios")});
+    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
+        const scenarios::Tally& tally = tallies_[i];
+        if (tally.runs == 0 && total_.failed == 0 && !gap_)
+            problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
+                                             "it never ran; give the campaign more time or seeds"),
+                                i});
+        const auto found = tally.exemptions.find(scenarios::vacuous_run);
+        if (found == tally.exemptions.end() || found->second.runs < tally.runs) continue;
+        const auto& vacuous = found->second;
+        problems.push_back({make_finding(Verdict::vacuous, "campaign.always_vacuous",
+                                         fmt::format("every run was vacuous; with seed {}: {}",
+                                                     vacuous.first.seed, vacuous.example.reason)),
+                            i,
+                            {command_to_repeat(plan_, vacuous.first)}});
     }
 }
 
 std::vector<Problem> Summary::problems() const {
     std::vector<Problem> problems;
-    problems.reserve(failures_.size());
-    for (const auto& failure : failures_) problems.push_back(failure.second);
-    std::sort(problems.begin(), problems.end(),
-              [](const Problem& a, const Problem& b) { return a.first < b.first; });
-    judge_budgets(problems);
+    for (const scenarios::Tally& tally : tallies_)
+        for (const auto& [id, group] : tally.failures)
+            problems.push_back({group.example, group.first.scenario, leads_.at(group.first),
+                                group.runs, group.first.seed});
+    std::sort(problems.begin(), problems.end(), [](const Problem& a, const Problem& b) {
+        return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
+    });
+    problems.insert(problems.end(), others_.begin(), others_.end());
+    for (const scenarios::Finding& finding : judge_budgets().findings)
+        problems.push_back({finding});
     judge_scenarios(problems);
-    problems.insert(problems.end(), gaps_.begin(), gaps_.end());
+    if (gap_) problems.push_back(*gap_);
     return problems;
 }
 
 Verdict Summary::verdict() const {
     scenarios::WorstFinding worst;
-    for (const Problem& problem : problems()) worst.note(problem.verdict);
+    if (total_.failed > 0) worst.note(total_.worst.example);
+    for (const Problem& problem : problems()) worst.note(problem.finding);
     return worst.verdict();
+}
+
+int Summary::finish(const std::string& junit_file) const {
+    if (!junit_file.empty()) write_file(junit_file, junit());
+    return exit_code(verdict());
 }
 
 }  // namespace whitewater::tools

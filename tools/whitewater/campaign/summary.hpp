@@ -1,5 +1,4 @@
-// Adds up the results of a campaign and judges them. The order of the results doesn't matter, and
-// the memory doesn't grow with their number.
+// Adds up the results of a campaign, judges them, and reports them to people and CI servers.
 #pragma once
 
 #include <array>
@@ -13,70 +12,81 @@
 
 namespace whitewater::tools {
 
-// A reason why a campaign doesn't pass: runs with the same signature, or a fact about all runs.
+// A reason why a campaign doesn't pass.
 struct Problem {
-    scenarios::Verdict verdict{};
-    std::string signature;
-    std::string sentence;
-    std::uint64_t runs = 0;  // 0: it is about all runs, and has neither of the next two
-    RunId first{};           // with the smallest seed
-    std::string folder{};
+    scenarios::Finding finding;
+    std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
+    Words leads{};           // the command that repeats it, and its folder if it has one
+    std::uint64_t runs = 0;  // 0: only all runs together show it
+    std::uint64_t seed = 0;  // of the first run
 };
 
 class Summary {
   public:
     // `plan` must outlive the summary.
-    explicit Summary(const Plan& plan) : plan_(plan), scenarios_(plan.scenarios.size()) {}
+    explicit Summary(const Plan& plan) : plan_(plan) {}
 
+    // Counts a run. Returns true if it failed, and is the first of its scenario with that ID.
+    bool add(std::size_t scenario, const scenarios::RunResult& result, const Words& leads);
+    // Counts a run of a campaign with a folder, where a vacuous run is no failure.
     void add(const RunRecord& record, const CampaignFolder& folder);
-    // Notes that runs are missing, so the campaign can't pass.
-    void add_gap(scenarios::Verdict verdict, std::string sentence);
+    // Counts what the folder has saved. `shard` is the plan in it.
+    Result<ShardProgress> add_saved(CampaignFolder& folder, const Plan& shard);
+    void add(Problem problem) { others_.push_back(std::move(problem)); }
+    void add_time(std::size_t scenario, Duration time) {
+        times_[scenario] = times_[scenario] + time;
+    }
+    // Notes that runs are missing from this scenario on, so the campaign can't pass.
+    void add_gap(scenarios::Verdict verdict, const std::string& sentence, std::size_t scenario = 0);
 
-    const std::map<std::string, Problem>& failures() const { return failures_; }  // by signature
-    // Returns the failures by their smallest seeds, then the other problems.
-    std::vector<Problem> problems() const;
-    scenarios::Verdict verdict() const;
+    const scenarios::Tally& total() const { return total_; }
+    const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
+    const std::vector<Duration>& times() const { return times_; }
 
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
-    // Returns the report. Its last line has the verdict.
+    // Returns the report of a search: what its runs have tested, and then the next two parts.
     std::string report() const;
-    void write_junit(const std::string& file) const;
+    std::string exemptions() const;
+    // Returns what was left out, the list of failures, and a last line with the verdict.
+    std::string conclusion() const;
+    // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
+    int finish(const std::string& junit_file) const;
 
   private:
-    struct OfScenario {
-        std::uint64_t runs = 0;
-        std::uint64_t vacuous = 0;
-        std::uint64_t failed = 0;
-        std::optional<RunRecord> first_vacuous;
-        Words warnings;  // that every run had
-    };
     struct OfBudget {
         scenarios::Cost total;
         std::uint64_t most = 0;  // needless cases in one run
         RunId worst;
     };
 
-    void add_failure(const RunRecord& record, const CampaignFolder& folder);
     void add_costs(const RunRecord& record);
     bool is_judged(const OfBudget& budget) const;
-    void judge_budgets(std::vector<Problem>& problems) const;
+    scenarios::RunResult judge_budgets() const;
     void judge_scenarios(std::vector<Problem>& problems) const;
+    // Returns the failures by their first runs, then the other problems.
+    std::vector<Problem> problems() const;
+    scenarios::Verdict verdict() const;
     std::string name_of(const RunId& run) const;
-    std::string details_of(const Problem& problem) const;
-    std::string coverage() const;
+    std::string line_of(const Problem& problem) const;
+    std::string junit() const;
 
     const Plan& plan_;
-    std::vector<OfScenario> scenarios_;
+    scenarios::Tally total_;
+    // These two have an item for each scenario, and one for the planned failure.
+    std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
+    std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
+    std::map<RunId, Words> leads_;                                          // of the first failures
+    std::vector<Problem> others_;
+    std::optional<Problem> gap_;
+    std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
     std::array<OfBudget, scenarios::budgets.size()> budgets_{};
-    std::map<std::string, Problem> failures_;
-    std::vector<Problem> gaps_;
     std::set<std::string> faults_;
-    std::uint64_t runs_ = 0;
-    std::uint64_t failed_ = 0;
-    std::uint64_t known_ = 0;
     std::uint64_t answered_ = 0;
     std::uint64_t simulated_us_ = 0;
 };
+
+// Reports that the guest can run none of the scenarios, and returns the exit code.
+int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file);
 
 }  // namespace whitewater::tools

@@ -4,6 +4,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/report/junit.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -27,71 +28,133 @@ std::string list_line(std::string_view title, const Items& items) {
     return printable(fmt::format("{}: {}", title, fmt::join(items, ", "))) + "\n";
 }
 
+std::string indented(const Words& lines) {
+    std::string text;
+    for (const std::string& line : lines) text += "  " + printable(line) + "\n";
+    return text;
+}
+
+std::string seed_of(RunId run) {
+    return to_text(Seeds{run.seed, run.seed});
+}
+
+// Returns a line for each reason, with the scenarios that it keeps from running.
+std::string left_out_lines(const Plan& plan) {
+    std::map<std::string, Words> by_reason;
+    for (const scenarios::Exemption& each : plan.left_out)
+        by_reason[each.reason].push_back(each.what);
+    std::string text;
+    for (const auto& [reason, names] : by_reason)
+        text += printable(fmt::format("not applicable to {}: {}: {}", plan.raft_title,
+                                      names.size() <= 3 ? fmt::format("{}", fmt::join(names, ", "))
+                                                        : counted(names.size(), "scenario"),
+                                      reason)) +
+                "\n";
+    return text;
+}
+
 }  // namespace
 
 std::string Summary::name_of(const RunId& run) const {
-    if (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run))
-        return fmt::format("seed {}", run.seed);
-    return fmt::format("seed {} of {}", run.seed, plan_.name_of_scenario(run));
+    if (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run)) return seed_of(run);
+    return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
 
-std::string Summary::details_of(const Problem& problem) const {
-    const char* verdict = scenarios::name_of(problem.verdict);
-    if (problem.runs == 0) return fmt::format("  {}: {}\n", verdict, printable(problem.sentence));
-    return fmt::format("  {} in {}, first with {}: {}\n  {}\n", verdict,
-                       counted(problem.runs, "run"), printable(name_of(problem.first)),
-                       printable(problem.sentence), printable(problem.folder));
+std::string Summary::line_of(const Problem& problem) const {
+    std::string what = scenarios::name_of(problem.finding.verdict);
+    if (problem.runs > 0)
+        what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
+                            name_of({problem.seed, *problem.scenario}));
+    else if (problem.scenario)
+        what += " in " + plan_.name_of_scenario(*problem.scenario);
+    return indented({what + ": " + problem.finding.sentence});
 }
 
-// Says what the runs have tested, and what never happened.
-std::string Summary::coverage() const {
+std::string Summary::report() const {
     std::string text =
         faults_.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults_);
     text += fmt::format("operations that were answered: {}\n", answered_);
-    if (!plan_.options.known.empty()) text += fmt::format("runs with known findings: {}\n", known_);
     std::vector<std::string_view> unjudged;
     for (std::size_t i = 0; i < budgets.size(); ++i)
         if (!is_judged(budgets_[i])) unjudged.push_back(budgets[i].name);
-    if (failures_.empty()) text += list_line("budgets with too few cases to judge", unjudged);
-    for (std::size_t i = 0; i < scenarios_.size(); ++i) {
-        const OfScenario& scenario = scenarios_[i];
-        const std::string name = printable(plan_.scenarios[i].name);
-        if (scenario.vacuous > 0 && scenario.vacuous < scenario.runs)
-            text += fmt::format("{}: {} of {} runs were vacuous, first seed {}: {}\n", name,
-                                scenario.vacuous, scenario.runs, scenario.first_vacuous->run.seed,
-                                printable(scenario.first_vacuous->signature));
-        for (const std::string& warning : scenario.warnings)
-            text += fmt::format("{}: warning, in every run: {}\n", name, printable(warning));
-    }
+    if (total_.failed == 0) text += list_line("budgets with too few cases to judge", unjudged);
+    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
+        for (const std::string& warning : tallies_[i].warnings)
+            text += fmt::format("{}: warning, in every run: {}\n",
+                                printable(plan_.scenarios[i].name), printable(warning));
+    return text + exemptions() + conclusion();
+}
+
+std::string Summary::exemptions() const {
+    std::string text = exemption_counts(total_, [this](RunId run) { return name_of(run); });
+    for (const scenarios::Exemption& each : judge_budgets().exemptions)
+        text += printable(fmt::format("exempt in all runs together: {}: {}, because {}", each.id,
+                                      each.what, each.reason)) +
+                "\n";
     return text;
 }
 
 std::string Summary::figures() const {
-    const std::string ways =
-        failures_.size() > 1 ? fmt::format(" in {} ways", failures_.size()) : "";
-    return fmt::format("{}, {} simulated, {} failed{}", counted(runs_, "run"),
-                       rough_time(simulated_us_), failed_, ways);
+    const std::size_t ways = total_.failures.size();
+    return fmt::format("{}, {} simulated, {} failed{}", counted(total_.runs, "run"),
+                       rough_time(simulated_us_), total_.failed,
+                       ways > 1 ? fmt::format(" in {} ways", ways) : "");
 }
 
-std::string Summary::report() const {
-    std::string text = coverage();
-    for (const Problem& problem : problems())
-        text += fmt::format("{}\n{}", printable(problem.signature), details_of(problem));
+// Each ID has a line for each scenario with it, and then the leads of its first run.
+std::string Summary::conclusion() const {
+    std::string text = left_out_lines(plan_);
+    const std::vector<Problem> all = problems();
+    std::set<std::string> listed;
+    for (const Problem& first : all) {
+        if (!listed.insert(first.finding.id).second) continue;
+        text += printable(first.finding.id) + "\n";
+        for (const Problem& problem : all)
+            if (problem.finding.id == first.finding.id) text += line_of(problem);
+        text += indented(first.leads);
+    }
     const Verdict worst = verdict();
     const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;
-    return text + fmt::format("{}{}: {}\n", has_failed ? "FAILED  " : "", scenarios::name_of(worst),
-                              figures());
+    text +=
+        fmt::format("{}{}: {}", has_failed ? "FAILED  " : "", scenarios::name_of(worst), figures());
+    if (plan_.left_out.empty()) return text + "\n";
+    return text + fmt::format("; {} not applicable\n", counted(plan_.left_out.size(), "scenario"));
 }
 
-// Each problem is a test case, and so is each scenario that has passed.
-void Summary::write_junit(const std::string& file) const {
-    JunitReport junit(plan_.raft);
-    for (std::size_t i = 0; i < scenarios_.size(); ++i)
-        if (scenarios_[i].failed == 0 && scenarios_[i].vacuous < scenarios_[i].runs)
-            junit.add(plan_.scenarios[i].name, {});
-    for (const Problem& problem : problems())
-        junit.add(problem.signature, {{problem.verdict, problem.signature, details_of(problem)}});
-    junit.write(file);
+// Each problem is a case, and so is each scenario without one. A scenario's cases share its time.
+std::string Summary::junit() const {
+    using enum JunitCase::Outcome;
+    const std::vector<Problem> all = problems();
+    std::vector<std::int64_t> shares(tallies_.size());
+    for (const Problem& problem : all)
+        if (problem.scenario) ++shares[*problem.scenario];
+    std::vector<JunitCase> cases;
+    for (const Problem& problem : all) {
+        const scenarios::Finding& finding = problem.finding;
+        cases.push_back({finding.id, failed, printable(finding.sentence),
+                         scenarios::name_of(finding.verdict),
+                         line_of(problem) + indented(problem.leads)});
+        if (!problem.scenario) continue;
+        cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
+        cases.back().time = times_[*problem.scenario] / shares[*problem.scenario];
+    }
+    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
+        if (shares[i] > 0) continue;
+        const std::uint64_t runs = tallies_[i].runs;
+        cases.push_back({printable(plan_.scenarios[i].name),
+                         runs > 0 && i < finished_ ? passed : skipped,
+                         runs > 0 ? "unfinished after " + counted(runs, "run") : "not reached", "",
+                         exemption_counts(tallies_[i], seed_of), times_[i]});
+    }
+    for (const scenarios::Exemption& each : plan_.left_out)
+        cases.push_back({printable(each.what), skipped, "not applicable: " + each.reason});
+    return junit_text(plan_.raft_title.empty() ? "whitewater" : plan_.raft_title, cases);
+}
+
+int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {
+    const Plan plan = plan_of(options, {});
+    print_wrapped(Summary(plan).conclusion());
+    return Summary(plan).finish(junit_file);
 }
 
 }  // namespace whitewater::tools

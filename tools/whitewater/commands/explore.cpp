@@ -1,12 +1,11 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
-#include <fmt/ranges.h>
-
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
@@ -81,47 +80,37 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     return errors;
 }
 
-// Adds the scenarios and the Raft to the plan. Returns the exit code if that fails.
+// Returns the mistakes in the name of the JUnit file, which must not replace `inputs` or a
+// scenario.
+std::vector<Diagnostic> junit_errors(const Parsed& parsed, Words inputs) {
+    if (!is_given(parsed, "junit")) return {};
+    const Words files = paths_of(find_scenarios(parsed.files).value());
+    inputs.insert(inputs.end(), files.begin(), files.end());
+    return output_errors(inputs, {{"--junit", text_of(parsed, "junit")}});
+}
+
+// Adds the scenarios and the Raft to the plan. Returns the exit code if there is nothing to run.
 std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
     Result<std::vector<Scenario>> loaded = load_scenarios(files.value(), options.setup);
     if (!loaded) return report_errors(loaded.errors());
     if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
-    plan.raft = options.raft();
-    for (const Scenario& scenario : loaded.value())
-        plan.scenarios.push_back({printable(scenario.source.file),
-                                  fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
+    plan = plan_of(options, loaded.value(), plan);
+    if (plan.scenarios.empty() && !plan.left_out.empty()) {
+        if (const auto errors = junit_errors(parsed, {}); !errors.empty())
+            return report_errors(errors);
+        return report_nothing_applicable(options, options.junit_file);
+    }
     if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
     return std::nullopt;
-}
-
-// Takes from the saved plan whatever the command line leaves out. The rest must agree with it.
-std::vector<Diagnostic> adopt_saved_plan(const CampaignFolder& folder, Plan& plan) {
-    const Result<Plan> read = folder.read_plan();
-    if (!read) return read.errors();
-    const Plan& saved = read.value();
-    if (plan.scenarios.empty()) {
-        plan.scenarios = saved.scenarios;
-        plan.is_swarm = saved.is_swarm;
-    }
-    if (plan.options == VerdictOptions()) plan.options = saved.options;
-    if (plan.shard == Shard()) plan.shard = saved.shard;
-    if (!plan.seeds) plan.seeds = saved.seeds;
-    if (!plan.lasting) plan.lasting = saved.lasting;
-    plan.has_planned_failure |= saved.has_planned_failure;
-    plan.ends_at_failure |= saved.ends_at_failure;
-    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft(folder.path(), saved.raft)};
-    const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
-    if (other.empty()) return {};
-    return {about(folder.path(), fmt::format("this campaign has {}; start a new one", other))};
 }
 
 // Returns the mistakes if the plan doesn't fit what the folder already holds.
 std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
     if (is_given(parsed, "resume")) {
         const CampaignFolder folder(text_of(parsed, "resume"));
-        if (folder.has_plan() || plan.scenarios.empty()) return adopt_saved_plan(folder, plan);
+        if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
     } else if (is_given(parsed, "out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
         return {about(text_of(parsed, "out"),
                       "this folder has a campaign; go on with --resume, or name another folder")};
@@ -136,15 +125,6 @@ std::string folder_for(const Parsed& parsed) {
     return CampaignFolder::create_numbered();
 }
 
-// Creates and locks the folder. Returns the mistakes in the names of all outputs.
-std::vector<Diagnostic> prepare_outputs(const Parsed& parsed, CampaignFolder& folder) {
-    if (const auto error = folder.lock()) return {*error};
-    if (!is_given(parsed, "junit")) return {};
-    Words inputs = paths_of(find_scenarios(parsed.files).value());
-    for (const std::string& file : folder.own_files()) inputs.push_back(file);
-    return output_errors(inputs, {{"--junit", text_of(parsed, "junit")}});
-}
-
 }  // namespace
 
 int explore_command(const Words& words) {
@@ -153,7 +133,7 @@ int explore_command(const Words& words) {
         .usage = "usage: whitewater explore [OPTION]... [FILE|DIR]...",
         .about =
             "Runs scenarios with many seeds on all cores, and groups the failures by their "
-            "signatures. The first of each group is shrunk and leaves a folder. "
+            "IDs. The first of each group is shrunk and leaves a folder. "
             "'whitewater explore --swarm' needs no scenario.\n" +
             std::string(about_names),
         .needs_file = false};
@@ -177,9 +157,10 @@ int explore_command(const Words& words) {
     }
     catch_interrupts();
     CampaignFolder folder(folder_for(parsed));
-    if (const auto errors = prepare_outputs(parsed, folder); !errors.empty())
+    if (const auto error = folder.lock()) return report_errors({*error});
+    if (const auto errors = junit_errors(parsed, folder.own_files()); !errors.empty())
         return report_errors(errors);
-    return Explorer(plan, runs.value(), folder, options).run();
+    return run_search(plan, runs.value(), folder, options);
 }
 
 }  // namespace whitewater::tools

@@ -1,23 +1,15 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
-#include <fmt/format.h>
-
-#include "scenarios/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/failure/to_shrink.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/failure/shrink.hpp"
+#include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
 namespace po = boost::program_options;
-using scenarios::Shrunk;
-using scenarios::Verdict;
 
 namespace {
 
@@ -29,64 +21,6 @@ po::options_description shrink_options() {
     add_simulation_options(options);
     return options;
 }
-
-class Shrink {
-  public:
-    Shrink(const SimulationOptions& options, std::string output)
-        : options_(options), output_(std::move(output)) {}
-
-    int run(const FailureFile& file) {
-        const std::optional<scenarios::Scenario> failing = first_failure(file, executor_);
-        progress_.clear();
-        if (!failing)
-            return exit_code(is_interrupted() ? Verdict::interrupted : Verdict::expectation);
-        scenarios::Shrinker shrinker(executor_, [this](const Shrunk& best) { show(best); });
-        const std::optional<Shrunk> shrunk = shrinker.shrink(*failing);
-        progress_.clear();
-        if (!shrunk && is_interrupted()) return exit_code(Verdict::interrupted);
-        if (!shrunk) {
-            print_err("{}: the failure did not happen again, so the run is not deterministic\n",
-                      file.scenario.source.file);
-            return exit_code(Verdict::nondeterministic);
-        }
-        write(*shrunk);
-        return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
-    }
-
-  private:
-    void show(const Shrunk& best) {
-        if (line_.empty()) events_at_first_ = best.events;
-        line_ = fmt::format("{} steps, {} events", best.scenario.steps.size(), best.events);
-        show_progress();
-    }
-    void show_progress() {
-        if (line_.empty()) return progress_.show("looking for the failure");
-        progress_.show(fmt::format("shrinking: {}, {} runs", line_, ++shown_));
-    }
-
-    void write(const Shrunk& shrunk) {
-        const std::string text = to_text(shrunk);
-        if (output_.empty())
-            print_lines(text);
-        else if (!write_file(output_, text))
-            return;
-        flush_output();
-        if (is_interrupted()) print_err("interrupted; this is the shortest scenario so far\n");
-        print_err("shrunk from {} events to {}, in {} runs\n", events_at_first_, shrunk.events,
-                  shrunk.runs);
-        if (output_.empty()) return;
-        print_out("{} steps; reproduce with\n  {}\n", shrunk.scenario.steps.size(),
-                  command_to_run_saved(options_, output_, shrunk.scenario.setup.seed));
-    }
-
-    const SimulationOptions& options_;
-    std::string output_;
-    std::string line_;
-    std::uint64_t events_at_first_ = 0;
-    std::uint64_t shown_ = 0;
-    ProgressLine progress_;
-    PoolExecutor executor_{options_, [this] { show_progress(); }};
-};
 
 }  // namespace
 
@@ -117,10 +51,11 @@ int shrink_command(const Words& words) {
     if (!file) return report_errors(file.errors());
     std::vector<scenarios::Scenario> runnable{file.value().scenario};
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
+    if (runnable.empty()) return report_nothing_applicable(options, "");
     file.value().scenario = std::move(runnable.front());
     if (const auto error = adopt_options(file.value(), options)) return report_errors({*error});
     catch_interrupts();
-    return Shrink(options, output).run(file.value());
+    return shrink_failure(file.value(), options, output);
 }
 
 }  // namespace whitewater::tools

@@ -3,14 +3,13 @@
 
 #include <dlfcn.h>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <sstream>
 #include <utility>
 
+#include "scenarios/runner/tally.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -78,22 +77,19 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Needs ne
                                             "--raft-command " + shell_word(command), needs));
 }
 
-std::vector<scenarios::Scenario> Guest::runnable(std::vector<scenarios::Scenario> all) const {
-    std::map<std::string, std::vector<std::string>> left_out;  // files by reason
+std::vector<scenarios::Exemption> Guest::keep_runnable(
+    std::vector<scenarios::Scenario>& all) const {
+    std::vector<scenarios::Exemption> left_out;
     std::set<std::string> changes;
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
         const std::string reason = raft_.obstacle(scenario);
         if (reason.empty()) changes.merge(raft_.adapt(scenario));
-        if (!reason.empty()) left_out[reason].push_back(scenario.source.file);
+        if (!reason.empty())
+            left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
         return !reason.empty();
     });
-    for (const auto& [reason, files] : left_out) {
-        const std::string what = files.size() <= 3 ? fmt::format("{}", fmt::join(files, ", "))
-                                                   : fmt::format("{} scenarios", files.size());
-        print_out("not applicable to {}: {}: {}\n", title(), what, reason);
-    }
     for (const std::string& change : changes) print_err("{}\n", change);
-    return all;
+    return left_out;
 }
 
 }  // namespace whitewater::tools

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
 
@@ -36,9 +37,9 @@ class Guest {
     // Creates its servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 
-    // Returns the scenarios that this Raft can run, with the settings that it needs. Prints which
-    // ones are not applicable and why, and what was changed.
-    std::vector<scenarios::Scenario> runnable(std::vector<scenarios::Scenario> all) const;
+    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Gives the
+    // others the settings that it needs, and prints what was changed.
+    std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:
     Guest(const ww_raft& raft, std::string hash, std::string option, Needs needs);

@@ -3,73 +3,71 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
-// Escapes the text for an attribute or an element. Control characters are not allowed in XML.
-std::string xml(const std::string& text) {
+using Outcome = JunitCase::Outcome;
+
+// Escapes text for an attribute or an element. XML has no way to write control characters,
+// malformed UTF-8, U+FFFE, or U+FFFF, so these get a backslash.
+std::string xml(const std::string& raw) {
+    const std::string text = printable_lines(raw);
     std::string escaped;
-    for (const char c : printable_lines(text)) {
-        switch (c) {
-            case '&':
-                escaped += "&amp;";
-                break;
-            case '<':
-                escaped += "&lt;";
-                break;
-            case '>':
-                escaped += "&gt;";
-                break;
-            case '"':
-                escaped += "&quot;";
-                break;
-            default:
-                escaped += c;
-        }
+    for (std::string_view rest = text; !rest.empty();) {
+        const std::string_view character =
+            rest.substr(0, std::max<std::size_t>(1, character_size(rest)));
+        rest.remove_prefix(character.size());
+        const std::uint32_t code = code_point(character);
+        if (code == '&' || code == '<' || code == '>' || code == '"')
+            escaped += fmt::format("&#{};", code);
+        else if (code == 0xFFFE || code == 0xFFFF)
+            escaped += fmt::format("\\u{:04x}", code);
+        else
+            escaped += character;
     }
     return escaped;
 }
 
+std::string time_of(Duration time) {
+    return fmt::format(R"(time="{:.3f}")", static_cast<double>(time.us) / 1e6);
+}
+
+std::string content_of(const JunitCase& test) {
+    if (test.outcome == Outcome::failed)
+        return fmt::format(R"(<failure type="{}" message="{}">{}</failure>)", xml(test.type),
+                           xml(test.message), xml(test.details));
+    std::string text;
+    if (test.outcome == Outcome::skipped)
+        text = fmt::format(R"(<skipped message="{}"/>)", xml(test.message));
+    return test.details.empty() ? text
+                                : text + "<system-out>" + xml(test.details) + "</system-out>";
+}
+
 }  // namespace
 
-void JunitReport::add(const std::string& name, const std::vector<Failure>& failures) {
-    ++count_;
-    if (!failures.empty()) ++failures_;
-    cases_ += fmt::format("    <testcase classname=\"{}\" name=\"{}\">\n", xml(raft_), xml(name));
-    for (const Failure& failure : failures)
-        cases_ += fmt::format("      <failure type=\"{}\" message=\"{}\">{}</failure>\n",
-                              name_of(failure.verdict), xml(failure.message), xml(failure.details));
-    cases_ += "    </testcase>\n";
-}
-
-void JunitReport::add(const scenarios::Scenario& scenario, const Seeds& seeds,
-                      const SeedTally& tally) {
-    std::vector<Failure> failures;
-    for (const FailureGroup& group : tally.failures) {
-        const scenarios::Finding& first = group.first;
-        failures.push_back(
-            {first.verdict, first.signature,
-             fmt::format("{}\nseed {}, at {}; {} runs failed like this", printable(first.sentence),
-                         group.seed, to_text(first.at), group.count)});
+std::string junit_text(const std::string& raft, const std::vector<JunitCase>& cases) {
+    std::string text;
+    Duration time;
+    std::size_t failed = 0;
+    std::size_t skipped = 0;
+    for (const JunitCase& test : cases) {
+        text += fmt::format("    <testcase classname=\"{}\" name=\"{}\" {}>{}</testcase>\n",
+                            xml(raft), xml(test.name), time_of(test.time), content_of(test));
+        time = time + test.time;
+        failed += test.outcome == Outcome::failed ? 1 : 0;
+        skipped += test.outcome == Outcome::skipped ? 1 : 0;
     }
-    if (scenario.setup.must && failures.empty() && tally.as_expected == 0 && tally.passed > 0)
-        failures.push_back({scenarios::Verdict::expectation, "no run violated what it should", ""});
-    add(fmt::format("{}, {}", scenario.source.file, to_text(seeds)), failures);
-}
-
-void JunitReport::write(const std::string& file) const {
-    if (file.empty()) return;
-    const std::string text = fmt::format(
+    return fmt::format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
-        "  <testsuite name=\"whitewater\" tests=\"{}\" failures=\"{}\">\n{}  </testsuite>\n"
-        "</testsuites>\n",
-        count_, failures_, cases_);
-    write_file(file, text);
+        "  <testsuite name=\"whitewater\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\" "
+        "{}>\n{}  </testsuite>\n</testsuites>\n",
+        cases.size(), failed, skipped, time_of(time), text);
 }
 
 }  // namespace whitewater::tools

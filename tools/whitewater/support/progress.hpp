@@ -1,14 +1,26 @@
-// A line on the terminal that shows how far the runs are.
+// A line on the terminal that shows how far the runs are, and the real time that they take.
 #pragma once
 
 #include <unistd.h>
 
+#include <chrono>
 #include <string>
 
 #include "sim/base/printable.hpp"
+#include "sim/base/time.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
+
+class Stopwatch {
+  public:
+    Duration elapsed() const {
+        return {(std::chrono::steady_clock::now() - start_) / std::chrono::microseconds(1)};
+    }
+
+  private:
+    std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+};
 
 // Prints nothing unless standard error is a terminal. Call clear() before you print something else.
 class ProgressLine {

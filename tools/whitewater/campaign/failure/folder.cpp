@@ -44,8 +44,7 @@ std::optional<Scenario> plain_form(const Scenario& scenario, const Bytes& trace,
     auto plain = plain_steps(scenario, trace_in(trace), failure, scenarios::Loads::kept);
     if (!plain) return std::nullopt;
     const RunResult result = result_alone(*plain, options);
-    if (result.findings.empty() || result.findings.front().signature != failure.signature)
-        return std::nullopt;
+    if (result.findings.empty() || result.findings.front().id != failure.id) return std::nullopt;
     return plain;
 }
 
@@ -121,7 +120,7 @@ Result<SavedVerdict> FailureFolder::read_verdict() const {
     SavedVerdict saved;
     auto errors = read_json(as_text(bytes.value()), {name, 1, 1}, [&](const Json& json) {
         const Json& finding = json.at("findings").at(0);
-        finding.at("signature").get_to(saved.signature);
+        finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
         saved.event = count_in(finding.at("event"));
         saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.raft = json.value("raft", "");

@@ -23,7 +23,7 @@ inline constexpr const char* page = "replay.html";  // of the shrunk scenario, o
 
 // The part of verdict.json that a replay needs.
 struct SavedVerdict {
-    std::string signature;
+    std::string id;           // version 1 has only the old signature
     sim::Seq event = 0;       // at which the run failed
     bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
     std::string raft;         // empty: ours

@@ -58,11 +58,6 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     return failure;
 }
 
-Seeds seeds_of(const Scenario& scenario) {
-    if (scenario.setup.must) return {1, scenario.setup.must->seeds};
-    return {scenario.setup.seed, scenario.setup.seed};
-}
-
 // Returns whether the run shows a failure that can be shrunk.
 bool has_failed(const Scenario& scenario, const RunResult& result) {
     if (scenario.setup.must) return judge_must(scenario, result) == scenarios::MustResult::expected;
@@ -96,7 +91,7 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     Scenario& scenario = failure.value().scenario;
     if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
-    if (!is_trace) failure.value().seeds = seeds.value_or(seeds_of(scenario));
+    if (!is_trace) failure.value().seeds = seeds.value_or(own_seeds(scenario));
     return failure;
 }
 

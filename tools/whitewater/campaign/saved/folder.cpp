@@ -22,6 +22,7 @@ namespace {
 
 constexpr const char* plan_name = "campaign.json";
 constexpr const char* log_name = "results.jsonl";
+constexpr const char* times_name = "times.json";
 
 }  // namespace
 
@@ -55,15 +56,13 @@ std::string CampaignFolder::file(const char* name) const {
 }
 
 Words CampaignFolder::own_files() const {
-    return {file(plan_name), file(log_name), report_file()};
+    return {file(plan_name), file(log_name), file(times_name), report_file()};
 }
 
-// The name is the first word of the signature, and a hash of all of it.
-FailureFolder CampaignFolder::failure(const std::string& signature) const {
-    const std::string word =
-        signature.substr(0, signature.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
-    return FailureFolder(
-        fmt::format("{}/{}-{:06x}", file("failures"), word, hash_text(signature) >> 40));
+// The name is the first word of the ID, and a hash of all of it.
+FailureFolder CampaignFolder::failure(const std::string& id) const {
+    const std::string word = id.substr(0, id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
+    return FailureFolder(fmt::format("{}/{}-{:06x}", file("failures"), word, hash_text(id) >> 40));
 }
 
 bool CampaignFolder::has_plan() const {
@@ -77,6 +76,38 @@ Result<Plan> CampaignFolder::read_plan() const {
     const Result<Bytes> bytes = read_file(file(plan_name));
     if (!bytes) return bytes.errors();
     return parse_plan(as_text(bytes.value()), {file(plan_name), 1, 1});
+}
+
+std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
+    const Result<Plan> read = read_plan();
+    if (!read) return read.errors();
+    const Plan& saved = read.value();
+    if (plan.scenarios.empty()) {
+        plan.scenarios = saved.scenarios;
+        plan.left_out = saved.left_out;
+        plan.is_swarm = saved.is_swarm;
+    }
+    if (plan.options == VerdictOptions()) plan.options = saved.options;
+    if (plan.shard == Shard()) plan.shard = saved.shard;
+    if (!plan.seeds) plan.seeds = saved.seeds;
+    if (!plan.lasting) plan.lasting = saved.lasting;
+    plan.has_planned_failure |= saved.has_planned_failure;
+    plan.ends_at_failure |= saved.ends_at_failure;
+    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft(path_, saved.raft)};
+    const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
+    if (other.empty()) return {};
+    return {about(path_, fmt::format("this campaign has {}; start a new one", other))};
+}
+
+std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& times) const {
+    if (std::error_code none; !fs::exists(file(times_name), none)) return {};
+    const Result<Bytes> bytes = read_file(file(times_name));
+    if (!bytes) return bytes.errors();
+    return add_times(as_text(bytes.value()), {file(times_name), 1, 1}, times);
+}
+
+void CampaignFolder::write_times(const std::vector<Duration>& times) const {
+    write_file(file(times_name), to_json(times));
 }
 
 Result<ShardProgress> CampaignFolder::read_results(

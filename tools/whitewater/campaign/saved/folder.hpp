@@ -3,7 +3,8 @@
 //     campaign.json   the plan
 //     results.jsonl   one line per run, in the order of the plan
 //     report.txt      the summary
-//     failures/       one folder per signature (failure/folder.hpp)
+//     times.json      the real time that each scenario took, for JUnit
+//     failures/       one folder per ID (failure/folder.hpp)
 //
 // The report follows from the first two alone. So a campaign that was killed can go on behind the
 // last complete line, and ends in the same report.
@@ -42,10 +43,14 @@ class CampaignFolder {
     std::string report_file() const { return file("report.txt"); }
     // Returns the files that no other output may replace.
     Words own_files() const;
-    FailureFolder failure(const std::string& signature) const;
+    FailureFolder failure(const std::string& id) const;
 
     bool has_plan() const;
     Result<Plan> read_plan() const;
+    // Takes from the saved plan whatever `plan` leaves out. Returns an error if the rest differs.
+    std::vector<Diagnostic> complete(Plan& plan) const;
+    std::vector<Diagnostic> add_times_to(std::vector<Duration>& times) const;
+    void write_times(const std::vector<Duration>& times) const;
     // Passes on each result. Ignores an incomplete last line.
     Result<ShardProgress> read_results(const Plan& plan,
                                        const std::function<void(const RunRecord&)>& next);

@@ -18,11 +18,12 @@ std::vector<Diagnostic> read_json(std::string_view text, Place place,
     };
     try {
         const Json json = Json::parse(text, limit_depth);
-        if (json.contains("format") && count_in(json["format"]) != folder_format_version)
+        const std::uint64_t format = json.contains("format") ? count_in(json["format"]) : 1;
+        if (format == 0 || format > folder_format_version)
             return {{place,
                      fmt::format("this file is in version {} of the format, but this Whitewater "
-                                 "reads only version {}; use the one that wrote it",
-                                 count_in(json["format"]), folder_format_version),
+                                 "reads only versions 1 to {}; use the one that wrote it",
+                                 format, folder_format_version),
                      ""}};
         read(json);
         return {};

@@ -14,7 +14,8 @@ namespace whitewater::tools {
 using Json = nlohmann::ordered_json;
 
 // The version of the files in the folders of campaigns and failures. Their field "format" names it.
-inline constexpr std::uint64_t folder_format_version = 1;
+// Version 1 has no IDs, exemptions, or times, and is still read.
+inline constexpr std::uint64_t folder_format_version = 2;
 
 // Returns the JSON as one line, with its line break.
 std::string json_line(const Json& json);

@@ -31,6 +31,14 @@ scenarios::Costs costs_in(const Json& json) {
     return costs;
 }
 
+std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* field) {
+    std::vector<scenarios::Exemption> list;
+    for (const Json& each : json.value(field, Json::array()))
+        list.push_back({each.at("id").get<std::string>(), each.at("what").get<std::string>(),
+                        each.at("reason").get<std::string>()});
+    return list;
+}
+
 }  // namespace
 
 std::string to_json(const Plan& plan) {
@@ -39,6 +47,9 @@ std::string to_json(const Plan& plan) {
     json["version"] = plan.version;
     json["sources"] = plan.sources;
     json["raft"] = plan.raft;
+    json["raft_title"] = plan.raft_title;
+    json["raft_option"] = plan.raft_option;
+    json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
     json["planned_failure"] = plan.has_planned_failure;
@@ -57,6 +68,9 @@ Result<Plan> parse_plan(std::string_view text, const Place& place) {
         json.at("version").get_to(plan.version);
         plan.sources = json.value("sources", "");
         json.at("raft").get_to(plan.raft);
+        plan.raft_title = json.value("raft_title", plan.raft);
+        plan.raft_option = json.value("raft_option", "--raft FILE");
+        plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
         json.at("planned_failure").get_to(plan.has_planned_failure);
@@ -79,16 +93,19 @@ std::string to_json(const RunRecord& record) {
     Json json;
     json["seed"] = record.run.seed;
     json["scenario"] = record.run.scenario;
-    json["verdict"] = name_of(record.verdict);
-    if (record.verdict != scenarios::Verdict::passed) {
-        json["signature"] = record.signature;
-        json["sentence"] = record.sentence;
+    const scenarios::RunResult& result = record.result;
+    json["verdict"] = name_of(result.verdict);
+    if (result.verdict != scenarios::Verdict::passed) {
+        json["id"] = result.findings.front().id;
+        json["signature"] = result.findings.front().signature;
+        json["sentence"] = result.findings.front().sentence;
     }
-    if (record.has_known_finding) json["known"] = true;
-    json["simulated_us"] = record.simulated.us;
-    json["answered"] = record.answered;
+    if (!result.known.empty()) json["known"] = true;
+    json["simulated_us"] = result.figures.ended.us;
+    json["answered"] = result.figures.answered;
     if (!record.faults.empty()) json["faults"] = record.faults;
-    if (!record.warnings.empty()) json["warnings"] = record.warnings;
+    if (!result.warnings.empty()) json["warnings"] = result.warnings;
+    if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
     for (std::size_t i = 0; i < budgets.size(); ++i)
         if (const scenarios::Cost& cost = record.costs[i]; cost.all > 0)
             json["costs"][std::string(budgets[i].name)] = {cost.needless, cost.all};
@@ -102,21 +119,42 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.run = {count_in(json.at("seed")), count_in(json.at("scenario"))};
         const auto verdict = scenarios::verdict_named(json.at("verdict").get<std::string>());
         if (!verdict) throw std::invalid_argument("there is no such verdict");
-        record.verdict = *verdict;
-        if (record.verdict != scenarios::Verdict::passed) {
-            json.at("signature").get_to(record.signature);
-            json.at("sentence").get_to(record.sentence);
+        scenarios::RunResult& result = record.result;
+        result.seed = record.run.seed;
+        result.verdict = *verdict;
+        if (result.verdict != scenarios::Verdict::passed) {
+            scenarios::Finding& finding = result.findings.emplace_back();
+            finding.verdict = *verdict;
+            json.at("signature").get_to(finding.signature);
+            json.at("sentence").get_to(finding.sentence);
+            finding.id = json.value("id", finding.signature);  // version 1 has no IDs
         }
-        record.has_known_finding = json.value("known", false);
-        record.simulated = duration_in(json.at("simulated_us"));
-        record.answered = count_in(json.at("answered"));
+        result.exemptions = exemptions_in(json, "exemptions");
+        if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions
+            result.exemptions = {{"known", "a finding", "it is known"}};
+        result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
+        result.figures.answered = count_in(json.at("answered"));
         record.faults = json.value("faults", Words());
-        record.warnings = json.value("warnings", Words());
+        result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.costs = costs_in(json["costs"]);
         if (json.contains("elapsed_us")) record.elapsed = duration_in(json["elapsed_us"]);
     });
     if (!errors.empty()) return errors;
     return record;
+}
+
+std::string to_json(const std::vector<Duration>& times) {
+    Json json;
+    for (const Duration time : times) json["real_us"].push_back(time.us);
+    return json_line(json);
+}
+
+std::vector<Diagnostic> add_times(std::string_view text, const Place& place,
+                                  std::vector<Duration>& times) {
+    return read_json(text, place, [&times](const Json& json) {
+        for (std::size_t i = 0; i < times.size(); ++i)
+            times[i] = times[i] + duration_in(json.at("real_us").at(i));
+    });
 }
 
 }  // namespace whitewater::tools

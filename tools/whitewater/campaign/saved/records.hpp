@@ -12,9 +12,12 @@ namespace whitewater::tools {
 // Return one line, with its line break.
 std::string to_json(const Plan& plan);
 std::string to_json(const RunRecord& record);
+std::string to_json(const std::vector<Duration>& times);
 
 // Read what these wrote. They accept any bytes. `place` is where the text begins.
 Result<Plan> parse_plan(std::string_view text, const Place& place);
 Result<RunRecord> parse_record(std::string_view text, const Place& place);
+std::vector<Diagnostic> add_times(std::string_view text, const Place& place,
+                                  std::vector<Duration>& times);
 
 }  // namespace whitewater::tools

@@ -1,0 +1,56 @@
+// Counts the results of many runs, and groups their failures and exemptions by ID. The order of the
+// results doesn't matter, and the memory doesn't grow with their number.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// One of many runs. Runs are ordered by their seeds.
+struct RunId {
+    std::uint64_t seed = 0;
+    std::size_t scenario = 0;  // an index, if there are several
+    friend auto operator<=>(const RunId&, const RunId&) = default;
+};
+
+// The runs that have a finding or an exemption with the same ID.
+template <class Example>
+struct Group {
+    Example example{};  // from the first run
+    RunId first{};
+    std::uint64_t runs = 0;
+};
+
+struct Tally {
+    std::uint64_t runs = 0;
+    std::uint64_t failed = 0;
+    std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
+    std::map<std::string, Group<Exemption>> exemptions;
+    std::vector<std::string> warnings;  // that every run had
+    Group<Finding> worst;               // the failure that outranks the others
+
+    // Returns true if the run failed, and is now the first of its group.
+    bool add(const RunResult& result, std::size_t scenario = 0);
+};
+
+// Returns a line for each ID: how many runs had that exemption, and why the first one did.
+std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of);
+
+// The IDs of the exemptions that no run has by itself.
+inline constexpr const char* expected_violation = "must.expected";
+inline constexpr const char* vacuous_run = "vacuous.run";
+inline constexpr const char* not_applicable = "not_applicable.scenario";
+
+// Lets a run pass that shows what the scenario's `must violate` expects or allows, and gives it an
+// exemption for that. Changes nothing if there is no such line.
+void excuse_expected(const Scenario& scenario, RunResult& result);
+// Does the same for a vacuous run, in a search where other runs may test something.
+void excuse_vacuous(RunResult& result);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,29 @@
+// The loop over runs that `run` and `explore` share. Runs happen only in worker processes.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+
+namespace whitewater::tools {
+
+// How a campaign goes on after a run.
+enum class Next : std::uint8_t { run, scenario, nothing };
+
+struct Campaign {
+    std::vector<SeedRange> work;
+    Task task;  // answers like task_of()
+    std::function<RunId(const Outcome&)> run_of;
+    std::function<scenarios::Scenario(const RunId&)> scenario_of;
+    std::function<Next(const RunId&, ScenarioAnswer)> take;  // also a run that was interrupted
+    std::function<void(const Activity&)> show_progress;
+};
+
+// Passes on each run in the order of the work, without its known findings. A run whose worker was
+// killed gets another one. The first failure of each kind is repeated alone, to see that it doesn't
+// depend on earlier runs. The summary gets the time that the runs took.
+void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
+
+}  // namespace whitewater::tools
