@@ -12,14 +12,17 @@ namespace {
 
 using Known = std::set<std::string>;
 
+constexpr std::uint64_t two_leaders_seed = 3;  // of bugs/half_is_a_quorum
+
 Finding first_finding(const std::string& text) {
     return play(text).findings.at(0);
 }
 
-RunResult run_ignoring(const std::string& name, Known known) {
+RunResult run_ignoring(Known known) {
     RunOptions options;
+    options.seed = two_leaders_seed;
     options.known = std::move(known);
-    return run(in_library(name), options);
+    return run(in_library("bugs/half_is_a_quorum"), options);
 }
 
 bool has(const RunResult& result, std::string_view id) {
@@ -29,11 +32,14 @@ bool has(const RunResult& result, std::string_view id) {
 
 // tests/stored/check_ids pins the IDs without a hash.
 TEST(FindingId, OfAStepOrAConditionNeverChanges) {
-    EXPECT_EQ(first_finding("expect leaders = 2\n").id, "@1");
-    EXPECT_EQ(first_finding("await leaders = 2 within 1s\n").id, "@2");
-    EXPECT_EQ(first_finding("drop install_snapshot from n1 to n2\nwait 1s\n").id, "@3");
-    EXPECT_EQ(first_finding("crash n1\nnever n1 is leader for 1s\nwait 1s\n").id, "@4");
-    EXPECT_EQ(finding_of(CheckFailure("raft/log.cpp", 1, "", "a < b"), Verdict::safety).id, "@5");
+    EXPECT_EQ(first_finding("expect leaders = 2\n").id, "expect.step_f09fb48f");
+    EXPECT_EQ(first_finding("await leaders = 2 within 1s\n").id, "await.step_3e46cd4c");
+    EXPECT_EQ(first_finding("drop install_snapshot from n1 to n2\nwait 1s\n").id,
+              "vacuity_check.no_effect_22d55c5c");
+    EXPECT_EQ(first_finding("crash n1\nnever n1 is leader for 1s\nwait 1s\n").id,
+              "vacuity_check.no_input_2b718e92");
+    EXPECT_EQ(finding_of(CheckFailure("raft/log.cpp", 1, "", "a < b"), Verdict::safety).id,
+              "invariant.condition_2ca96434");
 }
 
 TEST(FindingId, DependsOnTheStepButNotOnItsLineOrTime) {
@@ -58,7 +64,7 @@ TEST(FindingId, IsTheSignatureOfANewCheck) {
 }
 
 TEST(FindingId, IsWhatAReportPrints) {
-    const TracedRun bug(in_library("bugs/half_is_a_quorum"));
+    const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
     EXPECT_NE(
         failure(bug.scenario, bug.result, "").find("signature: election_safety.two_leaders\n"),
         std::string::npos);
@@ -67,13 +73,13 @@ TEST(FindingId, IsWhatAReportPrints) {
 TEST(Known, TakesAnIdACheckOrAnOldSignature) {
     const char* id = "election_safety.two_leaders";
     for (const char* word : {id, "election_safety", "election_safety: two leaders in one term"}) {
-        const RunResult result = run_ignoring("bugs/half_is_a_quorum", {word});
+        const RunResult result = run_ignoring({word});
         EXPECT_FALSE(has(result, id)) << word;
         EXPECT_TRUE(has(result, "quorum_recount.votes")) << word;
         EXPECT_EQ(result.known, Known{word});
     }
-    const RunResult other = run_ignoring(
-        "bugs/half_is_a_quorum", {"election_safety.elected_twice", "election", "two_leaders", ""});
+    const RunResult other =
+        run_ignoring({"election_safety.elected_twice", "election", "two_leaders", ""});
     EXPECT_TRUE(has(other, id));
     EXPECT_TRUE(other.known.empty());
 }
@@ -91,7 +97,7 @@ TEST(Known, TakesEachNameOfAFailureOfTheConsensus) {
 }
 
 TEST(Finding, NamesBothLeadersAndTheirElections) {
-    const TracedRun bug(in_library("bugs/half_is_a_quorum"));
+    const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
     const Finding& finding = bug.result.findings.at(0);
     ASSERT_EQ(finding.servers.size(), 2U);
     ASSERT_EQ(finding.events.size(), 2U);
@@ -117,9 +123,9 @@ TEST(Finding, NamesTheOperationsThatConflict) {
 TEST(Finding, IsInTheTraceAndInJson) {
     const TracedRun bug(in_library("bugs/fig8_commit_old_term"));
     const auto json = findings_json(bug.result.findings);
-    EXPECT_EQ(json[0]["id"], "leader_completeness.at_election");
-    EXPECT_EQ(json[0]["servers"].dump(), R"(["n5"])");
-    EXPECT_EQ(json[0]["entries"].dump(), R"([{"index":2,"term":1}])");
+    EXPECT_EQ(json[0]["id"], "commits_own_term_only.other_term");
+    EXPECT_EQ(json[0]["servers"].dump(), R"(["n2"])");
+    EXPECT_EQ(json[0]["entries"].dump(), R"([{"index":4,"term":3}])");
     const auto stored = findings_json(findings_of(bug.trace));
     ASSERT_EQ(stored.size(), json.size());
     for (std::size_t i = 0; i < json.size(); ++i)
@@ -130,7 +136,7 @@ TEST(Finding, IsInTheTraceAndInJson) {
 }
 
 TEST(Finding, FollowsFromEachViolationEvent) {
-    const TracedRun bug(in_library("bugs/half_is_a_quorum"));
+    const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
     std::set<const sim::TraceFinding*> reached;
     for (const sim::Record& event : bug.trace.records) {
         if (event.kind != static_cast<sim::Kind>(kv::TraceKind::violation)) continue;
