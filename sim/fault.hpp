@@ -76,9 +76,9 @@ const FaultRow& row_of(const Fault& fault);
 // Returns the row that the label of a fault_on or fault_off names, or "other" if it is unknown.
 const FaultRow& row_of(const Record& event);
 
-// These return the label and the details of the fault's events.
-std::uint8_t label_of(const Fault& fault);
-DetailList details_of(const Fault& fault);
+// Records `event`, a fault_on or fault_off, with the label, details, and text of the fault.
+Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
+                 const std::vector<std::string>& message_kinds = {});
 
 // Returns the fault of a fault_on or fault_off. Returns nullopt for other events, and for a fault
 // that this version doesn't know.
@@ -86,5 +86,8 @@ std::optional<Fault> fault_of(const Record& event, Details details);
 inline std::optional<Fault> fault_of(const Trace& trace, Seq seq) {
     return fault_of(trace.records[seq - 1], trace.details_of(seq));
 }
+
+// Returns the fault of an event as a scenario step, or its text if this version doesn't know it.
+std::string fault_as_step(const Trace& trace, Seq seq);
 
 }  // namespace whitewater::sim

@@ -88,14 +88,13 @@ const FaultRow& row_of(const Record& event) {
     return fault_rows[event.label < fault_rows.size() ? event.label : 0];
 }
 
-std::uint8_t label_of(const Fault& fault) {
-    return static_cast<std::uint8_t>(&row_of(fault) - fault_rows.data());
-}
-
-DetailList details_of(const Fault& fault) {
-    DetailList list;
-    std::visit(Writer{list}, fault);
-    return list;
+Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
+                 const std::vector<std::string>& message_kinds) {
+    event.label = static_cast<std::uint8_t>(&row_of(fault) - fault_rows.data());
+    DetailList details;
+    std::visit(Writer{details}, fault);
+    return timeline.record(Record(event), details.view(),
+                           timeline.recorder.is_tracing() ? to_text(fault, message_kinds) : "");
 }
 
 std::optional<Fault> fault_of(const Record& event, Details details) {
@@ -114,6 +113,13 @@ std::optional<Fault> fault_of(const Record& event, Details details) {
     std::visit(Reader{details}, *fault);
     const auto direction = static_cast<Direction>(details.find(both_ways) == 1);
     return OnLinks{details.nodes(from), details.nodes(to), *fault, direction, kind};
+}
+
+std::string fault_as_step(const Trace& trace, Seq seq) {
+    const std::optional<Fault> fault = fault_of(trace, seq);
+    for (const Schema::LabelList& list : trace.schema.labels)
+        if (fault && list.name == "message") return to_text(*fault, list.words);
+    return std::string(trace.text_of(seq));
 }
 
 }  // namespace whitewater::sim

@@ -61,6 +61,13 @@ struct WorldSettings {
     std::map<DiskRots::Area, RotTarget> rot_targets{};
 };
 
+struct FaultInForce {
+    Fault fault;  // without the machines that have recovered from it
+    std::string text;
+    Time since;
+    Seq cause = 0;  // of its fault_on
+};
+
 // Something outside the machines that acts at chosen times, such as a ChaosInjector.
 class Actor {
   public:
@@ -136,6 +143,8 @@ class World {
     std::uint64_t fired(std::uint64_t ordinal) const;
     // Returns the text of the fault, or "" if it has ended.
     std::string fault_in_force(std::uint64_t ordinal) const;
+    // Returns the faults that haven't ended or whose effects remain, oldest first.
+    std::vector<FaultInForce> faults_in_force() const;
 
     // Ends all faults of the network, of clocks, and of disks, resumes paused machines, and cancels
     // pending crashes. Machines that are down stay down, and lost disks stay lost.

@@ -72,14 +72,19 @@ std::uint64_t World::State::inject(Fault fault, std::optional<Duration> duration
         hit->nodes = affected_by(*hit);
         if (hit->nodes.is_empty()) return ordinal;
     }
-    const Seq on = record_fault(Kind::fault_on, ordinal, fault);
+    const Seq source = cause;
+    const Seq on =
+        record_fault(*this, {.kind = Kind::fault_on, .a = ordinal}, fault, settings.message_kinds);
     const CausedBy injected(cause, on);
     Injection injection{*this, ordinal};
     std::visit(injection, fault);
     fired[ordinal - 1] += injection.acted;
-    if (!injection.is_active) return ordinal;
-    active_faults.emplace(
-        ordinal, ActiveFault{std::move(fault), on, injection.changed, duration.has_value()});
+    ActiveFault active{std::move(fault), on, injection.changed, duration.has_value(), source, now};
+    if (!injection.is_active) {
+        note_aftermath(ordinal, active);
+        return ordinal;
+    }
+    active_faults.emplace(ordinal, std::move(active));
     if (duration) queue.push(now + *duration, EventKind::undo).stamp = ordinal;
     return ordinal;
 }
@@ -98,12 +103,44 @@ void World::State::undo(std::uint64_t ordinal) {
 
 Seq World::State::record_off(std::uint64_t ordinal, const ActiveFault& fault) {
     const CausedBy itself_at_least(cause, cause != 0 ? cause : fault.on);
-    return record_fault(Kind::fault_off, ordinal, fault.fault);
+    note_aftermath(ordinal, fault);
+    return record_fault(*this, {.kind = Kind::fault_off, .a = ordinal}, fault.fault,
+                        settings.message_kinds);
 }
 
-Seq World::State::record_fault(Kind kind, std::uint64_t ordinal, const Fault& fault) {
-    return record({.kind = kind, .label = label_of(fault), .a = ordinal}, details_of(fault).view(),
-                  recorder.is_tracing() ? to_text(fault, settings.message_kinds) : "");
+void World::State::note_aftermath(std::uint64_t ordinal, const ActiveFault& fault) {
+    if (still_matters(fault, now)) aftermath.emplace(ordinal, std::pair(fault, now));
+}
+
+// Links keep the order of messages, so all of them wait for those that a rule has delayed.
+bool World::State::still_matters(const ActiveFault& fault, Time ended) const {
+    if (const auto* links = std::get_if<OnLinks>(&fault.fault)) {
+        const auto* rule = std::get_if<MessageRule>(&links->fault);
+        return rule != nullptr && now < std::min(delays_end, ended + rule->by.max);
+    }
+    const auto* on = std::get_if<OnMachines>(&fault.fault);
+    if (on == nullptr) return false;
+    if (is_permanent(on->fault)) return !(on->nodes & lost_disks.all()).is_empty();
+    // A disk that has failed once keeps its machine down.
+    for (const NodeId id : (on->nodes & machines))
+        if (host(id).disk_error == fault.on)
+            return row_of(fault.fault).course == FaultRow::Course::acts_once;
+    return false;
+}
+
+std::vector<FaultInForce> World::faults_in_force() const {
+    std::map<std::uint64_t, ActiveFault> all = state_->active_faults;
+    for (const auto& [ordinal, ended] : state_->aftermath)
+        if (state_->still_matters(ended.first, ended.second)) all.emplace(ordinal, ended.first);
+    std::vector<FaultInForce> list;
+    for (auto& [ordinal, active] : all) {
+        if (const Fault* rest = state_->network.rest_of(ordinal)) active.fault = *rest;
+        auto* on = std::get_if<OnMachines>(&active.fault);
+        if (on != nullptr && !active.nodes.is_empty()) on->nodes = active.nodes;
+        list.push_back({active.fault, to_text(active.fault, state_->settings.message_kinds),
+                        active.since, active.cause});
+    }
+    return list;
 }
 
 void World::State::end_effect(std::uint64_t& holder, NodeId node) {

@@ -53,6 +53,8 @@ struct ActiveFault {
     Seq on = 0;                   // its fault_on event
     NodeSet nodes;                // the machines that it still affects; none for faults of links
     bool will_be_undone = false;  // the queue has an event for that
+    Seq cause = 0;                // of its fault_on
+    Time since{};
 };
 
 struct World::State : Timeline {
@@ -122,7 +124,8 @@ struct World::State : Timeline {
     // Ends the effect of the fault `holder` on one node. The fault itself ends with its last node.
     void end_effect(std::uint64_t& holder, NodeId node);
     Seq record_off(std::uint64_t ordinal, const ActiveFault& fault);
-    Seq record_fault(Kind kind, std::uint64_t ordinal, const Fault& fault);
+    void note_aftermath(std::uint64_t ordinal, const ActiveFault& fault);
+    bool still_matters(const ActiveFault& fault, Time ended) const;
     void heal_everything();
     bool keeps_a_machine_down(std::uint64_t ordinal, const ActiveFault& fault) const;
 
@@ -171,6 +174,8 @@ struct World::State : Timeline {
 
     std::vector<std::uint64_t> fired;  // how often each fault acted; index = ordinal - 1
     std::map<std::uint64_t, ActiveFault> active_faults;
+    // Ended faults whose effects outlasted them, with the times at which they ended.
+    std::map<std::uint64_t, std::pair<ActiveFault, Time>> aftermath;
     LostDisks lost_disks;
     NodeSet silenced;  // see World::silenced()
     Time delays_end;

@@ -18,7 +18,8 @@ class CostMeter : public sim::Sink {
     void on_record(const sim::Record& event, std::string_view text) override {
         // The meters assume that all servers vote, and that nobody asks for an election.
         is_over_ = is_over_ || meters::is(event, kv::TraceKind::members) ||
-                   (meters::is(event, kv::TraceKind::requested) && !text.starts_with("snapshot"));
+                   (meters::is(event, kv::TraceKind::requested) &&
+                    kv::RequestKind{event.label} != kv::RequestKind::snapshot);
         if (is_over_) return;
         if (event.node != nobody && !is_client(event.node)) {
             elections_.follow(event);
@@ -26,6 +27,7 @@ class CostMeter : public sim::Sink {
         }
         situation_.follow(event, text);
     }
+    void on_details(sim::Details details) override { situation_.follow_details(details); }
     void on_fact(const sim::Fact&) override {}
 
     const Costs& costs() const { return situation_.costs; }

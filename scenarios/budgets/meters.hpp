@@ -31,6 +31,7 @@ class Situation {
 
     explicit Situation(const Setup& its_setup);
     void follow(const sim::Record& event, std::string_view text);
+    void follow_details(sim::Details of_last_event);
 
     const Server& operator[](NodeId id) const { return servers_[id.value]; }
     Cost& cost(Waste waste) { return costs[static_cast<std::size_t>(waste)]; }
@@ -42,11 +43,12 @@ class Situation {
     Costs costs{};
 
   private:
-    void follow_faults(const sim::Record& event, std::string_view text);
+    void follow_faults(const sim::Record& event);
     void note_disturbance(Time now);
 
     std::vector<Server> servers_;               // by NodeId
     std::map<std::uint64_t, Duration> faults_;  // in force, by ordinal: the delay that each adds
+    std::uint64_t new_fault_ = 0;  // its ordinal, if the last event began one that may delay
     Time delays_end_;
     NodeSet down_;
     Time healthy_from_;

@@ -1,7 +1,9 @@
 // Follows the roles of the servers, and decides when the cluster is healthy.
+#include <utility>
+
 #include "scenarios/budgets/meters.hpp"
-#include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
+#include "sim/fault.hpp"
 
 namespace whitewater::scenarios::meters {
 
@@ -9,19 +11,6 @@ using kv::TraceKind;
 using sim::Kind;
 
 namespace {
-
-// The trace records a repair as a fault, but never its end.
-bool is_repair(std::string_view fault) {
-    return fault.starts_with("heal") || fault.starts_with("release") ||
-           fault.starts_with("restart") || fault.starts_with("resume") || fault.ends_with("mends");
-}
-
-// Returns the D of a fault that ends in "by D", or zero.
-Duration delay_of(std::string_view fault) {
-    const std::size_t by = fault.find(" by ");
-    if (by == std::string_view::npos) return {};
-    return read_duration(fault.substr(by + 4)).value.value_or(Duration{});
-}
 
 bool has_good_clocks(const Setup& setup) {
     const Range<Ratio> drift = setup.clock.drift;
@@ -42,8 +31,9 @@ Situation::Situation(const Setup& its_setup)
     note_disturbance(Time{});
 }
 
-void Situation::follow(const sim::Record& event, std::string_view text) {
-    if (event.node == nobody) return follow_faults(event, text);
+void Situation::follow(const sim::Record& event, std::string_view) {
+    new_fault_ = 0;
+    if (event.node == nobody) return follow_faults(event);
     if (is_client(event.node)) return;
     Server& server = servers_[event.node.value];
     if (is(event, TraceKind::committed)) {
@@ -66,13 +56,23 @@ void Situation::follow(const sim::Record& event, std::string_view text) {
     }
 }
 
-void Situation::follow_faults(const sim::Record& event, std::string_view text) {
+void Situation::follow_details(sim::Details of_last_event) {
+    if (new_fault_ == 0) return;
+    const std::uint64_t delay = of_last_event.find(sim::DetailKey::by_us).value_or(0);
+    faults_[std::exchange(new_fault_, 0)] = Duration{static_cast<std::int64_t>(delay)};
+}
+
+void Situation::follow_faults(const sim::Record& event) {
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
     // A message or a sync that began just now stays late, even if its faults end.
     Time arrival = event.time;
     for (const auto& fault : faults_) arrival = arrival + fault.second;
     delays_end_ = std::max(delays_end_, arrival);
-    if (event.kind == Kind::fault_on && !is_repair(text)) faults_[event.a] = delay_of(text);
+    const FaultRow& row = sim::row_of(event);
+    if (event.kind == Kind::fault_on && row.course != FaultRow::Course::repairs) {
+        faults_[event.a] = {};
+        if (row.what != FaultRow::What(ClockStep{})) new_fault_ = event.a;
+    }
     if (event.kind == Kind::fault_off) faults_.erase(event.a);
     note_disturbance(event.time);
 }

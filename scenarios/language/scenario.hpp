@@ -25,6 +25,7 @@ struct Source {
     std::vector<std::string> lines;  // without line ends; line n is lines[n - 1]
     std::vector<SetupLine> setup;    // the setup lines in their order
     std::vector<std::string> below;  // comments after the last line, as Layout::above
+    bool is_random = false;          // the swarm wrote it
 
     friend bool operator==(const Source&, const Source&) { return true; }
 };

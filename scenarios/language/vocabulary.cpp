@@ -118,19 +118,34 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
      "load",    "stop",    "elect",    "repeat",  "damage"});
 
-constexpr auto other_words = std::to_array<std::string_view>(
-    {"among",          "attempt",      "as",    "batch",       "by",
-     "calm",           "check-quorum", "chunk", "brutal",      "committed",
-     "converged",      "done",         "drift", "drift-bound", "election",
-     "every",          "except",       "fails", "fired",       "for",
-     "freezes",        "from",         "full",  "heartbeat",   "holds",
-     "idle",           "inflight",     "is",    "keep",        "keys",
-     "leaders",        "leadership",   "link",  "links",       "key",
-     "mends",          "messages",     "node",  "of",          "off",
-     "offset",         "on",           "once",  "or",          "pre-vote",
-     "reads",          "rots",         "rough", "seeds",       "since",
-     "snapshot-every", "store",        "term",  "to",          "via",
-     "violate",        "with",         "terms", "within",      "just"});
+constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
+                                                              "as",           "batch",
+                                                              "by",           "calm",
+                                                              "check-quorum", "chunk",
+                                                              "brutal",       "committed",
+                                                              "converged",    "done",
+                                                              "drift",        "drift-bound",
+                                                              "election",     "every",
+                                                              "except",       "fired",
+                                                              "for",          "from",
+                                                              "heartbeat",    "holds",
+                                                              "idle",         "inflight",
+                                                              "is",           "keep",
+                                                              "keys",         "leaders",
+                                                              "leadership",   "link",
+                                                              "links",        "key",
+                                                              "messages",     "node",
+                                                              "of",           "off",
+                                                              "offset",       "on",
+                                                              "once",         "or",
+                                                              "pre-vote",     "reads",
+                                                              "rough",        "seeds",
+                                                              "since",        "snapshot-every",
+                                                              "store",        "term",
+                                                              "to",           "via",
+                                                              "violate",      "with",
+                                                              "terms",        "within",
+                                                              "just"});
 
 // Names may be equal to these statements, because no line starts with a name. Reserve a new word
 // only if it can follow a name. Otherwise it breaks files that use it as one.
@@ -159,6 +174,8 @@ std::vector<std::string_view> all_words() {
     words.insert(words.end(), reserved_setup_words.begin(), reserved_setup_words.end());
     words.insert(words.end(), step_statements.begin(), step_statements.end());
     words.insert(words.end(), other_words.begin(), other_words.end());
+    for (const FaultRow& row : fault_rows)  // the first of these words follows a name
+        if (!row.words.empty()) words.push_back(row.words.substr(0, row.words.find(' ')));
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());
     for (const std::string_view statement : free_statements) std::erase(words, statement);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
@@ -13,14 +14,11 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Turns "crash 12" and "partition 1" into "crash x12, partition x1".
-std::string fault_list(const std::vector<std::string>& faults) {
+// Returns "partition x1, crash x12".
+std::string fault_list(const std::map<FaultKind, std::uint64_t>& counts) {
     std::string text;
-    for (const std::string& fault : faults) {
-        const std::size_t space = fault.find(' ');
-        text += fmt::format("{}{} x{}", text.empty() ? "" : ", ", fault.substr(0, space),
-                            fault.substr(space + 1));
-    }
+    for (const auto& [kind, count] : counts)
+        text += fmt::format("{}{} x{}", text.empty() ? "" : ", ", word_for(kind), count);
     return text;
 }
 
@@ -70,8 +68,8 @@ std::string details(const RunResult& result) {
     std::string text =
         fmt::format("  {} of {} operations answered; the history is linearizable ({})\n",
                     figures.answered, figures.operations, figures.linearizability);
-    if (!figures.faults.empty())
-        text += fmt::format("  faults that took effect: {}\n", fault_list(figures.faults));
+    if (!figures.fault_counts.empty())
+        text += fmt::format("  faults that took effect: {}\n", fault_list(figures.fault_counts));
     if (figures.recovery.has_value())
         text +=
             fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));

@@ -308,7 +308,9 @@ class Run {
         figures.answered = cluster_.operations().answered();
         for (const Entry<FaultKind>& kind : entries<FaultKind>()) {
             const std::uint64_t count = steps_.conditions().fired(kind.value);
-            if (count > 0) figures.faults.push_back(fmt::format("{} {}", kind.word, count));
+            if (count == 0) continue;
+            figures.fault_counts[kind.value] = count;
+            figures.faults.push_back(fmt::format("{} {}", kind.word, count));
         }
         result_.seed = options_.seed;
         result_.raft = options_.raft;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -54,6 +55,7 @@ struct RunFigures {
     std::optional<Duration> recovery;  // how long the liveness phase took
     std::vector<std::string> faults;   // "crash 12" for each kind that took effect
     std::string linearizability;       // how the history was judged: "witness", "blocks", "search"
+    std::map<FaultKind, std::uint64_t> fault_counts{};  // the same as `faults`, for programs
 };
 
 struct RunResult {

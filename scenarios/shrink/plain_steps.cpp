@@ -1,37 +1,41 @@
-// Reads the steps from the trace of the run, which has the text of each fault and operation.
+// Reads the steps from the trace of the run, which has each fault and operation.
 #include "scenarios/shrink/plain_steps.hpp"
 
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "kv/trace_schema.hpp"
+#include "raft/consensus.hpp"
+#include "scenarios/language/print/print.hpp"
+#include "scenarios/runner/step_sequence.hpp"
+#include "sim/fault.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
+using kv::StepKind;
 using kv::TraceKind;
 using sim::Record;
 using sim::Seq;
 
 class RunWriter {
   public:
-    RunWriter(const sim::Trace& trace, const Finding& failure, Loads loads)
-        : trace_(trace), failure_(failure), loads_(loads) {}
+    RunWriter(const Scenario& scenario, const sim::Trace& trace, const Finding& failure,
+              Loads loads)
+        : steps_(scenario.steps), trace_(trace), failure_(failure), loads_(loads) {}
 
     // Returns the steps as text.
     std::string write() {
         find_durations();
-        for (const sim::Trace::TextOf& each : trace_.texts) {
-            const Record& event = trace_.records[each.seq - 1];
+        for (const Record& event : trace_.records) {
             if (failure_.event != 0 && event.seq > failure_.event) break;
-            if (is(event, TraceKind::step) && !add_step(event, each.text)) return text_;
-            if (event.kind == sim::Kind::fault_on) add_fault(event, each.text);
-            if (is(event, TraceKind::requested)) add(event.time, std::string(each.text));
+            if (is(event, TraceKind::step) && !add_step(event)) return text_;
+            if (event.kind == sim::Kind::fault_on) add_fault(event);
+            if (is(event, TraceKind::requested)) add_request(event);
             if (is(event, TraceKind::invoke) && !is_of_kept_load(event))
-                add(event.time, name_of(event.node) + " " + std::string(each.text));
+                add(event.time, name_of(event.node) + " " + std::string(trace_.text_of(event.seq)));
         }
         wait_until(failure_.at + microseconds(1));  // the run must still see the failure
         return text_;
@@ -67,33 +71,51 @@ class RunWriter {
     }
 
     // Returns false if the steps end here.
-    bool add_step(const Record& event, std::string_view text) {
+    bool add_step(const Record& event) {
+        const StepKind kind{event.label};
         if (is_electing_) now_ = event.time;
-        is_electing_ = text.starts_with("elect ");
+        is_electing_ = kind == StepKind::elect;
         if (is_electing_) campaigns_.insert(event.seq);
-        if (event.a == 0) {  // the liveness phase begins
+        if (steps_.start_round()) return true;
+        if (kind == StepKind::closing || steps_.is_over()) {
             has_ended_ = true;
             wait_until(event.time);
             return false;
         }
+        const Step& step = *steps_.next();
+        steps_.take();
         const bool has_failed =
             (failure_.verdict == Verdict::expectation || failure_.verdict == Verdict::liveness) &&
-            event.a == static_cast<std::uint64_t>(failure_.where.line);
-        const bool is_load = text.starts_with("load ") || text == "stop load";
+            step.at.line == failure_.where.line;
+        const bool is_load = kind == StepKind::load || kind == StepKind::stop_load;
         const bool is_kept_load = loads_ == Loads::kept && is_load;
         if (is_kept_load) kept_loads_.insert(event.seq);
-        if (is_electing_ || has_failed || is_kept_load) add(event.time, std::string(text));
+        if (is_electing_ || has_failed || is_kept_load) add(event.time, step.text);
         return !has_failed;
     }
 
-    void add_fault(const Record& event, std::string_view text) {
+    void add_request(const Record& event) {
+        if (event.label == 0 || kv::RequestKind{event.label} > kv::RequestKind::snapshot) return;
+        const sim::Details details = trace_.details_of(event.seq);
+        std::optional<Duration> lasting;
+        if (const auto us = details.find(kv::TraceDetail::lasting_us))
+            lasting = Duration{static_cast<std::int64_t>(*us)};
+        add(event.time, print_request(static_cast<Administration::Kind>(event.label - 1),
+                                      names_of(details.nodes(sim::DetailKey::nodes)), lasting));
+    }
+
+    void add_fault(const Record& event) {
         // A rule for vote requests also has a part for pre-votes, which the language doesn't name.
-        const bool is_second_part = text.find(" pre_vote") != std::string_view::npos;
+        const auto messages = static_cast<raft::MessageKind>(
+            trace_.details_of(event.seq).find(sim::DetailKey::messages).value_or(sim::any_kind));
+        const bool is_second_part = messages == raft::MessageKind::pre_vote ||
+                                    messages == raft::MessageKind::pre_vote_reply;
         if (is_second_part || campaigns_.contains(event.cause)) return;
+        const std::string text = sim::fault_as_step(trace_, event.seq);
         const auto duration = durations_.find(event.seq);
-        if (duration == durations_.end()) return add(event.time, std::string(text));
+        if (duration == durations_.end()) return add(event.time, text);
         if (duration->second == Duration{}) return;
-        add(event.time, std::string(text) + " for " + to_text(duration->second));
+        add(event.time, text + " for " + to_text(duration->second));
     }
 
     // The cause of a load's operation is the load itself or what ended the operation before it. The
@@ -105,6 +127,7 @@ class RunWriter {
         return !has_step || kept_loads_.contains(event.cause);
     }
 
+    StepSequence steps_;  // follows the events of steps
     const sim::Trace& trace_;
     const Finding& failure_;
     Loads loads_;
@@ -121,7 +144,7 @@ class RunWriter {
 
 std::optional<Scenario> plain_steps(const Scenario& scenario, const sim::Trace& trace,
                                     const Finding& failure, Loads loads) {
-    RunWriter writer(trace, failure, loads);
+    RunWriter writer(scenario, trace, failure, loads);
     const std::string steps = writer.write();
     Scenario head;
     head.setup = scenario.setup;

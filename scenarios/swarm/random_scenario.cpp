@@ -57,6 +57,7 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
     }
     CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
           to_text(scenario.errors().front()));
+    scenario.value().source.is_random = true;
     return std::move(scenario.value());
 }
 

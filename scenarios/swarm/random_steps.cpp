@@ -23,9 +23,11 @@ class FaultDraw {
     // Returns steps that take about this long.
     std::string steps(Duration lasting) {
         add_machine_faults();
-        add_disk_faults();
-        add_clock_faults();
-        add_message_faults();
+        if (setup_.raft.reads == ReadMode::lease)
+            add_lease_faults();
+        else
+            add_rows("clock");
+        for (const char* verb : {"drop", "hold", "duplicate", "damage", "delay"}) add_rows(verb);
         if (setup_.machines() > 1) add_link_faults();
         if (has_many_snapshots(setup_)) add_snapshot_faults();
         std::string text;
@@ -89,24 +91,34 @@ class FaultDraw {
             draws_[name]["share"].any_of({"5%..30%", "30%..70%", "100%"}));
     }
 
-    void add_machine_faults() {
-        add("crash", 3, "crash " + some_nodes("crash"));
-        add("crash leader", 5, "crash leader");
-        add("power cut", 12, "crash all");
-        add("pause", 8, "pause " + some_nodes("pause"));
-        add("pause leader", 10, "pause leader");
+    // Adds the clauses of the faults that begin with `verb`.
+    void add_rows(std::string_view verb) {
+        for (const FaultRow& row : fault_rows) {
+            const FaultRow::Swarm& how = row.swarm;
+            if (row.verb != verb || how.rarity == 0 || !draws_[how.key].one_in(how.rarity))
+                continue;
+            const std::string clause = fmt::format(
+                fmt::runtime(how.clause), fmt::arg("nodes", some_nodes(how.key)),
+                fmt::arg("time", some_time(how.key)), fmt::arg("messages", some_messages(how.key)),
+                fmt::arg("size", setup_.nodes),
+                fmt::arg("jump", to_text(timeout_ * draws_["jump"].any_of({1, 3, 1'000}))),
+                fmt::arg("error", draws_["error"].any_of(
+                                      {"fails sync", "fails sync", "fails write", "full"})));
+            if (row.course == FaultRow::Course::lasts || row.course == FaultRow::Course::awaits_io)
+                add(how.key, how.rarity, clause);
+            else
+                add_permanent(how.key, how.rarity, clause);
+        }
     }
 
-    void add_disk_faults() {
-        add("slow disk", 5,
-            "disk " + some_nodes("slow disk") + " slow by " + some_time("slow disk"));
-        add("disk error", 8,
-            fmt::format(
-                "disk {} {}", some_nodes("disk error"),
-                draws_["error"].any_of({"fails sync", "fails sync", "fails write", "full"})));
-        add_permanent("rot in meta", 10, "disk rots meta");
-        add_permanent("rot in log", 16, "disk rots log");
-        add_permanent("wipe", 40, "wipe 1 nodes");
+    void add_machine_faults() {
+        add_rows("crash");
+        add("crash leader", 5, "crash leader");
+        add("power cut", 12, "crash all");
+        add_rows("pause");
+        add("pause leader", 10, "pause leader");
+        add_rows("disk");
+        add_rows("wipe");
     }
 
     // Changes go wrong when they reach only some servers before the next leader makes others.
@@ -132,23 +144,6 @@ class FaultDraw {
         if (draws_["reboots"].one_in(3)) add_often("crash follower", timeout_, microseconds(100));
     }
 
-    void add_clock_faults() {
-        if (setup_.raft.reads == ReadMode::lease) return add_lease_faults();
-        const Duration jump = timeout_ * draws_["jump"].any_of({1, 3, 1'000});
-        add("jump", 6,
-            fmt::format("clock {0} offset -{1}..{1}", some_nodes("jump"), to_text(jump)));
-        add("drift", 16, "clock drift -50%..50%");
-        add("freeze", 12, "clock freezes");
-    }
-
-    void add_message_faults() {
-        add("drop", 5, "drop " + some_messages("drop"));
-        add("hold", 4, "hold " + some_messages("hold"));
-        add("duplicate", 6, "duplicate " + some_messages("duplicate"));
-        add("damage", 12, "damage " + some_messages("damage"));
-        add("delay", 10, "delay " + some_messages("delay") + " by " + some_time("delay"));
-    }
-
     void add_snapshot_faults() {
         add("late chunks", 3,
             fmt::format(
@@ -159,11 +154,11 @@ class FaultDraw {
 
     void add_link_faults() {
         const std::string node = fmt::format("n{}", draws_["node"].between(1, setup_.nodes));
-        add("partition", 4, "partition any");
+        add_rows("partition");
         add("isolate leader", 4, "partition isolate leader");
         add("isolate", 10, "partition isolate " + node);
-        add("cut", 6, "cut 1..3 links");
-        add("slow", 5, fmt::format("slow 1..{} links by {}", setup_.nodes, some_time("slow")));
+        add_rows("cut");
+        add_rows("slow");
         if (setup_.nodes >= 3) add("bridge", 12, "partition bridge " + node);
     }
 

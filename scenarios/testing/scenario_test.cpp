@@ -169,7 +169,7 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
         RunResult result = executor.judged(run_here(seeded, run_options()));
         excuse_expected(scenario, result);
         // A random scenario need not have an effect.
-        if (scenario.source.file.starts_with("swarm ")) excuse_vacuous(result);
+        if (scenario.source.is_random) excuse_vacuous(result);
         recent_runs().add(result);
         if (tally.add(result)) return describe(seeded, result, name, executor);
         if (tally.exemptions.contains(scenarios::expected_violation)) return {};

@@ -118,6 +118,11 @@ std::optional<std::uint64_t> Network::matched(std::uint64_t ordinal) const {
     return active != nullptr ? std::optional(active->matched) : std::nullopt;
 }
 
+const Fault* Network::rest_of(std::uint64_t ordinal) const {
+    const ActiveFault* active = find(ordinal);
+    return active != nullptr ? &active->fault : nullptr;
+}
+
 template <class Condition>
 void Network::free_held(Condition condition, Change& change) {
     for (const Held& held : held_)

@@ -88,6 +88,8 @@ class Network {
     void hold(const Held& message) { held_.push_back(message); }
     // Returns how many messages an active fault acted on, or nullopt if the fault isn't active.
     std::optional<std::uint64_t> matched(std::uint64_t ordinal) const;
+    // Returns an active fault, without the isolated nodes that were healed; null if it has ended.
+    const Fault* rest_of(std::uint64_t ordinal) const;
 
   private:
     struct Traffic {  // the messages of one kind on one link

@@ -86,6 +86,18 @@ TEST(Failures, NameTheFaultsInForceWithTheirLines) {
     expect_failure(start + "crash n1 n2\nc1 put x 2 -> ok\n", " in force");
 }
 
+TEST(Failures, NameOnlyWhatRemainsOfAFault) {
+    const std::string failing = "expect fired cut\n";
+    expect_failure("nodes 3\nisolate n1 n2\nheal n1\n" + failing, ", with 'isolate n2' (line 2, ");
+    expect_failure("nodes 3\ncrash n1 n2\nrestart n1\n" + failing, ", with 'crash n2' (line 2, ");
+    expect_failure("nodes 3\nwipe n1\nwait 1s\n" + failing, ", with 'wipe n1' (line 2, ");
+    const std::string once = "nodes 3\ndisk n1 fails sync once\nwait 1s\n";
+    expect_failure(once + failing, ", with 'disk n1 fails sync once' (line 2, ");
+    expect_failure(once + "restart n1\n" + failing, " took effect 0 times: ");
+    expect_failure("nodes 3\nhold any from n1 to n2\nrelease any from n1 to n2\n" + failing,
+                   " took effect 0 times: ");
+}
+
 TEST(Failures, SayThatADelayAlsoHoldsUpLaterMessages) {
     expect_failure("nodes 3\ndelay request_vote #1 from all to all by 9s\nawait leader within 2s\n",
                    "later messages on these links wait, too) in force: ");

@@ -43,6 +43,7 @@ class WorldHarness::ScriptedProcess : public Process {
 };
 
 WorldHarness::WorldHarness(const WorldSettings& settings) : world_(settings) {
+    trace_.schema = simulator_schema();
     world_.recorder().attach(&collector_);
 }
 

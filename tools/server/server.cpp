@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/fault.hpp"
 #include "tools/server/report/log.hpp"
 
 namespace whitewater::server {
@@ -79,11 +80,12 @@ void Server::deliver(const Envelope& envelope, ByteView bytes) {
 void Server::partition(NodeSet side) {
     const NodeSet rest = config_.members() - side;
     network_.block(side.contains(member_.id()) ? rest : side);
-    const std::string step =
-        side.is_empty() ? "" : fmt::format("partition {} | {}", names_of(side), names_of(rest));
-    tracer_.begin(0, {.kind = sim::Kind::fault_on}, step);
+    const sim::Fault fault =
+        side.is_empty() ? sim::Fault(sim::Heal{}) : sim::Partition{{side, rest}};
+    tracer_.begin(0);
+    sim::record_fault(tracer_.timeline(), {.kind = sim::Kind::fault_on}, fault);
     tracer_.flush();
-    if (!step.empty()) log(Level::warning, "fault", {{"step", step}});
+    if (!side.is_empty()) log(Level::warning, "fault", {{"step", sim::to_text(fault, {})}});
 }
 
 void Server::shut_down() {

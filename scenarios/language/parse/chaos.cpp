@@ -1,6 +1,4 @@
 // Reads the first line of chaos and the clauses of a chaos block.
-#include <algorithm>
-
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/profiles.hpp"
 
@@ -14,11 +12,6 @@ constexpr Range<std::uint32_t> some_links{1, max_nodes* max_nodes};
 bool number_starts(const Cursor& line) {
     const Token& token = line.peek();
     return token.kind == Token::Kind::word && token.text[0] >= '0' && token.text[0] <= '9';
-}
-
-bool is_any_of(const Cursor& line, Words words) {
-    return std::any_of(words.begin(), words.end(),
-                       [&line](std::string_view word) { return line.is(word); });
 }
 
 // "1..2 nodes", or a selector.
@@ -35,7 +28,8 @@ ChaosOnMachines parse_chaos_on_machines(Cursor& line, std::string_view statement
     ChaosOnMachines chaos;
     const Words follow = words_after_machines(statement);
     const bool may_omit_victims = statement == "clock" || statement == "disk";
-    if (!may_omit_victims || !is_any_of(line, follow)) chaos.who = parse_victims(line, follow);
+    if (!may_omit_victims || number_starts(line) || selector_starts(line))
+        chaos.who = parse_victims(line, follow);
     chaos.fault = parse_machine_fault(line, statement, FaultUse::chaos);
     return chaos;
 }
@@ -79,9 +73,9 @@ ChaosAction parse_chaos_action(Cursor& line) {
         line.take();
         return parse_chaos_message_rule(line, *effect);
     }
-    for (const std::string_view statement : {"crash", "pause", "wipe", "clock", "disk"}) {
-        if (line.accept(statement)) return parse_chaos_on_machines(line, statement);
-    }
+    if (const auto rows = machine_faults_with(line.peek().text, FaultUse::chaos);
+        !rows.empty() && line.accept(rows.front()->verb))
+        return parse_chaos_on_machines(line, rows.front()->verb);
     if (line.accept("partition")) return parse_chaos_partition(line);
     if (line.accept("cut")) return ChaosOnLinks{parse_link_count(line), Cut{}};
     if (line.accept("slow")) return parse_chaos_slow(line);

@@ -115,33 +115,15 @@ FaultStep parse_any_fault(Cursor& line, std::string_view statement) {
     return parse_on_machines(line, statement);
 }
 
-// Has one overload for each fault that may not have a duration.
-struct DurationCheck {
-    bool operator()(const Release&) const { return false; }
-    bool operator()(const Heal&) const { return false; }
-    bool operator()(const OnMachines& on) const { return std::visit(*this, on.fault); }
-
-    bool operator()(const Crash& crash) const { return !crash.at.has_value(); }
-    bool operator()(const Restart&) const { return false; }
-    bool operator()(const Resume&) const { return false; }
-    bool operator()(const Wipe&) const { return false; }
-    bool operator()(const DiskFails& fails) const {
-        return fails.extent == DiskFails::Extent::every_time;
-    }
-    bool operator()(const DiskRots&) const { return false; }
-    bool operator()(const DiskMends&) const { return false; }
-    bool operator()(const ClockMends&) const { return false; }
-
-    template <class Other>
-    bool operator()(const Other&) const {
-        return true;
-    }
-};
-
 }  // namespace
 
 bool may_have_duration(const FaultStep& step) {
-    return std::visit(DurationCheck{}, step.fault);
+    if (const auto* on = std::get_if<OnMachines>(&step.fault)) {
+        const FaultRow::Course course = row_of(on->fault).course;
+        return course == FaultRow::Course::lasts || course == FaultRow::Course::awaits_io;
+    }
+    return !std::holds_alternative<Release>(step.fault) &&
+           !std::holds_alternative<Heal>(step.fault);
 }
 
 FaultStep parse_fault(Cursor& line, std::string_view statement) {

@@ -70,7 +70,9 @@ Range<Duration> parse_durations(Cursor& line, FaultUse use);
 // Reads what follows the machines in a line that begins with `statement`, such as "drift 2%" in
 // "clock n1 drift 2%".
 MachineFault parse_machine_fault(Cursor& line, std::string_view statement, FaultUse use);
-// Returns the words that may follow the machines.
+// Returns the rows of the faults of machines that begin with `statement`.
+std::vector<const FaultRow*> machine_faults_with(std::string_view statement, FaultUse use);
+// Returns words that may follow the machines, to suggest corrections.
 Words words_after_machines(std::string_view statement);
 
 Administration parse_administration(Cursor& line, std::string_view statement);

@@ -1,4 +1,6 @@
 // Reads what happens to machines, in steps and in chaos clauses.
+#include <algorithm>
+
 #include "scenarios/language/parse/grammar.hpp"
 #include "sim/base/check.hpp"
 
@@ -27,55 +29,42 @@ Crash parse_crash(Cursor& line, FaultUse use) {
     return crash;
 }
 
-DiskFails parse_disk_failure(Cursor& line, FaultUse use) {
-    DiskFails failure{line.word<DiskFails::Operation>()};
-    if (use == FaultUse::step && line.accept("once")) failure.extent = DiskFails::Extent::once;
-    return failure;
-}
-
-MachineFault parse_disk_fault(Cursor& line, FaultUse use) {
-    if (line.accept("fails")) return parse_disk_failure(line, use);
-    if (line.accept("full")) return DiskFull{};
-    if (line.accept("slow")) {
-        line.expect("by",
-                    use == FaultUse::step ? "disk n1 slow by 50ms" : "disk slow by 20ms..200ms");
-        return DiskSlow{parse_durations(line, use)};
-    }
-    if (line.accept("rots")) return DiskRots{line.word<DiskRots::Area>()};
-    if (use == FaultUse::step && line.accept("mends")) return DiskMends{};
-    std::vector<std::string_view> known{"fails", "full", "slow", "rots"};
-    if (use == FaultUse::step) known.emplace_back("mends");
-    line.fail_choice("what happens to the disk", known);
-    return DiskFull{};
-}
-
-ClockDrift parse_clock_drift(Cursor& line, FaultUse use) {
+Range<Ratio> parse_rate(Cursor& line, FaultUse use) {
     const Spot at = line.peek().at;
     const Range<Ratio> rate = parse_drifts(line);
     if (!line.failed() && use == FaultUse::step && rate.min != rate.max) {
         line.fail(at, "one drift, not a range: only the set-up and chaos draw one");
     }
-    return {rate};
+    return rate;
 }
 
 bool has_sign(const Token& token) {
     return token.kind == Token::Kind::word && (token.text[0] == '+' || token.text[0] == '-');
 }
 
-MachineFault parse_clock_fault(Cursor& line, FaultUse use) {
-    const bool is_step = use == FaultUse::step;
-    if (is_step && has_sign(line.peek())) return ClockStep{line.duration(Cursor::Sign::either)};
-    if (!is_step && line.accept("offset")) return ClockStep{line.durations(Cursor::Sign::either)};
-    if (line.accept("drift")) return parse_clock_drift(line, use);
-    if (line.accept("freezes")) return ClockFreeze{};
-    if (is_step && line.accept("mends")) return ClockMends{};
-    if (is_step) {
-        line.fail_choice("what happens to the clock",
-                         {"+200ms", "-200ms", "drift", "freezes", "mends"});
-    } else {
-        line.fail_choice("what happens to the clock", {"drift", "offset", "freezes"});
+// Takes the words of a row, as many as match. `choices` are those that no row has.
+MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
+                         std::vector<std::string_view> choices) {
+    for (std::string said;; choices.clear()) {
+        const FaultRow* complete = nullptr;
+        for (const FaultRow* row : rows) {
+            const std::string words = row->words.empty() ? "" : std::string(row->words) + " ";
+            if (words == said) complete = row;
+            if (words == said || !words.starts_with(said)) continue;
+            const std::string_view rest = row->words.substr(said.size());
+            const std::string_view next = rest.substr(0, rest.find(' '));
+            if (std::find(choices.begin(), choices.end(), next) == choices.end())
+                choices.push_back(next);
+        }
+        const auto is_next = [&line](std::string_view word) { return line.is(word); };
+        if (std::any_of(choices.begin(), choices.end(), is_next)) {
+            said += line.take().text + " ";
+            continue;
+        }
+        if (complete != nullptr) return std::get<MachineFault>(complete->what);
+        line.fail_choice(fmt::format("what happens to the {}", rows.front()->verb), choices);
+        return {};
     }
-    return ClockFreeze{};
 }
 
 }  // namespace
@@ -97,15 +86,40 @@ Words words_after_machines(std::string_view statement) {
     return others;
 }
 
+// Chaos undoes its faults itself, and lets them last.
+std::vector<const FaultRow*> machine_faults_with(std::string_view statement, FaultUse use) {
+    std::vector<const FaultRow*> rows;
+    for (const FaultRow& row : fault_rows) {
+        const bool is_for_steps =
+            row.course == FaultRow::Course::repairs || row.course == FaultRow::Course::acts_once;
+        if (row.verb == statement && std::holds_alternative<MachineFault>(row.what) &&
+            (use == FaultUse::step || !is_for_steps))
+            rows.push_back(&row);
+    }
+    return rows;
+}
+
 MachineFault parse_machine_fault(Cursor& line, std::string_view statement, FaultUse use) {
     if (statement == "crash") return parse_crash(line, use);
-    if (statement == "restart") return Restart{};
-    if (statement == "pause") return Pause{};
-    if (statement == "resume") return Resume{};
-    if (statement == "wipe") return Wipe{};
-    if (statement == "disk") return parse_disk_fault(line, use);
-    CHECK(statement == "clock", "'{}' is no fault of machines", statement);
-    return parse_clock_fault(line, use);
+    std::vector<const FaultRow*> rows = machine_faults_with(statement, use);
+    CHECK(!rows.empty(), "'{}' is no fault of machines", statement);
+    std::vector<std::string_view> choices;
+    if (std::erase(rows, &row_of(ClockStep{})) > 0) {  // its words depend on the use
+        const bool is_step = use == FaultUse::step;
+        if (is_step && has_sign(line.peek())) return ClockStep{line.duration(Cursor::Sign::either)};
+        if (!is_step && line.accept("offset"))
+            return ClockStep{line.durations(Cursor::Sign::either)};
+        choices = {"offset"};
+        if (is_step) choices = {"+200ms", "-200ms"};
+    }
+    MachineFault fault = parse_words(line, rows, choices);
+    std::visit(
+        [&](auto& one) {
+            if constexpr (requires { one.by; }) one.by = parse_durations(line, use);
+            if constexpr (requires { one.rate; }) one.rate = parse_rate(line, use);
+        },
+        fault);
+    return fault;
 }
 
 }  // namespace whitewater::scenarios

@@ -16,8 +16,8 @@ std::string print_victims(const Victims& victims) {
 
 std::string text_of(const ChaosOnMachines& chaos) {
     std::string victims = print_victims(chaos.who);
-    const std::string words = to_text(chaos.fault, "");
-    const bool may_omit_victims = words.starts_with("clock ") || words.starts_with("disk ");
+    const std::string_view verb = row_of(chaos.fault).verb;
+    const bool may_omit_victims = verb == "clock" || verb == "disk";
     if (may_omit_victims && chaos.who == ChaosOnMachines{}.who) victims = "";
     const auto* step = std::get_if<ClockStep>(&chaos.fault);
     if (step == nullptr) return to_text(chaos.fault, victims);

@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/observe/offline.hpp"
-#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -57,12 +56,9 @@ std::optional<Exemption> exemption_of(const sim::Trace& trace) {
             if (said->kind == raft::ObservationKind::replaced) lost.remove(said->node);
         }
         if (event.kind != sim::Kind::fault_on) continue;
-        const std::string_view text = trace.text_of(event.seq);
-        const NodeSet nodes = kv::nodes_in(text);
-        for (const MachineFault& fault :
-             {MachineFault(Wipe{}), MachineFault(DiskRots{DiskRots::Area::log}),
-              MachineFault(DiskRots{DiskRots::Area::snapshot})})
-            if (text == to_text(fault, names_of(nodes))) lost.add(nodes, fault);
+        const std::optional<sim::Fault> fault = sim::fault_of(trace, event.seq);
+        const auto* on = fault ? std::get_if<sim::OnMachines>(&*fault) : nullptr;
+        if (on != nullptr && is_permanent(on->fault)) lost.add(on->nodes, on->fault);
     }
     return exemption_for(lost, members);
 }

@@ -114,7 +114,7 @@ ChaosRun::ChaosRun(const Step& step, const Targets& on, std::uint64_t seed)
                cluster.configuration().is_met_by(cluster.servers() - lost);
     };
     for (const ChaosClause& clause : clauses_) {
-        const std::optional<FaultKind> kind = fault_kind(clause.text);
+        const std::optional<FaultKind> kind = fault_kind(clause.action);
         const bool is_inert = kind && on.injector.is_inert(*kind);
         for (sim::ChaosAction& action : std::visit(Translator{on, clause, end}, clause.action)) {
             if (is_inert) action = sim::ChaosCall([](Key) { return false; });
@@ -144,7 +144,7 @@ std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
         if (is_other_kind)  // of message
             records.back().report.fired += reports[i].fired;
         else
-            records.push_back({clause.at, fault_kind(clause.text), clause.is_precaution,
+            records.push_back({clause.at, fault_kind(clause.action), clause.is_precaution,
                                is_too_rare, reports[i]});
     }
     return records;

@@ -8,6 +8,33 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+// The first word of a fault's step names its kind. `resume` counts as a part of `pause`.
+struct KindOf {
+    using Kind = std::optional<FaultKind>;
+
+    Kind operator()(const Partition&) const { return FaultKind::partition; }
+    Kind operator()(const ChaosPartition&) const { return FaultKind::partition; }
+    Kind operator()(const Isolate&) const { return FaultKind::isolate; }
+    Kind operator()(const Bridge&) const { return FaultKind::bridge; }
+    template <class Other>
+    Kind operator()(const Other& on) const {
+        if constexpr (requires { on.fault; }) return fault_kind(row_of(on.fault).verb);
+        return std::nullopt;
+    }
+};
+
+}  // namespace
+
+std::optional<FaultKind> fault_kind(const FaultStep& step) {
+    return std::visit(KindOf{}, step.fault);
+}
+
+std::optional<FaultKind> fault_kind(const ChaosAction& action) {
+    return std::visit(KindOf{}, action);
+}
+
 std::optional<FaultKind> fault_kind(std::string_view text) {
     const std::string_view word = text.substr(0, text.find(' '));
     if (word == "resume") return FaultKind::pause;

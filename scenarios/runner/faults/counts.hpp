@@ -13,7 +13,9 @@
 namespace whitewater::scenarios {
 
 // Returns the kind of fault that a step or chaos clause makes, or nullopt if it makes none.
-// `text` is its canonical text, which begins with the word for the kind.
+std::optional<FaultKind> fault_kind(const FaultStep& step);
+std::optional<FaultKind> fault_kind(const ChaosAction& action);
+// Does the same for the first word of a step, which may be followed by the rest.
 std::optional<FaultKind> fault_kind(std::string_view text);
 
 // Counts the faults of explicit steps. Each ChaosRun counts its own.

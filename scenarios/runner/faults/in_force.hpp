@@ -1,6 +1,7 @@
-// Remembers which faults of the steps are in force, because they may explain a failure.
+// Names the steps behind the faults that are in force, because they may explain a failure.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -15,11 +16,10 @@ class FaultsInForce {
   public:
     using ChaosRuns = std::vector<std::unique_ptr<ChaosRun>>;
 
-    // The arguments must outlive this object.
-    FaultsInForce(const kv::Cluster& cluster, const ChaosRuns& chaos_runs)
-        : cluster_(cluster), chaos_runs_(chaos_runs) {}
+    // `cluster` and the steps must outlive this object.
+    FaultsInForce(const kv::Cluster& cluster, const ChaosRuns& /*unused*/) : cluster_(cluster) {}
 
-    // Call these right before the step is carried out. `nodes` are those of each selector.
+    // Call these while the event of the step is the world's cause.
     void note(const FaultStep& fault, std::vector<NodeSet> nodes, const Step& step);
     void note(const Chaos& chaos, const Step& step);
 
@@ -27,25 +27,13 @@ class FaultsInForce {
     std::string clause() const;
 
   private:
-    // A step and the nodes that its selectors matched, without those that were healed.
-    struct Entry {
+    struct Noted {
         const Step* step = nullptr;
-        const FaultStep* fault = nullptr;  // null: chaos
-        std::vector<NodeSet> nodes;
-        Time since;
-        Time until = Time::never();
+        Time began;
     };
 
-    void replace(const MachineFault& fault, NodeSet nodes);
-    void heal(NodeSet nodes);
-    void add(Entry entry);
-    bool is_in_force(const Entry& entry) const;
-    std::string words_for(const Entry& entry) const;
-    std::vector<std::string> drawn_by_chaos() const;
-
     const kv::Cluster& cluster_;
-    const ChaosRuns& chaos_runs_;
-    std::vector<Entry> entries_;  // oldest first; some may have ended
+    std::map<sim::Seq, Noted> steps_;  // by their events
 };
 
 }  // namespace whitewater::scenarios

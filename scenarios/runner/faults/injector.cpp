@@ -26,33 +26,16 @@ const char* objection(const MachineFault& fault, const sim::World& world, NodeId
     return nullptr;
 }
 
-// Says why a fault of disks can have no effect. Returns null for other faults.
-const char* reason_if_disk_is_idle(const MachineFault& fault) {
-    if (const auto* fails = std::get_if<DiskFails>(&fault))
-        return fails->operation == DiskFails::Operation::sync ? "it met no sync"
-                                                              : "it met no write";
-    if (const auto* slow = std::get_if<DiskSlow>(&fault))
-        return slow->by.max == Duration{} ? "it changes nothing" : "it met no sync";
-    if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot}))
-        return "no durable snapshot had replaced a part of the log";
-    if (const auto* rot = std::get_if<DiskRots>(&fault))
-        return rot->area == DiskRots::Area::log
-                   ? "the log had no record that a later one calls durable"
-                   : "the disk didn't have two copies of the term and vote";
-    if (std::holds_alternative<DiskFull>(fault)) return "no file had to grow";
-    if (std::holds_alternative<DiskMends>(fault)) return "there was nothing to mend";
-    return nullptr;
-}
-
 // Says why a fault has no effect, in case it turns out to have none. Call it before the injection.
 std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
+    std::string reason(sim::row_of(fault).why_idle);
     if (const auto* on = std::get_if<sim::OnMachines>(&fault)) {
         if ((on->nodes - world.lost_disks().wiped).is_empty())
             return fmt::format("{} had been wiped", list_of(on->nodes));
-        if (const char* reason = reason_if_disk_is_idle(on->fault)) return reason;
+        if (on->fault == MachineFault(DiskSlow{})) return "it changes nothing";
+        if (!reason.empty()) return reason;
         if (std::holds_alternative<Crash>(on->fault))
             return fmt::format("{} didn't get that far", names_of(on->nodes));
-        if (std::holds_alternative<ClockStep>(on->fault)) return "it changes nothing";
         std::string states;
         for (const NodeId id : on->nodes)
             states += fmt::format("{}{} was {}", states.empty() ? "" : ", ", name_of(id),
@@ -61,9 +44,8 @@ std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     }
     const auto* on = std::get_if<sim::OnLinks>(&fault);
     const auto* rule = on != nullptr ? std::get_if<MessageRule>(&on->fault) : nullptr;
-    if (rule == nullptr) return "it changes nothing";
-    const bool is_random = rule->share != Range<Ratio>(Ratio::percent(100));
-    return fmt::format("it met no matching message{}", is_random ? ", or chance spared them" : "");
+    const bool is_random = rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100));
+    return reason + (is_random ? ", or chance spared them" : "");
 }
 
 }  // namespace
@@ -159,7 +141,7 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
         if (is_precaution) return std::nullopt;
         return *unmatched;
     }
-    const std::optional<FaultKind> kind = fault_kind(step.text);
+    const std::optional<FaultKind> kind = fault_kind(fault);
     if (kind && is_inert(*kind)) {
         if (!is_precaution) counts_.withheld(*kind, step.text, step.at);
         return std::nullopt;
@@ -175,10 +157,9 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
         is_needless = is_needless && world.fired(ordinal) == 0;
     }
     if (is_needless && !is_precaution)
-        counts_.needless(fmt::format(
-            "'{}' had no effect at {}: no fault {}", step.text, to_text(world.now()),
-            std::holds_alternative<Release>(fault.fault) ? "was holding these messages"
-                                                         : "of the network was there to end"));
+        counts_.needless(fmt::format("'{}' had no effect at {}: {}", step.text,
+                                     to_text(world.now()),
+                                     sim::row_of(std::get<0>(plan).front()).why_idle));
     return std::nullopt;
 }
 

@@ -1,9 +1,10 @@
-// Walks through the texts of an old trace, and converts those of configurations.
+// Walks through the texts of an old trace, and converts them.
 #include "sim/trace/upgrade/upgrade.hpp"
 
 #include <algorithm>
 
 #include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/script.hpp"
 
 namespace whitewater::sim {
 
@@ -30,18 +31,15 @@ void upgrade_schema(Schema& schema) {
     schema.details.push_back({voters_key, "voters", DetailType::nodes});
     schema.details.push_back({old_voters_key, "old_voters", DetailType::nodes});
     schema.details.push_back({learners_key, "learners", DetailType::nodes});
+    upgrade_script_schema(schema);
 }
 
 }  // namespace
 
 NodeSet addresses_in(std::string_view text) {
     NodeSet found;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find(' '), text.size());
-        const NodeId id = address_named(text.substr(0, end)).value_or(nobody);
-        if (id != nobody) found.insert(id);
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
+    for (const std::string_view word : split_at_spaces(text))
+        if (const NodeId id = address_named(word).value_or(nobody); id != nobody) found.insert(id);
     return found;
 }
 
@@ -53,6 +51,8 @@ void upgrade(Trace& trace) {
         details.clear();
         if (event.kind == configured_kind || event.kind == members_kind)
             read_configuration(each.text, details);
+        upgrade_fault(event, each.text, trace.schema, details);
+        upgrade_step_or_request(event, each.text, details);
         trace.add_details(event.seq, details.view());
     }
     upgrade_findings(trace);

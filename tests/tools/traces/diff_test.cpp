@@ -220,6 +220,8 @@ TEST(Diff, ComparesWordsRatherThanTheirNumbers) {
         ++fact.before;
         ++fact.after;
     }
+    for (sim::Detail& detail : other.details)
+        if (detail.key == sim::DetailKey::messages) ++detail.value;
     // Give the last kind another number.
     sim::Schema::KindRow& last = other.schema.kinds.back();
     for (Record& record : other.records)

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kv/trace_schema.hpp"
+#include "sim/fault.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -200,29 +201,34 @@ TEST(Show, ShowsOnlyTheLatestCausesIfATimeIsSelected) {
 
 TEST(Show, ShowsWhyAMessageWasLost) {
     TraceBuilder run;
-    run.event(Kind::fault_on, nobody).a = 1;
-    run.text("partition n1 | n2 n3");
-    run.event(Kind::fault_on, nobody).a = 2;
-    run.text("cut n2 -> n3");
-    run.event(Kind::fault_on, nobody).a = 3;
-    run.text("crash n3");
-    run.event(Kind::fault_off, nobody).a = 2;
-    run.text("cut n2 -> n3");
+    const auto add = [&run](Kind kind, std::uint64_t ordinal, const sim::Fault& fault) {
+        Record& event = run.event(kind, nobody);
+        event.a = ordinal;
+        event.label = static_cast<std::uint8_t>(&sim::row_of(fault) - fault_rows.data());
+        run.text(sim::to_text(fault, {}));
+    };
+    const sim::OnLinks link{NodeSet::of(node(2)), NodeSet::of(node(3)), Cut{}};
+    add(Kind::fault_on, 1, sim::Heal{});
+    add(Kind::fault_on, 2, sim::Partition{{NodeSet::of(node(1)), link.from | link.to}});
+    add(Kind::fault_on, 3, link);
+    add(Kind::fault_on, 4, sim::OnMachines{link.to, Crash{}});
+    add(Kind::fault_off, 3, link);
     run.arrive(Kind::drop, run.send(node(1), node(2), MessageKind::append_entries, 1));
     run.trace().records.back().b = static_cast<std::uint64_t>(sim::DropCause::cut);
     run.event(Kind::crash, node(3));
     run.arrive(Kind::drop, run.send(node(1), node(3), MessageKind::append_entries, 1));
     run.trace().records.back().b = static_cast<std::uint64_t>(sim::DropCause::down);
     ShowOptions options;
-    options.why = 6;
+    options.why = 7;
     const std::string cut = show(run.trace(), options);
-    EXPECT_NE(cut.find(" active fault: partition n1 | n2 n3 (event 1)\n"), std::string::npos)
+    EXPECT_NE(cut.find(" active fault: partition n1 | n2 n3 (event 2)\n"), std::string::npos)
         << cut;
     EXPECT_EQ(cut.find("active fault: cut"), std::string::npos) << cut;
     EXPECT_EQ(cut.find("active fault: crash"), std::string::npos) << cut;
-    options.why = 9;
+    EXPECT_EQ(cut.find("active fault: heal"), std::string::npos) << cut;
+    options.why = 10;
     const std::string down = show(run.trace(), options);
-    EXPECT_NE(down.find(" n3 is down (event 7)\n"), std::string::npos) << down;
+    EXPECT_NE(down.find(" n3 is down (event 8)\n"), std::string::npos) << down;
 }
 
 TEST(Show, SaysWhyAnEntryWasSkipped) {

@@ -2,6 +2,7 @@
 #include "tools/whitewater/campaign/runs.hpp"
 
 #include "scenarios/budgets/cost_meter.hpp"
+#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -123,8 +124,8 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     // The author of a step didn't know the faults and timeouts that the swarm adds.
     if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
         record.result.verdict = Verdict::vacuous;
-    for (const std::string& fault : result.figures.faults)
-        record.faults.push_back(fault.substr(0, fault.find(' ')));
+    for (const auto& fault : result.figures.fault_counts)
+        record.faults.emplace_back(scenarios::word_for(fault.first));
     // After a violation, a cluster may do anything.
     if (result.verdict != Verdict::passed || !result.known.empty()) return record;
     Reader reader(answer.trace);

@@ -8,6 +8,7 @@
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
 #include "sim/base/printable.hpp"
+#include "sim/fault.hpp"
 
 namespace whitewater::tools {
 
@@ -30,15 +31,12 @@ std::string fate_of_message(const Record& event) {
 // Calls `visit` with each decision's event, its count in a Drift, and its meaning.
 template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
-    auto next_text = trace.texts.begin();
     for (const Record& event : trace.records) {
-        std::string_view text;
-        if (next_text != trace.texts.end() && next_text->seq == event.seq)
-            text = (next_text++)->text;
         if (event.kind == Kind::fault_on)
-            visit(event, &Drift::faults, std::string(text));
+            visit(event, &Drift::faults, sim::fault_as_step(trace, event.seq));
         else if (event.kind == static_cast<Kind>(kv::TraceKind::invoke))
-            visit(event, &Drift::operations, fmt::format("{} {}", name_of(event.node), text));
+            visit(event, &Drift::operations,
+                  fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq)));
         else if (event.kind == Kind::deliver || event.kind == Kind::drop)
             visit(event, &Drift::messages, fate_of_message(event));
     }

@@ -94,6 +94,11 @@ void write_figures(const RunFigures& figures, Writer& to) {
     to.u8(figures.recovery.has_value() ? 1 : 0);
     to.u64(bits(figures.recovery.value_or(Duration{}).us));
     write_texts(figures.faults, to);
+    for (const auto& [kind, count] : figures.fault_counts) {
+        to.u64(count);
+        to.u8(static_cast<std::uint8_t>(kind));
+    }
+    to.u64(0);
     to.blob(as_bytes(figures.linearizability));
 }
 
@@ -107,6 +112,8 @@ RunFigures read_figures(Reader& from) {
     const Duration recovery{read_signed(from)};
     if (has_recovered) figures.recovery = recovery;
     figures.faults = read_texts(from);
+    while (const std::uint64_t count = from.u64())
+        figures.fault_counts[static_cast<scenarios::FaultKind>(from.u8())] = count;
     figures.linearizability = read_text(from);
     return figures;
 }

@@ -31,6 +31,7 @@ enum Part : std::uint32_t {
     b_part = 64,
     cause_part = 128,
     text_part = 256,
+    details_part = 512,
 };
 
 struct Identity {
@@ -53,8 +54,8 @@ constexpr std::array identities = {
     Identity{"pause", "", node_part},
     Identity{"resume", "", node_part},
     Identity{"clock_changed", "", node_part},
-    Identity{"fault_on", "", text_part, a_part},
-    Identity{"fault_off", "", text_part, a_part},
+    Identity{"fault_on", "", label_part | details_part, a_part | text_part},
+    Identity{"fault_off", "", label_part | details_part, a_part | text_part},
     Identity{"step", "", text_part, a_part},
     Identity{"recovered", "", node_part},
     Identity{"role", "", node_part | label_part | term_part},
@@ -68,9 +69,9 @@ constexpr std::array identities = {
     Identity{"snapshot_taken", "", node_part | a_part},
     Identity{"snapshot_loaded", "", node_part | a_part},
     Identity{"restored", "", node_part | a_part},
-    Identity{"configured", "", node_part | text_part},
-    Identity{"members", "", text_part},
-    Identity{"requested", "", text_part},
+    Identity{"configured", "", node_part | details_part, text_part},
+    Identity{"members", "", details_part, text_part},
+    Identity{"requested", "", label_part | details_part, text_part},
     Identity{"transferring", "", node_part | peer_part | term_part},
     Identity{"leased", "", node_part | cause_part},
     Identity{"overloaded", "", node_part | cause_part},
@@ -172,6 +173,7 @@ class EventNamer {
         std::uint32_t parts = ~(row.identity.by | row.identity.noise | cause_part);
         if (is_end(record)) parts = ~std::uint32_t{cause_part};
         if (record.kind == Kind::deliver && is_end(record)) parts &= ~std::uint32_t{b_part};
+        parts &= ~std::uint32_t{details_part};  // the messages of old traces have none
         std::uint64_t content =
             fold(hash_text(names_.kinds().word(static_cast<std::uint64_t>(record.kind))), record,
                  text, parts);
@@ -201,6 +203,10 @@ class EventNamer {
         add(b_part, value(names.b.words, record.b));
         if ((parts & cause_part) != 0)
             hash = combine(hash, record.cause == 0 ? 0 : result_.names[record.cause - 1]);
+        if ((parts & details_part) != 0)
+            for (const sim::Detail& detail : trace_.details_of(record.seq))
+                hash = combine(combine(hash, static_cast<std::uint8_t>(detail.key)),
+                               value(names_.of(detail.key).words, detail.value));
         if ((parts & text_part) != 0 && !text.empty()) hash = hash_text(text, hash);
         return hash;
     }

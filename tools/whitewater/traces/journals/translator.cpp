@@ -59,7 +59,8 @@ sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_vi
     event.peer = renamed(event.peer);
     if (event.kind == kind_of(TraceKind::invoke)) return add_call(server, event, text);
     if (event.kind == kind_of(TraceKind::result)) return add_result(event, text);
-    if (event.kind == sim::Kind::fault_on) return add_partition(text);
+    if (event.kind == sim::Kind::fault_on)
+        return add_partition(details.groups(sim::DetailKey::groups));
     if (event.kind == sim::Kind::boot) return add_boot(server);
     if (event.kind == sim::Kind::crash) return add_crash(server);
     if (event.kind == sim::Kind::send) event.msg = timeline_.recorder.last() + 1;
@@ -71,7 +72,7 @@ void JournalTranslator::set(NodeId server, std::uint8_t field, std::uint64_t val
 }
 
 void JournalTranslator::lose(const sim::Record& sent) {
-    const NodeSet side = kv::nodes_in(partition_.substr(0, partition_.find('|')));
+    const NodeSet side = partition_.empty() ? NodeSet() : partition_.front();
     const bool are_servers = is_node(sent.node) && is_node(sent.peer);
     sim::DropCause why = sim::DropCause::loss;
     if (is_node(sent.peer) && !up_.contains(sent.peer)) why = sim::DropCause::down;
@@ -117,26 +118,28 @@ sim::Seq JournalTranslator::add_result(sim::Record event, std::string_view text)
 
 // -- Faults ---------------------------------------------------------------------------------------
 
-// Each server reports the same partition, and its end as an empty text.
-sim::Seq JournalTranslator::add_partition(std::string_view text) {
-    if (text == partition_) return 0;
+// Each server reports the same partition, and its end as a fault without groups.
+sim::Seq JournalTranslator::add_partition(const std::vector<NodeSet>& groups) {
+    if (groups == partition_) return 0;
     if (!partition_.empty())
-        timeline_.record({.kind = sim::Kind::fault_off, .a = partition_ordinal_}, partition_);
-    partition_ = text;
-    if (text.empty()) return 0;
+        sim::record_fault(timeline_, {.kind = sim::Kind::fault_off, .a = partition_ordinal_},
+                          sim::Partition{partition_});
+    partition_ = groups;
+    if (groups.empty()) return 0;
     partition_ordinal_ = faults_ + 1;
-    return add_fault(text);
+    return add_fault(sim::Partition{groups});
 }
 
 // The fault causes the events that follow.
-sim::Seq JournalTranslator::add_fault(std::string_view step) {
-    return timeline_.cause = timeline_.record({.kind = sim::Kind::fault_on, .a = ++faults_}, step);
+sim::Seq JournalTranslator::add_fault(const sim::Fault& fault) {
+    return timeline_.cause =
+               sim::record_fault(timeline_, {.kind = sim::Kind::fault_on, .a = ++faults_}, fault);
 }
 
 // A server that starts reports only the fields that are not 0.
 sim::Seq JournalTranslator::add_boot(NodeId server) {
     up_.insert(server);
-    if (boots_[server] > 0) add_fault("restart " + name_of(server));
+    if (boots_[server] > 0) add_fault(sim::OnMachines{NodeSet::of(server), Restart{}});
     const sim::Seq boot =
         timeline_.record({.kind = sim::Kind::boot, .node = server, .a = ++boots_[server]});
     for (const auto& field : fields_[server]) set(server, field.first, 0);
@@ -146,7 +149,7 @@ sim::Seq JournalTranslator::add_boot(NodeId server) {
 sim::Seq JournalTranslator::add_crash(NodeId server) {
     if (!up_.contains(server)) return 0;
     up_.erase(server);
-    add_fault("crash " + name_of(server));
+    add_fault(sim::OnMachines{NodeSet::of(server), Crash{}});
     const auto style = static_cast<std::uint8_t>(CrashStyle::any);
     const sim::Seq crash =
         timeline_.record({.kind = sim::Kind::crash, .label = style, .node = server});

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "kv/transactions/requests.hpp"
+#include "sim/fault.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::tools {
@@ -48,8 +49,8 @@ class JournalTranslator {
     bool is_judged(const std::string& key) const;
     sim::Seq add_call(NodeId server, sim::Record event, std::string_view text);
     sim::Seq add_result(sim::Record event, std::string_view text);
-    sim::Seq add_partition(std::string_view text);
-    sim::Seq add_fault(std::string_view step);
+    sim::Seq add_partition(const std::vector<NodeSet>& groups);
+    sim::Seq add_fault(const sim::Fault& fault);
     sim::Seq add_boot(NodeId server);
     sim::Seq add_crash(NodeId server);
 
@@ -63,7 +64,7 @@ class JournalTranslator {
     std::map<NodeId, std::map<std::uint8_t, std::uint64_t>> fields_;
     std::map<NodeId, std::uint64_t> boots_;
     NodeSet up_;
-    std::string partition_;  // as a step; empty: there is none
+    std::vector<NodeSet> partition_;  // its groups; empty: there is none
     std::uint64_t partition_ordinal_ = 0;
     std::uint64_t faults_ = 0;
 };

@@ -3,10 +3,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <array>
-
 #include "sim/base/printable.hpp"
+#include "sim/fault.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
@@ -17,19 +15,15 @@ using sim::Record;
 
 namespace {
 
-// Faults that do not affect the network.
-constexpr std::array<std::string_view, 5> local_faults = {"wipe", "crash", "pause", "clock",
-                                                          "disk"};
-
-bool is_network_fault(std::string_view text) {
-    const std::string_view word = text.substr(0, text.find(' '));
-    return std::find(local_faults.begin(), local_faults.end(), word) == local_faults.end();
+bool may_lose_messages(const FaultRow& row) {
+    return !std::holds_alternative<MachineFault>(row.what) &&
+           row.course != FaultRow::Course::repairs;
 }
 
 }  // namespace
 
 void LossReasons::follow(const Record& record, std::string_view text) {
-    if (record.kind == Kind::fault_on && is_network_fault(text))
+    if (record.kind == Kind::fault_on && may_lose_messages(sim::row_of(record)))
         active_[record.a] = {record.seq, std::string(text)};
     if (record.kind == Kind::fault_off) active_.erase(record.a);
     if (record.kind == Kind::crash) down_since_[record.node] = record.seq;

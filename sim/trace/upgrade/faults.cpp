@@ -1,0 +1,158 @@
+// Reads the texts of old faults, such as "delay reply #2 from n1 to c1 20% by 30ms".
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <map>
+#include <string>
+
+#include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/script.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+// By label: the words of a fault that remain without its details.
+// clang-format off
+constexpr auto forms = std::to_array<std::string_view>({
+    "", "partition", "heal", "release", "cut", "slow by", "drop", "hold", "duplicate", "damage",
+    "delay by", "crash", "crash at", "restart", "pause", "resume", "wipe", "disk slow by",
+    "disk fails sync", "disk fails write", "disk fails sync once", "disk fails write once",
+    "disk full", "disk rots meta", "disk rots log", "disk rots snapshot", "disk mends", "clock",
+    "clock drift", "clock freezes", "clock mends"});
+// clang-format on
+constexpr auto styles =
+    std::to_array<std::string_view>({"losing", "keeping", "prefix", "any", "tearing"});
+constexpr auto actions = std::to_array<std::string_view>({"write", "sync", "send"});
+
+template <class List>
+std::optional<std::uint64_t> position_in(const List& list, std::string_view word) {
+    const auto found = std::find(list.begin(), list.end(), word);
+    if (found == list.end()) return std::nullopt;
+    return static_cast<std::uint64_t>(found - list.begin());
+}
+
+std::optional<std::uint64_t> number_in(std::string_view digits) {
+    std::uint64_t number = 0;
+    const char* const end = digits.data() + digits.size();
+    const auto [stopped, error] = std::from_chars(digits.data(), end, number);
+    if (error != std::errc() || stopped != end) return std::nullopt;
+    return number;
+}
+
+std::optional<std::uint64_t> message_kind(std::string_view word, const Schema& schema) {
+    if (word.starts_with("kind-")) return number_in(word.substr(5));
+    for (const Schema::LabelList& list : schema.labels)
+        if (list.name == "message") return position_in(list.words, word);
+    return std::nullopt;
+}
+
+// Sorts the words of a fault into its form and its details.
+class FaultWords {
+  public:
+    FaultWords(std::string_view verb, const Schema& schema) : schema_(schema), form_(verb) {
+        if (verb == "cut" || verb == "slow") set_ = DetailKey::from;
+    }
+
+    void add(std::string_view word) {
+        if (!add_place(word) && !add_value(word)) form_ += " " + std::string(word);
+    }
+
+    // Returns the label, or 0 if the fault has no known form.
+    std::uint8_t finish(DetailList& details) const {
+        const std::uint64_t label = position_in(forms, form_).value_or(0);
+        if (label == 0) return 0;
+        if (form_ == "partition") details.add(DetailKey::groups, groups_);
+        for (const auto& [key, nodes] : sets_) details.add(key, nodes);
+        for (const auto& [key, value] : values_) details.add(key, value);
+        return static_cast<std::uint8_t>(label);
+    }
+
+  private:
+    bool add_place(std::string_view word) {
+        if (const NodeId id = address_named(word).value_or(nobody); id != nobody)
+            (form_ == "partition" ? groups_.back() : sets_[set_]).insert(id);
+        else if (word == "|")
+            groups_.emplace_back();
+        else if (word == "from")
+            set_ = DetailKey::from;
+        else if (word == "to" || word == "->" || word == "<->")
+            set_ = DetailKey::to;
+        else
+            return false;
+        if (word == "<->") values_[DetailKey::both_ways] = 1;
+        return true;
+    }
+
+    bool add_value(std::string_view word) {
+        using enum DetailKey;
+        const DetailKey ratio = form_ == "clock drift" ? rate_ppm : share_ppm;
+        const DetailKey amount = word.starts_with('#') ? nth : word.ends_with('%') ? ratio : by_us;
+        if (set(amount, amount_in(word))) return true;
+        if (form_ == "crash at") return set(moment_, position_in(actions, word));
+        if (form_ != "crash") return word == "any" || set(messages, message_kind(word, schema_));
+        if (word != "before" && word != "after") return set(style, position_in(styles, word));
+        moment_ = word == "before" ? before : after;
+        form_ = "crash at";
+        return true;
+    }
+
+    bool set(DetailKey key, std::optional<std::uint64_t> value) {
+        if (value) values_[key] = *value;
+        return value.has_value();
+    }
+
+    const Schema& schema_;
+    std::string form_;
+    DetailKey set_ = DetailKey::nodes;  // of the next address
+    DetailKey moment_ = DetailKey::before;
+    std::vector<NodeSet> groups_ = {NodeSet()};
+    std::map<DetailKey, NodeSet> sets_;
+    std::map<DetailKey, std::uint64_t> values_;
+};
+
+}  // namespace
+
+std::vector<std::string_view> split_at_spaces(std::string_view text) {
+    std::vector<std::string_view> words;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find(' '), text.size());
+        if (end > 0) words.push_back(text.substr(0, end));
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return words;
+}
+
+std::optional<std::uint64_t> amount_in(std::string_view word) {
+    if (word.starts_with('#')) return number_in(word.substr(1));
+    const bool is_negative = word.starts_with('-');
+    if (is_negative || word.starts_with('+')) word.remove_prefix(1);
+    const std::size_t unit_at = std::min(word.find_first_not_of("0123456789."), word.size());
+    const auto units = std::to_array<std::string_view>({"us", "", "", "ms", "%", "", "s"});
+    const std::optional<std::uint64_t> zeros = position_in(units, word.substr(unit_at));
+    if (unit_at == 0 || unit_at == word.size() || !zeros) return std::nullopt;
+    const std::size_t point = std::min(word.find('.'), unit_at);
+    std::string decimals(word.substr(0, unit_at).substr(std::min(point + 1, unit_at)));
+    decimals.resize(static_cast<std::size_t>(*zeros), '0');
+    const auto amount = number_in(std::string(word.substr(0, point)) + decimals);
+    return amount && is_negative ? 0 - *amount : amount;
+}
+
+std::uint8_t fault_with_verb(std::string_view verb) {
+    for (std::size_t label = 1; label < forms.size(); ++label)
+        if (forms[label].substr(0, forms[label].find(' ')) == verb)
+            return static_cast<std::uint8_t>(label);
+    return 0;
+}
+
+void upgrade_fault(Record& event, std::string_view text, const Schema& schema,
+                   DetailList& details) {
+    if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
+    const std::vector<std::string_view> words = split_at_spaces(text);
+    if (words.empty()) return;
+    FaultWords fault(words.front(), schema);
+    for (std::size_t i = 1; i < words.size(); ++i) fault.add(words[i]);
+    event.label = fault.finish(details);
+}
+
+}  // namespace whitewater::sim
