@@ -13,7 +13,7 @@ namespace whitewater::testing {
 namespace {
 
 // These two register themselves.
-WHITEWATER_SCENARIO("../../scenarios/library/election/a_leader_emerges.scenario");
+WHITEWATER_SCENARIO("../../../scenarios/library/election/a_leader_emerges.scenario");
 WHITEWATER_SCENARIO(R"(
     nodes 3
     await leader as old within 5s
