@@ -68,7 +68,7 @@ function labelsOf(theme: Theme, server: ServerFacts, { conflict }: StageOptions)
   const faults = server.faults.map((text) => ({ text, color: theme.fault }));
   if (remark) return [{ text: remark, color: theme.bad }, ...faults];
   if (!server.isUp) return faults;
-  const color = conflict?.parties.includes(server.node) ? theme.bad : theme.good;
+  const color = conflict?.parties.slice(0, 2).includes(server.node) ? theme.bad : theme.good;
   if (server.role === 'leader') return [{ text: 'leader', color }, ...faults];
   if (!server.role.endsWith('candidate')) return faults;
   return [{ text: server.role.replace('_', '-'), color: theme.role.candidate }, ...faults];
