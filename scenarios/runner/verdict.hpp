@@ -49,7 +49,7 @@ struct Finding {
     // Names the kind of failure as `check.variant`, and never changes. Equal failures have equal
     // IDs.
     std::string id{};
-    // What is involved, each with the main one first. Any list may be empty.
+    // Each of these lists starts with its main item, and may be empty.
     std::vector<NodeId> servers{};
     std::vector<raft::EntryId> entries{};  // a term of 0 is unknown
     std::vector<sim::Seq> events{};

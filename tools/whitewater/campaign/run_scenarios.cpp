@@ -153,7 +153,7 @@ class Runner {
         if (binary.empty()) return;
         const sim::Trace trace = trace_in(binary);
         print_lines(
-            to_text(explanation_of(trace), trace, title_of_explanation(trace.verdict != "passed")));
+            to_text(explanation_of(trace), trace, title_of_explanation(!trace.findings.empty())));
     }
 
     // If there are many runs, explains only those that did not pass, as the text output does. Each
