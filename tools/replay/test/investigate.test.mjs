@@ -209,6 +209,17 @@ test('the page says why a client sent a request again, and links both entries', 
   await close();
 });
 
+test('an old trace that people open has its faults and its explanation', async () => {
+  const { page, problems, close } = await open(chrome, startPage('old_trace'), { hash: null });
+  await page.setInputFiles('#start input[type=file]', canonical('two_leaders'));
+  await page.waitForSelector('#page:not([hidden])');
+  const faults = await page.evaluate(() => window.whitewater.app.model.run.faults.all.map(({ kind }) => kind));
+  assert.ok(faults.includes('partition'), `${faults}`);
+  assert.equal(await page.isVisible('#explain'), true);
+  assert.deepEqual(problems, { requests: [], errors: [] });
+  await close();
+});
+
 test('another run gets a fresh view, and the old one stops', async () => {
   const { page, problems, close } = await open(chrome, recorded('lost_write'), { hash: 'e=100&tab=node&node=3' });
   await page.click('#theme');
@@ -219,10 +230,10 @@ test('another run gets a fresh view, and the old one stops', async () => {
   const seen = () => page.evaluate(() => {
     const { model, player } = window.whitewater.app;
     const { seq, tab, theme } = model.view;
-    return { seq, tab, theme, isAtEnd: seq === model.run.last, isPlaying: player.isPlaying, shown: document.getElementById('moment').textContent };
+    return { seq, tab, theme, isAtFinding: seq === model.report.findings[0].event, isPlaying: player.isPlaying, shown: document.getElementById('moment').textContent };
   });
   const first = await seen();
-  assert.deepEqual([first.isAtEnd, first.tab, first.theme, first.isPlaying], [true, 'timeline', 'dark', false]);
+  assert.deepEqual([first.isAtFinding, first.tab, first.theme, first.isPlaying], [true, 'explain', 'dark', false]);
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), 'dark');
   await page.keyboard.press('ArrowLeft');
   await settled(page);

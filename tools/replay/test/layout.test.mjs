@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { browser, canonical, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled, whitewater } from './support.mjs';
+import { browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled, whitewater } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -194,7 +194,7 @@ test('the log in the Node tab breaks lines only between words', async () => {
 
 test('the report of a passed run says what happened', async () => {
   const report = { verdict: 'passed', exit: 0, findings: [], explanation: [{ text: 'It began.', events: [1] }], reproduction: '' };
-  const { page, close } = await open(chrome, pageAround(readFileSync(canonical('healthy_election')), 'passed', JSON.stringify(report)));
+  const { page, close } = await open(chrome, pageAround(converted('healthy_election'), 'passed', JSON.stringify(report)));
   await page.keyboard.press('Control+k');
   await page.fill('#palette-input', 'Save a report');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);

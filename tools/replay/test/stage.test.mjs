@@ -248,8 +248,8 @@ test('the election timeout runs empty and turns brown before an election', async
 test('faults of servers and links are visible without color', async () => {
   const run = await runOf('await leader within 5s', 'crash n1', 'pause n2', 'isolate n3', 'clock n4 drift 5%',
     'slow n4 <-> n5 by 50ms', 'drop any from n5 to n1 20%', 'wait 400ms');
-  const { pen } = drawn(run, timeOf(run, run.faults.all.find(({ verb }) => verb === 'drop').on));
-  for (const words of ['crashed', 'paused', 'isolated', 'clock 5% fast', '+50 ms', '20% lost'])
+  const { pen } = drawn(run, timeOf(run, run.faults.all.find(({ kind }) => kind === 'drop').on));
+  for (const words of ['crashed', 'paused', 'isolated', 'clock 5% fast', '+50\u202fms', '20% lost'])
     assert.ok(pen.has(words), `${words}: ${pen.words.map(({ text }) => text)}`);
 });
 
