@@ -237,7 +237,6 @@ constexpr Row others[] = {
 constexpr Row paths[] = {
     {"kv/observe/membership.cpp", "kv/membership.cpp"},
     {"kv/observe/offline.cpp", "kv/offline.cpp"},
-    {"scenarios/language/parse/machine_fault.cpp", "scenarios/language/parse_machine_fault.cpp"},
 };
 
 // By Activity::call. Any other call was the kind of a message.

@@ -199,7 +199,7 @@ TEST(Mermaid, ShowsTheEventsBeforeTheFailureIfNothingIsSelected) {
     const Diagram last = diagram_of(trace, {}, size);
     expect_drawable(last);
     EXPECT_EQ(last.lines.back(), all.lines.back());
-    trace.verdict = "not linearizable: linearizability: c1's get of x returned 1 at 0.206s, but";
+    trace.findings = {{.verdict = "not linearizable", .at = Time{206'000}, .event = 1}};
     const Diagram failed = diagram_of(trace, {}, size);
     expect_drawable(failed);
     EXPECT_EQ(failed.left_out, last.left_out);
