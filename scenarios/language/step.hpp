@@ -152,4 +152,12 @@ struct Step {
     friend bool operator==(const Step&, const Step&) = default;
 };
 
+// Returns the condition of an `await`, `expect`, `always`, or `never`, or null.
+inline const Condition* condition_of(const Step& step) {
+    if (const auto* await = std::get_if<Await>(&step.action)) return &await->condition;
+    if (const auto* expect = std::get_if<Expect>(&step.action)) return &expect->condition;
+    const auto* watch = std::get_if<Watch>(&step.action);
+    return watch != nullptr ? &watch->condition : nullptr;
+}
+
 }  // namespace whitewater::scenarios

@@ -23,10 +23,7 @@ bool is_precaution(const Step& step) {
 bool looks_at_operations(const Step& step) {
     if (const auto* operation = std::get_if<ClientOperation>(&step.action))
         return !operation->outcomes.empty() || !operation->name.empty() || operation->via;
-    const Condition* condition = nullptr;
-    if (const auto* await = std::get_if<Await>(&step.action)) condition = &await->condition;
-    if (const auto* expect = std::get_if<Expect>(&step.action)) condition = &expect->condition;
-    if (const auto* watch = std::get_if<Watch>(&step.action)) condition = &watch->condition;
+    const Condition* condition = condition_of(step);
     if (condition == nullptr) return false;
     Condition::Test test = condition->test;
     const std::vector<Syntax::Part> parts = syntax_of(test).parts;

@@ -7,6 +7,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
+Diagnostic mistake(const std::string& message) {
+    return {.place = {"--set", 0, 0, 1}, .message = message, .source_line = {}};
+}
+
 void copy(Setting setting, Setup from, Setup& to) {
     const SettingRows given = setting_rows(from);
     const SettingRows rows = setting_rows(to);
@@ -32,24 +36,15 @@ std::vector<Diagnostic> override_setup(Scenario& scenario, const std::vector<std
     for (const std::string& setting : settings) {
         std::string line = setting;
         const std::size_t equals = line.find('=');
-        if (equals == std::string::npos) {
-            Diagnostic diagnostic;
-            diagnostic.place = {"--set", 0, 0, 1};
-            diagnostic.message =
-                fmt::format("'{}' has no '='; write, for example, nodes=7", setting);
-            return {diagnostic};
-        }
+        if (equals == std::string::npos)
+            return {mistake(fmt::format("'{}' has no '='; write, for example, nodes=7", setting))};
         line[equals] = ' ';
         // A scenario needs a step, so the second line adds one. There must be no other.
         const Result<Scenario> parsed = parse(line + "\nwait 1ms\n", "--set");
         if (!parsed) return parsed.errors();
         if (parsed.value().steps.size() != 1 || parsed.value().source.setup.empty() ||
-            !parsed.value().setup.logs.empty()) {
-            Diagnostic diagnostic;
-            diagnostic.place = {"--set", 0, 0, 1};
-            diagnostic.message = fmt::format("'{}' is not a setting", setting);
-            return {diagnostic};
-        }
+            !parsed.value().setup.logs.empty())
+            return {mistake(fmt::format("'{}' is not a setting", setting))};
         for (const SetupLine& written : parsed.value().source.setup)
             for (const Setting one : written.settings) {
                 copy(one, parsed.value().setup, scenario.setup);

@@ -127,9 +127,7 @@ class Finder {
 
     std::vector<UnwrittenValue> find() {
         for (const Step& step : scenario_.steps) {
-            if (const auto* await = std::get_if<Await>(&step.action)) check(await->condition);
-            if (const auto* expect = std::get_if<Expect>(&step.action)) check(expect->condition);
-            if (const auto* watch = std::get_if<Watch>(&step.action)) check(watch->condition);
+            if (const Condition* condition = condition_of(step)) check(*condition);
             if (const auto* operation = std::get_if<ClientOperation>(&step.action))
                 check(*operation, step.at);
         }

@@ -74,6 +74,11 @@ WordList words_at(std::size_t index, std::vector<Test> kinds) {
     return words;
 }
 
+template <class... Kinds>
+std::vector<Test> one_of_each(const std::variant<Kinds...>&) {
+    return {Kinds{}...};
+}
+
 class ConditionParser {
   public:
     ConditionParser(Cursor& line, Words follow) : line_(line), follow_(follow) {}
@@ -188,6 +193,14 @@ class ConditionParser {
 };
 
 }  // namespace
+
+std::vector<Condition::Test> condition_kinds() {
+    return one_of_each(Test());
+}
+
+Syntax syntax_of(Condition::Test& test) {
+    return std::visit([](auto& kind) { return kind.syntax(); }, test);
+}
 
 Condition parse_condition(Cursor& line, Words follow) {
     const Spot first = line.peek().at;

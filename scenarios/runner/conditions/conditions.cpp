@@ -17,22 +17,11 @@ namespace {
 using Question = Look::Question;
 using Running = Look::Running;
 
-bool has_role(const kv::Cluster& cluster, NodeId id, Role role) {
-    const kv::ServerView& view = cluster.view(id);
-    if (role == Role::down) return !view.is_up;
-    if (!view.is_up) return false;
-    switch (view.role) {
-        case raft::Role::leader:
-            return role == Role::leader;
-        case raft::Role::follower:
-            return role == Role::follower;
-        case raft::Role::pre_candidate:
-        case raft::Role::candidate:
-            return role == Role::candidate;
-        case raft::Role::learner:
-            return role == Role::learner;
-    }
-    return false;
+Role role_of(const kv::ServerView& view) {
+    if (!view.is_up) return Role::down;
+    if (view.role == raft::Role::leader) return Role::leader;
+    if (view.role == raft::Role::follower) return Role::follower;
+    return view.role == raft::Role::learner ? Role::learner : Role::candidate;
 }
 
 bool has_terms(const kv::ServerView& view, const std::vector<std::uint64_t>& terms) {
@@ -67,15 +56,11 @@ struct Evaluator {
 
     bool operator()(const HasRole& test) const {
         look.needs(test.who, test.role == Role::down ? Running::none : Running::all);
-        const auto role_of = [&](NodeId id) -> NodePredicate {
-            const kv::ServerView& view = cluster.view(id);
-            if (!view.is_up) return {"is down", "are down"};
-            const bool is_early = view.role == raft::Role::pre_candidate;
-            const std::string role = is_early ? "candidate" : raft::name_of(view.role);
-            return {"is " + role, "are " + role + "s"};
-        };
-        const auto fits = [&](NodeId id) { return has_role(cluster, id, test.role); };
-        return look.each(test.who, fits, role_of);
+        const auto fits = [&](NodeId id) { return role_of(cluster.view(id)) == test.role; };
+        return look.each(test.who, fits, [&](NodeId id) {
+            const std::string role(scenarios::word_for(role_of(cluster.view(id))));
+            return NodePredicate{"is " + role, "are " + role + (cluster.view(id).is_up ? "s" : "")};
+        });
     }
 
     bool operator()(const TermIs& test) const {

@@ -16,11 +16,8 @@ std::size_t slot(std::uint8_t kind, NodeId from, NodeId to) {
 }  // namespace
 
 MessageCounts::MessageCounts(const Scenario& scenario, kv::Cluster& cluster) : cluster_(cluster) {
-    for (const Step& step : scenario.steps) {
-        if (const auto* await = std::get_if<Await>(&step.action)) watch(await->condition);
-        if (const auto* expect = std::get_if<Expect>(&step.action)) watch(expect->condition);
-        if (const auto* lasting = std::get_if<Watch>(&step.action)) watch(lasting->condition);
-    }
+    for (const Step& step : scenario.steps)
+        if (const Condition* condition = condition_of(step)) watch(*condition);
 }
 
 MessageCounts::~MessageCounts() {
