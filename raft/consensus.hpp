@@ -106,7 +106,7 @@ enum class Refusal : std::uint8_t {
     conflict,        // it has an entry of another term there
 };
 
-// What a message says beyond its term and index. Only traces read it.
+// The fields of a message beyond its term and index. Only traces read it.
 struct MessageContent {
     Refusal refusal{};  // of a reply
     Term last_term;     // of the entry at Outgoing::index
