@@ -129,6 +129,7 @@ TEST(Units, PutASourceBeforeThePrivateNamesThatCouldHideItsOwn) {
                           "namespace z { int f(int); }"}});
     };
     EXPECT_EQ(units_with(""), "a.cpp b.cpp");
+    EXPECT_EQ(units_with("namespace elsewhere { using namespace std; }"), "a.cpp b.cpp");
     for (const char* neighbor :
          {"namespace { using Size = char; }", "struct Size {};", "constexpr int limit = 2;",
           "namespace z {}", "enum { other, limit };", "const int other = 1, limit = 2;",

@@ -22,6 +22,12 @@ bool is_upper_camel(const std::string& name) {
     return name.size() > 1 && name[0] >= 'A' && name[0] <= 'Z' && name[1] >= 'a' && name[1] <= 'z';
 }
 
+// Returns "kv" for "whitewater::kv::". REQUIRES: it isn't the global scope.
+std::string innermost_of(std::string scope) {
+    scope.resize(scope.size() - 2);
+    return scope.substr(scope.rfind(':') + 1);
+}
+
 // Judges what the declarations of `neighbor` do to the names in `user`.
 class Exposure {
   public:
@@ -60,6 +66,8 @@ class Exposure {
 
     std::string captured_by(const Declaration& other) const {
         if (other.kind == Kind::import && other.name.empty()) {
+            if (!is_inside(other.scope) && !uses_.mentioned.contains(innermost_of(other.scope)))
+                return "";
             for (const std::string& name : uses_.mentioned)
                 if (is_changed_by_import(name, other.origin)) return name;
             return "";
@@ -86,8 +94,8 @@ class Exposure {
     }
 
     bool may_call(const Declaration& function) const {
-        const std::string& scope = function.scope;
-        const std::string innermost = scope.substr(scope.rfind(':', scope.size() - 3) + 1);
+        const std::string innermost =
+            function.scope.empty() ? "" : innermost_of(function.scope) + "::";
         // A header that both include meets the neighbor's other headers in any build.
         const auto fits = [&](const auto& each) {
             const Call& call = each.second;
