@@ -96,8 +96,9 @@ std::string failure(const Scenario& scenario, const RunResult& result,
     if (result.findings.size() > max_other_findings + 1)
         text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
     text += exemption_lines(result.exemptions);
-    text +=
-        fmt::format("  signature: {}\n", printable(first.id.empty() ? first.signature : first.id));
+    if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
+    if (first.signature != first.id)  // scripts for older versions look for it
+        text += fmt::format("  signature: {}\n", printable(first.signature));
     text += fmt::format("reproduce with\n  {}\n", reproduction);
     return text;
 }
