@@ -37,9 +37,29 @@ Seq Recorder::record(Record&& record, Details details, std::string_view words) {
     for (const Detail& detail : details)
         fingerprint_ =
             mix(mix(fingerprint_ + static_cast<std::uint8_t>(detail.key)) ^ detail.value);
-    if (sink_ != nullptr) sink_->on_record(record, words);
+    if (sink_ == nullptr) return last_;
+    used_labels_.emplace(record.kind, record.label);
+    sink_->on_record(record, words);
     annotate(details);
     return last_;
+}
+
+void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const {
+    std::erase_if(schema.details, [this](const Schema::DetailRow& row) {
+        return !used_keys_[static_cast<std::size_t>(row.key)];
+    });
+    for (Schema::LabelList& list : schema.labels) {
+        if (std::find(lists.begin(), lists.end(), list.name) == lists.end()) continue;
+        std::vector<std::string> kept;
+        for (const Schema::KindRow& row : schema.kinds)
+            for (const auto& [kind, label] : used_labels_) {
+                if (kind != row.kind || row.label != list.name || label >= list.words.size())
+                    continue;
+                kept.resize(std::max(kept.size(), std::size_t{label} + 1));
+                kept[label] = list.words[label];
+            }
+        list.words = std::move(kept);
+    }
 }
 
 Details Trace::details_of(Seq seq) const {

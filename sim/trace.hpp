@@ -1,8 +1,10 @@
 // The trace of a run: every event with its cause, and the state changes that it made.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -81,6 +83,8 @@ class Sink {
     virtual void on_fact(const Fact& fact) = 0;
 };
 
+struct Schema;
+
 // Numbers the events, adds them to the run's fingerprint, and passes them to the sink.
 class Recorder {
   public:
@@ -105,7 +109,10 @@ class Recorder {
     // Adds details to the last event, which must have none. They must follow from the events, as
     // the content of a message does, because they stay out of the fingerprint.
     void annotate(Details details) {
-        if (sink_ != nullptr && !details.is_empty()) sink_->on_details(details);
+        if (sink_ == nullptr || details.is_empty()) return;
+        for (const Detail& detail : details)
+            used_keys_[static_cast<std::size_t>(detail.key)] = true;
+        sink_->on_details(details);
     }
 
     // Records an event that comes from a line of a scenario. The line becomes the field `a`. It and
@@ -125,6 +132,11 @@ class Recorder {
             sink_->on_fact({last_, entity, field, before, after});
     }
 
+    // Removes the details that no event had from the schema, and the words of `lists` that no
+    // label used. Otherwise they would be a third of a short trace.
+    // REQUIRES: only events that were recorded with details have labels of these lists.
+    void trim(Schema& schema, const std::vector<std::string>& lists) const;
+
     Seq last() const { return last_; }
 
     // Returns a hash of all events. It depends only on the scenario, the seed, and the version.
@@ -136,6 +148,8 @@ class Recorder {
     Sink* sink_ = nullptr;
     Seq last_ = 0;
     std::uint64_t fingerprint_ = 0;
+    std::array<bool, 256> used_keys_{};
+    std::set<std::pair<Kind, std::uint8_t>> used_labels_;
 };
 
 // A recorder, with the time and the cause of the events that happen now.

@@ -43,6 +43,8 @@ class Run {
             run_to_the_end();
         activity_.is_simulating = false;
         judge();
+        if (options_.trace != nullptr)
+            cluster_.world().recorder().trim(options_.trace->schema, {"fault", "request", "check"});
         activity_.is_simulating = true;  // the servers still have to be destroyed
         return std::move(result_);
     }

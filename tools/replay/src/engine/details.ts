@@ -15,7 +15,7 @@ export class Details {
 
   // False for a trace in an old format.
   get exist(): boolean {
-    return this.rows.size > 0;
+    return this.trace.header.version >= 4;
   }
 
   // These three return undefined if the event doesn't have the detail. number() also returns an
