@@ -1,36 +1,23 @@
 // The names of messages, and how Effects are cleared.
 #include "raft/consensus.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::raft {
 
 const char* name_of(MessageKind kind) {
-    switch (kind) {
-        case MessageKind::request_vote:
-            return "request_vote";
-        case MessageKind::request_vote_reply:
-            return "request_vote_reply";
-        case MessageKind::pre_vote:
-            return "pre_vote";
-        case MessageKind::pre_vote_reply:
-            return "pre_vote_reply";
-        case MessageKind::append_entries:
-            return "append_entries";
-        case MessageKind::append_entries_reply:
-            return "append_entries_reply";
-        case MessageKind::install_snapshot:
-            return "install_snapshot";
-        case MessageKind::install_snapshot_reply:
-            return "install_snapshot_reply";
-        case MessageKind::timeout_now:
-            return "timeout_now";
-        case MessageKind::request:
-            return "request";
-        case MessageKind::reply:
-            return "reply";
-        case MessageKind::other:
-            return "other";
-    }
-    return "?";
+    static constexpr std::array names = {"request_vote",
+                                         "request_vote_reply",
+                                         "pre_vote",
+                                         "pre_vote_reply",
+                                         "append_entries",
+                                         "append_entries_reply",
+                                         "install_snapshot",
+                                         "install_snapshot_reply",
+                                         "timeout_now",
+                                         "request",
+                                         "reply",
+                                         "other"};
+    return name_in<MessageKind::other>(names, kind);
 }
 
 void Effects::clear() {

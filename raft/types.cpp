@@ -1,22 +1,13 @@
 // The names of Raft's roles.
 #include "raft/types.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::raft {
 
 const char* name_of(Role role) {
-    switch (role) {
-        case Role::follower:
-            return "follower";
-        case Role::pre_candidate:
-            return "pre_candidate";
-        case Role::candidate:
-            return "candidate";
-        case Role::leader:
-            return "leader";
-        case Role::learner:
-            return "learner";
-    }
-    return "?";
+    static constexpr std::array names = {"follower", "pre_candidate", "candidate", "leader",
+                                         "learner"};
+    return name_in<Role::learner>(names, role);
 }
 
 }  // namespace whitewater::raft

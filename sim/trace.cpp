@@ -5,6 +5,7 @@
 
 #include <bit>
 
+#include "sim/base/printable.hpp"
 #include "sim/base/shared_texts.hpp"
 #include "sim/fault.hpp"
 
@@ -93,17 +94,8 @@ void Collector::on_fact(const Fact& fact) {
 }
 
 const char* name_of(DropCause cause) {
-    switch (cause) {
-        case DropCause::loss:
-            return "loss";
-        case DropCause::cut:
-            return "cut";
-        case DropCause::down:
-            return "down";
-        case DropCause::rule:
-            return "rule";
-    }
-    return "?";
+    static constexpr std::array names = {"loss", "cut", "down", "rule"};
+    return name_in<DropCause::rule>(names, cause);
 }
 
 Schema simulator_schema() {

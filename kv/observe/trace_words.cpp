@@ -1,5 +1,6 @@
 // Writes and parses operations, with quotes where needed.
 #include "kv/observe/trace_words.hpp"
+#include "sim/base/printable.hpp"
 
 #include <vector>
 
@@ -14,21 +15,7 @@ bool is_plain(std::string_view word) {
     return true;
 }
 
-std::string_view verb_of(OperationKind kind) {
-    switch (kind) {
-        case OperationKind::get:
-            return "get";
-        case OperationKind::put:
-            return "put";
-        case OperationKind::remove:
-            return "delete";
-        case OperationKind::append:
-            return "append";
-        case OperationKind::cas:
-            return "cas";
-    }
-    return "";
-}
+constexpr std::array verbs = {"get", "put", "delete", "append", "cas"};
 
 // Appends to `to`, so that a caller can reuse its memory.
 void append_word(std::string_view text, std::string& to) {
@@ -76,7 +63,7 @@ std::string words_of(const Request& request) {
 }
 
 void append_words(const Request& request, std::string& to) {
-    to += verb_of(request.kind);
+    to += name_in<OperationKind::cas>(verbs, request.kind);
     const auto add = [&to](std::string_view text) {
         to += ' ';
         append_word(text, to);

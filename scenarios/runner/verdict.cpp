@@ -7,75 +7,47 @@ namespace whitewater::scenarios {
 
 namespace {
 
-int precedence(Verdict verdict) {
-    switch (verdict) {
-        case Verdict::usage:
-            return 0;
-        case Verdict::internal_error:
-            return 1;
-        case Verdict::nondeterministic:
-            return 2;
-        case Verdict::safety:
-            return 3;
-        case Verdict::not_linearizable:
-            return 4;
-        case Verdict::liveness:
-        case Verdict::expectation:
-            return 5;
-        case Verdict::undecided:
-            return 6;
-        case Verdict::vacuous:
-            return 7;
-        case Verdict::interrupted:
-            return 8;
-        case Verdict::passed:
-            return 9;
-    }
-    return 9;
+struct VerdictRow {
+    Verdict verdict;
+    const char* name;
+    int precedence;  // the lowest sets the verdict of a run
+};
+
+constexpr VerdictRow verdict_rows[] = {
+    {Verdict::usage, "bad input", 0},
+    {Verdict::internal_error, "internal error", 1},
+    {Verdict::nondeterministic, "nondeterministic", 2},
+    {Verdict::safety, "safety", 3},
+    {Verdict::not_linearizable, "not linearizable", 4},
+    {Verdict::liveness, "liveness", 5},
+    {Verdict::expectation, "expectation", 5},
+    {Verdict::undecided, "undecided", 6},
+    {Verdict::vacuous, "vacuous", 7},
+    {Verdict::interrupted, "interrupted", 8},
+    {Verdict::passed, "passed", 9},
+};
+
+VerdictRow row_of(Verdict verdict) {
+    for (const VerdictRow& row : verdict_rows)
+        if (row.verdict == verdict) return row;
+    return {verdict, "unknown", 9};
 }
 
 }  // namespace
 
 const char* name_of(Verdict verdict) {
-    switch (verdict) {
-        case Verdict::passed:
-            return "passed";
-        case Verdict::safety:
-            return "safety";
-        case Verdict::usage:
-            return "bad input";
-        case Verdict::not_linearizable:
-            return "not linearizable";
-        case Verdict::liveness:
-            return "liveness";
-        case Verdict::expectation:
-            return "expectation";
-        case Verdict::nondeterministic:
-            return "nondeterministic";
-        case Verdict::vacuous:
-            return "vacuous";
-        case Verdict::undecided:
-            return "undecided";
-        case Verdict::internal_error:
-            return "internal error";
-        case Verdict::interrupted:
-            return "interrupted";
-    }
-    return "unknown";
+    return row_of(verdict).name;
 }
 
 std::optional<Verdict> verdict_named(std::string_view name) {
-    using enum Verdict;
-    for (const Verdict verdict :
-         {passed, safety, usage, not_linearizable, liveness, expectation, nondeterministic, vacuous,
-          undecided, internal_error, interrupted})
-        if (name == name_of(verdict)) return verdict;
+    for (const VerdictRow& row : verdict_rows)
+        if (row.name == name) return row.verdict;
     return std::nullopt;
 }
 
 bool outranks(const Finding& first, const Finding& second) {
-    const int a = precedence(first.verdict);
-    const int b = precedence(second.verdict);
+    const int a = row_of(first.verdict).precedence;
+    const int b = row_of(second.verdict).precedence;
     const bool is_timed =
         first.verdict == Verdict::liveness || first.verdict == Verdict::expectation;
     return a != b ? a < b : is_timed && first.at < second.at;

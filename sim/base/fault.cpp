@@ -6,37 +6,20 @@
 #include <algorithm>
 
 #include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater {
 
 const char* name_of(CrashStyle style) {
-    switch (style) {
-        case CrashStyle::losing:
-            return "losing";
-        case CrashStyle::keeping:
-            return "keeping";
-        case CrashStyle::prefix:
-            return "prefix";
-        case CrashStyle::any:
-            return "any";
-        case CrashStyle::tearing:
-            return "tearing";
-    }
-    return "?";
+    static constexpr std::array names = {"losing", "keeping", "prefix", "any", "tearing"};
+    return name_in<CrashStyle::tearing>(names, style);
 }
 
 namespace {
 
 const char* name_of(CrashAt::IoAction action) {
-    switch (action) {
-        case CrashAt::IoAction::write:
-            return "write";
-        case CrashAt::IoAction::sync:
-            return "sync";
-        case CrashAt::IoAction::send:
-            return "send";
-    }
-    return "?";
+    static constexpr std::array names = {"write", "sync", "send"};
+    return name_in<CrashAt::IoAction::send>(names, action);
 }
 
 // Returns the fault as its row has it.

@@ -1,6 +1,7 @@
 // Makes text from outside safe to print on a terminal.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 
@@ -18,5 +19,13 @@ std::string printable_lines(std::string_view text);
 // Returns whether `character` could control a terminal or change the writing direction. REQUIRES:
 // it is one UTF-8 character, or one byte.
 bool controls_terminal(std::string_view character);
+
+// Returns the name of an enum's value. `names` has the order of the enum, which ends with `last`.
+// Returns "?" for any other number, which a damaged trace may contain.
+template <auto last, std::size_t count>
+constexpr const char* name_in(const std::array<const char*, count>& names, decltype(last) value) {
+    static_assert(count == static_cast<std::size_t>(last) + 1, "each value needs one name");
+    return value <= last ? names[static_cast<std::size_t>(value)] : "?";
+}
 
 }  // namespace whitewater

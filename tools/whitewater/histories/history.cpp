@@ -27,15 +27,9 @@ namespace {
 constexpr std::size_t columns = 78;  // of a text that is indented by 2
 
 Verdict verdict_of(linearizability::Judgement judgement) {
-    switch (judgement) {
-        case linearizability::Judgement::ok:
-            return Verdict::passed;
-        case linearizability::Judgement::not_linearizable:
-            return Verdict::not_linearizable;
-        case linearizability::Judgement::undecided:
-            break;
-    }
-    return Verdict::undecided;
+    if (judgement == linearizability::Judgement::undecided) return Verdict::undecided;
+    return judgement == linearizability::Judgement::ok ? Verdict::passed
+                                                       : Verdict::not_linearizable;
 }
 
 std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {

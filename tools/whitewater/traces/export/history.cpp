@@ -29,7 +29,7 @@ class HistoryWriter {
                                           printable(utf8_prefix(text, 80))),
                               ""};
         begin(event, "invoke");
-        member("f", name_of(request->kind));
+        member("f", name_in<OperationKind::cas>(functions, request->kind));
         member("k", request->key);
         const bool writes =
             request->kind == OperationKind::put || request->kind == OperationKind::append;
@@ -71,21 +71,7 @@ class HistoryWriter {
     std::uint64_t operations() const { return operations_; }
 
   private:
-    static const char* name_of(OperationKind kind) {
-        switch (kind) {
-            case OperationKind::get:
-                return "get";
-            case OperationKind::put:
-                return "put";
-            case OperationKind::remove:
-                return "remove";
-            case OperationKind::append:
-                return "append";
-            case OperationKind::cas:
-                break;
-        }
-        return "cas";
-    }
+    static constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
 
     void begin(const Record& event, const char* what) {
         out_ += fmt::format("{{\"t\":{},\"p\":{},\"e\":\"{}\",\"id\":", event.time.us,
