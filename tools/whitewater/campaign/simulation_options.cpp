@@ -20,18 +20,16 @@ constexpr std::uint64_t max_jobs = 1'000;
 void read_counts(const Parsed& parsed, SimulationOptions& options,
                  std::vector<Diagnostic>& errors) {
     const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
-    const auto reject = [&errors](const char* name, const std::string& rule) {
-        errors.push_back({{std::string("--") + name, 0, 0, 1}, "must be " + rule, ""});
-    };
     options.jobs = available_cores();
     if (is_given("jobs"))
         if (const auto jobs = count_of(parsed, "jobs", errors)) {
-            if (*jobs == 0 || *jobs > max_jobs) reject("jobs", fmt::format("1 to {}", max_jobs));
+            if (*jobs == 0 || *jobs > max_jobs)
+                errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
             options.jobs = static_cast<unsigned>(*jobs);
         }
     if (is_given("max-events")) {
         options.max_events = count_of(parsed, "max-events", errors);
-        if (options.max_events == 0) reject("max-events", "at least 1");
+        if (options.max_events == 0) errors.push_back(about("--max-events", "must be at least 1"));
     }
 }
 
@@ -82,7 +80,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
         options.known = {known.begin(), known.end()};
     }
     if (given.count("raft") != 0 && given.count("raft-command") != 0)
-        errors.push_back({{"--raft", 0, 0, 1}, "cannot be combined with --raft-command", ""});
+        errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     options.strict = given.count("strict") != 0;
     options.is_interrupted = is_interrupted;
     return errors;

@@ -120,38 +120,33 @@ po::options_description check_options() {
 // Reads the options. Returns an error, or nullopt.
 std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
     const po::variables_map& given = parsed.options;
-    const auto text = [&](const char* name) {
-        return given.count(name) != 0 ? given[name].as<std::string>() : std::string();
-    };
-    const auto wrong = [](const char* name, std::string message) {
-        return Diagnostic{{name, 0, 0, 1}, std::move(message), ""};
-    };
-    options.model = text("model");
+    options.model = text_of(parsed, "model");
     options.json = given.count("json") != 0;
-    if (given.count("init") != 0) options.initial = text("init");
-    options.html_file = text("html");
-    options.order_file = text("order");
+    if (given.count("init") != 0) options.initial = text_of(parsed, "init");
+    options.html_file = text_of(parsed, "html");
+    options.order_file = text_of(parsed, "order");
     if (given.count("format") != 0) {
-        options.format = linearizability::format_named(text("format"));
+        options.format = linearizability::format_named(text_of(parsed, "format"));
         if (!options.format)
-            return wrong(
+            return about(
                 "--format",
                 fmt::format("there is no format '{}'; choose jsonl, edn, porcupine, etcd, or "
                             "etcd-report",
-                            text("format")));
+                            text_of(parsed, "format")));
     }
     if (given.count("budget") != 0) {
-        const auto budget = scenarios::read_duration(text("budget"));
+        const auto budget = scenarios::read_duration(text_of(parsed, "budget"));
         if (!budget.value || budget.value->us < 0)
-            return wrong("--budget", "give a time, such as 10s or 500ms");
+            return about("--budget", "give a time, such as 10s or 500ms");
         options.budget = std::chrono::milliseconds(budget.value->us / 1'000);
     }
     const bool has_one_file = parsed.files.size() == 1;
     if (!has_one_file && (!options.html_file.empty() || !options.order_file.empty()))
-        return wrong(options.html_file.empty() ? "--order" : "--html", "give only one history");
+        return about(options.html_file.empty() ? "--order" : "--html", "give only one history");
     std::vector<OutputFile> outputs;
     for (const char* name : {"html", "order"})
-        if (given.count(name) != 0) outputs.push_back({fmt::format("--{}", name), text(name)});
+        if (given.count(name) != 0)
+            outputs.push_back({fmt::format("--{}", name), text_of(parsed, name)});
     const std::vector<Diagnostic> clashes = output_errors(parsed.files, outputs);
     if (!clashes.empty()) return clashes.front();
     return std::nullopt;
@@ -167,11 +162,9 @@ std::optional<Diagnostic> kind_error(const Contents& all, const CheckHistoryOpti
     const char* option = !options.order_file.empty()  ? "--order"
                          : !options.html_file.empty() ? "--html"
                                                       : "--init";
-    return Diagnostic{{option, 0, 0, 1},
-                      fmt::format("this option is for histories, but '{}' is a {}",
-                                  is_log ? all.logs.files.front() : all.recorded.front().file,
-                                  is_log ? "server log" : "trace"),
-                      ""};
+    return about(option, fmt::format("this option is for histories, but '{}' is a {}",
+                                     is_log ? all.logs.files.front() : all.recorded.front().file,
+                                     is_log ? "server log" : "trace"));
 }
 
 }  // namespace

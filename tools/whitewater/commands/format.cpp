@@ -31,10 +31,9 @@ Result<Formatted> formatted(const ScenarioFile& file) {
     result.is_unchanged = result.text == as_text(bytes.value());
     // The canonical form can be longer, for example because of "at 9.000s".
     if (!result.is_unchanged && !scenarios::parse(result.text, file.name))
-        return Diagnostic{{file.name, 0, 0, 1},
-                          "in canonical form, this file would be too large for a scenario, so it "
-                          "stays as it is",
-                          ""};
+        return about(file.name,
+                     "in canonical form, this file would be too large for a scenario, so it "
+                     "stays as it is");
     return result;
 }
 

@@ -38,8 +38,7 @@ int shrink_command(const Words& words) {
     SimulationOptions options;
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
     const std::optional<Seeds> seeds = seeds_given(parsed.options, errors);
-    if (parsed.files.size() > 1)
-        errors.push_back({{"FAILURE", 0, 0, 1}, "shrink one failure at a time", ""});
+    if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "shrink one failure at a time"));
     if (!errors.empty()) return report_errors(errors);
     const std::string output = text_of(parsed, "output");
     if (!output.empty())

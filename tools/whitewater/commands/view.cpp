@@ -67,9 +67,8 @@ int view_command(const Words& words) {
     const bool is_named = parsed.options.count("output") != 0;
     if (is_named && parsed.files.size() > 1)
         return report_errors(
-            {{{"--output", 0, 0, 1},
-              "one page holds only one trace; leave out --output to write a page per trace",
-              ""}});
+            {about("--output",
+                   "one page holds only one trace; leave out --output to write a page per trace")});
     std::vector<OutputFile> pages;
     if (is_named)
         pages.push_back({"--output", parsed.options["output"].as<std::string>()});
@@ -81,8 +80,7 @@ int view_command(const Words& words) {
             if (std::filesystem::exists(file, none) &&
                 !std::filesystem::is_regular_file(file, none) &&
                 !std::filesystem::is_directory(file, none))
-                return report_errors(
-                    {{{file, 0, 0, 1}, "not a regular file, so name the page with -o", ""}});
+                return report_errors({about(file, "not a regular file, so name the page with -o")});
             pages.push_back({file, page_name(file)});
         }
     const auto errors = output_errors(parsed.files, pages, Dash::is_standard_output);

@@ -7,6 +7,7 @@
 #include "raft/consensus.hpp"
 #include "tools/whitewater/guest/pipe_server.hpp"
 #include "tools/whitewater/guest/program.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -128,7 +129,7 @@ Result<const ww_raft*> open_pipe(const std::string& command) {
     try {
         running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {
-        return Diagnostic{{"--raft-command", 0, 0, 1}, failure.sentence, ""};
+        return about("--raft-command", failure.sentence);
     }
     running->stop();
     raft = running->described();

@@ -12,6 +12,7 @@
 #include "tools/whitewater/histories/deadline.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
 #include "tools/whitewater/histories/judge_model.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -161,10 +162,8 @@ Result<LogVerdict> judge_log(const Log& log, const std::string& model,
             timeline.sentence = "undecided within the budget";
         return verdict;
     }
-    return Diagnostic{
-        {log.file, 0, 0, 1},
-        fmt::format("there is no model '{}'; choose one of {}", wanted, model_names()),
-        ""};
+    return about(log.file,
+                 fmt::format("there is no model '{}'; choose one of {}", wanted, model_names()));
 }
 
 }  // namespace whitewater::tools

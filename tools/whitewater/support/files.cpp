@@ -18,10 +18,7 @@ namespace whitewater::tools {
 namespace {
 
 Diagnostic system_error_of(const std::string& name, const char* what) {
-    Diagnostic diagnostic;
-    diagnostic.place = {name, 0, 0, 1};
-    diagnostic.message = fmt::format("{}: {}", what, std::strerror(errno));
-    return diagnostic;
+    return about(name, fmt::format("{}: {}", what, std::strerror(errno)));
 }
 
 }  // namespace

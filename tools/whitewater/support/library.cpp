@@ -11,6 +11,7 @@
 #include <system_error>
 
 #include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -108,7 +109,7 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
     for (const std::string& word : words) {
         const std::string problem =
             word.starts_with('@') ? add_from_library(word, files) : add_from_path(word, files);
-        if (!problem.empty()) errors.push_back({{word, 0, 0, 1}, problem, ""});
+        if (!problem.empty()) errors.push_back(about(word, problem));
     }
     if (!errors.empty()) return errors;
     return files;

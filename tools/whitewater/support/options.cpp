@@ -9,6 +9,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/verdict.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -70,7 +71,7 @@ std::string text_of(const Parsed& parsed, const char* option) {
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
                                       std::vector<Diagnostic>& errors) {
     const auto count = scenarios::read_count(parsed.options[option].as<std::string>());
-    if (!count.value) errors.push_back({{fmt::format("--{}", option), 0, 0, 1}, count.problem, ""});
+    if (!count.value) errors.push_back(about(fmt::format("--{}", option), count.problem));
     return count.value;
 }
 

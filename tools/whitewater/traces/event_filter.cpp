@@ -13,6 +13,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
@@ -163,20 +164,17 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
     std::vector<Diagnostic> errors;
     const std::size_t events = trace.records.size();
     if (filter.why && *filter.why > events)
-        errors.push_back(
-            {{file, 0, 0, 1},
-             fmt::format("there is no event {}; the trace has {} events", *filter.why, events),
-             ""});
+        errors.push_back(about(file, fmt::format("there is no event {}; the trace has {} events",
+                                                 *filter.why, events)));
     const NodeSet strangers =
         filter.nodes.is_empty() ? NodeSet{} : filter.nodes - addresses_in(trace);
     for (const NodeId stranger : strangers)
-        errors.push_back(
-            {{file, 0, 0, 1}, fmt::format("{} is not part of this run", name_of(stranger)), ""});
+        errors.push_back(about(file, fmt::format("{} is not part of this run", name_of(stranger))));
     std::vector<std::string_view> names;
     for (const sim::Schema::KindRow& row : trace.schema.kinds) names.push_back(row.name);
     for (const std::string& kind : filter.kinds)
         if (std::find(names.begin(), names.end(), kind) == names.end())
-            errors.push_back({{file, 0, 0, 1}, unknown_kind(kind, names), ""});
+            errors.push_back(about(file, unknown_kind(kind, names)));
     return errors;
 }
 

@@ -7,6 +7,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "sim/trace/names.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
@@ -15,70 +16,20 @@ namespace po = boost::program_options;
 
 namespace {
 
-class FilterOptionReader {
-  public:
-    FilterOptionReader(const po::variables_map& given, EventFilter& filter)
-        : given_(given), filter_(filter) {}
-
-    std::vector<Diagnostic> read() {
-        if (given_.count("brief") != 0 && given_.count("all") != 0)
-            add_error("all", "cannot be combined with --brief");
-        if (given_.count("brief") != 0) filter_.detail = EventFilter::Detail::summary;
-        if (given_.count("all") != 0) filter_.detail = EventFilter::Detail::everything;
-        read_time("from", filter_.from);
-        read_time("until", filter_.to);
-        if (filter_.to < filter_.from) add_error("until", "this time is before --from");
-        if (given_.count("node") != 0)
-            for (const std::string& name : items_of("node")) read_node(name);
-        if (given_.count("kind") != 0) filter_.kinds = items_of("kind");
-        if (given_.count("why") != 0) {
-            const auto count = scenarios::read_count(given_["why"].as<std::string>());
-            if (!count.value || *count.value == 0)
-                add_error("why", "give the number of an event, as printed by 'whitewater show'");
-            filter_.why = count.value;
+// Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
+Words items_of(const po::variables_map& given, const char* name) {
+    Words parts;
+    if (given.count(name) == 0) return parts;
+    for (const std::string& list : given[name].as<Words>()) {
+        std::size_t begin = 0;
+        while (begin <= list.size()) {
+            const std::size_t end = std::min(list.find(',', begin), list.size());
+            parts.push_back(list.substr(begin, end - begin));
+            begin = end + 1;
         }
-        return std::move(errors_);
     }
-
-  private:
-    // Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
-    Words items_of(const char* name) const {
-        Words parts;
-        for (const std::string& list : given_[name].as<Words>()) {
-            std::size_t begin = 0;
-            while (begin <= list.size()) {
-                const std::size_t end = std::min(list.find(',', begin), list.size());
-                parts.push_back(list.substr(begin, end - begin));
-                begin = end + 1;
-            }
-        }
-        return parts;
-    }
-    void read_time(const char* name, Time& time) {
-        if (given_.count(name) == 0) return;
-        const auto duration = scenarios::read_duration(given_[name].as<std::string>());
-        if (duration.value && duration.value->us < 0)
-            add_error(name, "the time cannot be negative");
-        else if (duration.value)
-            time = Time{0} + *duration.value;
-        else
-            add_error(name, duration.problem);
-    }
-    void read_node(const std::string& name) {
-        const std::optional<NodeId> id = sim::address_named(name);
-        if (id && *id != nobody)
-            filter_.nodes.insert(*id);
-        else
-            add_error("node", fmt::format("'{}' is not a node (n1) or a client (c1)", name));
-    }
-    void add_error(const char* option, const std::string& problem) {
-        errors_.push_back({{fmt::format("--{}", option), 0, 0, 1}, problem, ""});
-    }
-
-    const po::variables_map& given_;
-    EventFilter& filter_;
-    std::vector<Diagnostic> errors_;
-};
+    return parts;
+}
 
 }  // namespace
 
@@ -99,7 +50,39 @@ void add_filter_options(po::options_description& options) {
 }
 
 std::vector<Diagnostic> read_filter_options(const po::variables_map& given, EventFilter& filter) {
-    return FilterOptionReader(given, filter).read();
+    std::vector<Diagnostic> errors;
+    const auto read_time = [&](const std::string& name, Time& time) {
+        if (given.count(name) == 0) return;
+        const auto duration = scenarios::read_duration(given[name].as<std::string>());
+        if (!duration.value)
+            errors.push_back(about("--" + name, duration.problem));
+        else if (duration.value->us < 0)
+            errors.push_back(about("--" + name, "the time cannot be negative"));
+        else
+            time = Time{0} + *duration.value;
+    };
+    if (given.count("brief") != 0 && given.count("all") != 0)
+        errors.push_back(about("--all", "cannot be combined with --brief"));
+    if (given.count("brief") != 0) filter.detail = EventFilter::Detail::summary;
+    if (given.count("all") != 0) filter.detail = EventFilter::Detail::everything;
+    read_time("from", filter.from);
+    read_time("until", filter.to);
+    if (filter.to < filter.from) errors.push_back(about("--until", "this time is before --from"));
+    for (const std::string& name : items_of(given, "node")) {
+        if (const NodeId id = sim::address_named(name).value_or(nobody); id != nobody)
+            filter.nodes.insert(id);
+        else
+            errors.push_back(
+                about("--node", fmt::format("'{}' is not a node (n1) or a client (c1)", name)));
+    }
+    filter.kinds = items_of(given, "kind");
+    if (given.count("why") != 0) {
+        filter.why = scenarios::read_count(given["why"].as<std::string>()).value;
+        if (filter.why.value_or(0) == 0)
+            errors.push_back(
+                about("--why", "give the number of an event, as printed by 'whitewater show'"));
+    }
+    return errors;
 }
 
 }  // namespace whitewater::tools

@@ -6,6 +6,7 @@
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/json_text.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
 
@@ -24,10 +25,8 @@ class HistoryWriter {
     std::optional<Diagnostic> call(const Record& event, std::string_view text) {
         const auto request = kv::parse_request(text);
         if (!request || !is_client(event.node))
-            return Diagnostic{{file_, 0, 0, 1},
-                              fmt::format("event {} does not call an operation: '{}'", event.seq,
-                                          printable(utf8_prefix(text, 80))),
-                              ""};
+            return about(file_, fmt::format("event {} does not call an operation: '{}'", event.seq,
+                                            printable(utf8_prefix(text, 80))));
         begin(event, "invoke");
         member("f", name_in<OperationKind::cas>(functions, request->kind));
         member("k", request->key);
@@ -49,10 +48,8 @@ class HistoryWriter {
     // The outcome of a refused operation is unknown, because another server may still receive it.
     std::optional<Diagnostic> end(const Record& event, std::string_view text) {
         if (!is_client(event.node))
-            return Diagnostic{
-                {file_, 0, 0, 1},
-                fmt::format("event {} ends an operation, but not at a client", event.seq),
-                ""};
+            return about(file_,
+                         fmt::format("event {} ends an operation, but not at a client", event.seq));
         const auto word = static_cast<kv::ResultWord>(event.label);
         const auto response = kv::response_of(word, text);
         begin(event, response ? "ok" : "info");
@@ -100,9 +97,8 @@ bool has_operations(const sim::Schema& schema) {
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
                                         const TextOut& out) {
     if (!has_operations(trace.schema))
-        return Diagnostic{{file, 0, 0, 1},
-                          "this trace is not of the key-value store, so it has no known operations",
-                          ""};
+        return about(file,
+                     "this trace is not of the key-value store, so it has no known operations");
     std::string lines = "{\"meta\":{\"model\":\"kv\"}}\n";
     HistoryWriter writer(file, lines);
     std::size_t next_text = 0;
@@ -121,9 +117,7 @@ std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::stri
         lines.clear();
     }
     if (writer.operations() == 0)
-        return Diagnostic{{file, 0, 0, 1},
-                          "no client called an operation in this run, so there is no history",
-                          ""};
+        return about(file, "no client called an operation in this run, so there is no history");
     out(lines);
     return std::nullopt;
 }
