@@ -133,7 +133,11 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["recovery_us"] = figures.recovery.has_value() ? Json(figures.recovery->us) : Json();
     line["faults"] = figures.faults;
     if (explanation != nullptr) line["explanation"] = sentences_json(explanation->sentences);
-    return line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+    return json_line(line);
+}
+
+std::string json_line(const nlohmann::ordered_json& json) {
+    return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 
 nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {

@@ -43,4 +43,7 @@ nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences
 // Returns the checks that were not done as a JSON list of {"check", "reason"}.
 nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipped);
 
+// Returns the JSON as one line, with its line break.
+std::string json_line(const nlohmann::ordered_json& json);
+
 }  // namespace whitewater::scenarios

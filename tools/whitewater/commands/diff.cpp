@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/runner/verdict.hpp"
-#include "sim/trace/file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -17,12 +17,6 @@ namespace po = boost::program_options;
 namespace {
 
 constexpr int differ_code = 1;
-
-Result<sim::Trace> load(const std::string& file) {
-    const Result<Bytes> bytes = read_file(file);
-    if (!bytes) return bytes.errors();
-    return sim::read_trace(bytes.value(), file);
-}
 
 }  // namespace
 
@@ -52,8 +46,8 @@ int diff_command(const Words& words) {
     options.most = limit_of(parsed, errors);
     options.width = count_of(parsed, "width", errors).value_or(0);
     if (!errors.empty()) return report_errors(errors);
-    const Result<sim::Trace> a = load(parsed.files[0]);
-    const Result<sim::Trace> b = load(parsed.files[1]);
+    const Result<sim::Trace> a = load_trace(parsed.files[0]);
+    const Result<sim::Trace> b = load_trace(parsed.files[1]);
     if (!a) report_errors(a.errors());
     if (!b) return report_errors(b.errors());
     if (!a) return exit_code(scenarios::Verdict::usage);

@@ -1,8 +1,8 @@
 // whitewater show: prints a trace as text.
 #include "tools/whitewater/traces/show/show.hpp"
-#include "sim/trace/file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -23,9 +23,7 @@ po::options_description show_options() {
 }
 
 std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
-    const Result<Bytes> bytes = read_file(file);
-    if (!bytes) return bytes.errors();
-    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return trace.errors();
     if (auto errors = filter_errors(trace.value(), options, file); !errors.empty()) return errors;
     write_events(trace.value(), options, print_lines);

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <optional>
 
@@ -11,9 +12,9 @@
 #include "scenarios/runner/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -85,12 +86,9 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
         return errors;
     }
     const auto name = given["to"].as<std::string>();
-    bool is_known = false;
-    for (const FormatRow& row : formats) {
-        if (row.name != name) continue;
-        options.format = row;
-        is_known = true;
-    }
+    const auto known = std::find(names.begin(), names.end(), name);
+    const bool is_known = known != names.end();
+    if (is_known) options.format = formats[static_cast<std::size_t>(known - names.begin())];
     if (!is_known) {
         const bool is_time = scenarios::read_duration(name).value.has_value();
         std::string hint = scenarios::did_you_mean(name, names);
@@ -160,9 +158,7 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
 }
 
 int write_one(const TraceCommandOptions& options) {
-    const Result<Bytes> bytes = read_file(options.file);
-    if (!bytes) return report_errors(bytes.errors());
-    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), options.file);
+    const Result<sim::Trace> trace = load_trace(options.file);
     if (!trace) return report_errors(trace.errors());
     if (auto errors = filter_errors(trace.value(), options.filter, options.file); !errors.empty())
         return report_errors(errors);

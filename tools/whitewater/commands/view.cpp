@@ -5,10 +5,10 @@
 #include <system_error>
 
 #include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -36,9 +36,7 @@ void write_page(const std::string& text, const std::string& page) {
 }
 
 int view_one(const std::string& file, const std::string& page) {
-    const Result<Bytes> bytes = read_file(file);
-    if (!bytes) return report_errors(bytes.errors());
-    const Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return report_errors(trace.errors());
     const Result<Judgement> judged = judge(trace.value(), file, ExplainMode::with_explanation);
     if (!judged) return report_errors(judged.errors());

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
+#include "scenarios/runner/report.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
@@ -98,8 +99,7 @@ void print_json(const Log& log, const LogVerdict& verdict) {
         for (std::size_t i = listed; i < verdict.core.size(); ++i)
             line["settled"].push_back(log.operations[verdict.core[i]].id);
     }
-    constexpr auto replace = nlohmann::ordered_json::error_handler_t::replace;
-    print_json_lines(line.dump(-1, ' ', false, replace) + "\n");
+    print_json_lines(scenarios::json_line(line));
 }
 
 // Writes the linearization. If there is none, deletes the file, which may hold the linearization of
@@ -125,8 +125,7 @@ void print_nothing_to_check(const Log& log, const CheckHistoryOptions& options) 
         return print_out("nothing to check  {}  no operation has an answer\n", log.file);
     const nlohmann::ordered_json line = {
         {"file", log.file}, {"operations", log.operations.size()}, {"verdict", "vacuous"}};
-    constexpr auto replace = nlohmann::ordered_json::error_handler_t::replace;
-    print_json_lines(line.dump(-1, ' ', false, replace) + "\n");
+    print_json_lines(scenarios::json_line(line));
 }
 
 bool has_answers(const Log& log) {

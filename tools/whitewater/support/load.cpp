@@ -6,6 +6,7 @@
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
+#include "sim/trace/file.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -42,6 +43,12 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
     if (!errors.empty()) return errors;
     for (const Diagnostic& warning : warnings) print_diagnostic(warning);
     return loaded;
+}
+
+Result<sim::Trace> load_trace(const std::string& file) {
+    const Result<Bytes> bytes = read_file(file);
+    if (!bytes) return bytes.errors();
+    return sim::read_trace(bytes.value(), file);
 }
 
 }  // namespace whitewater::tools

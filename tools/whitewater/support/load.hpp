@@ -1,10 +1,11 @@
-// Loads scenario files. All of them are checked before any runs.
+// Loads traces and scenario files. All scenarios are checked before any runs.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
+#include "sim/trace.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -16,5 +17,8 @@ Result<scenarios::Scenario> load_scenario(const ScenarioFile& file);
 // Returns the scenarios of `files` with the `settings` of --set applied, or all their errors.
 Result<std::vector<scenarios::Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
                                                         const Words& settings);
+
+// Returns the trace in a file of either format, or its errors.
+Result<sim::Trace> load_trace(const std::string& file);
 
 }  // namespace whitewater::tools

@@ -20,26 +20,9 @@ using scenarios::Verdict;
 
 namespace {
 
-Finding finding_of(Verdict verdict) {
-    Finding finding;
-    finding.verdict = verdict;
-    return finding;
-}
-
-// The verdict on the trace, and the failure that the run itself reported, if any.
-struct JudgedTrace {
-    const Judgement& judged;
-    Finding finding;
-    std::optional<Finding> reported;
-};
-
-JudgedTrace outcome_of(const sim::Trace& trace, const Judgement& judged) {
-    JudgedTrace outcome{judged, finding_of(Verdict::passed), finding_of_header(trace)};
-    if (!judged.findings.empty())
-        outcome.finding = judged.findings.front();
-    else if (trace.records.empty())
-        outcome.finding = finding_of(Verdict::vacuous);
-    return outcome;
+Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
+    if (!judged.findings.empty()) return judged.findings.front().verdict;
+    return trace.records.empty() ? Verdict::vacuous : Verdict::passed;
 }
 
 std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
@@ -50,15 +33,15 @@ std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const J
     return list;
 }
 
-void print_text(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
-    const Judgement& judged = outcome.judged;
-    const bool failed = !judged.findings.empty() || outcome.reported.has_value();
+void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
+    const std::optional<Finding> reported = finding_of_header(trace);  // by the run itself
+    const bool failed = !judged.findings.empty() || reported.has_value();
     const std::string explanation =
         tools::to_text(judged.explanation, trace, title_of_explanation(failed));
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
-    if (outcome.finding.verdict == Verdict::vacuous) {
+    if (verdict_of(trace, judged) == Verdict::vacuous) {
         print_out("vacuous  {}  {}: the trace has no events, so nothing was checked\n", file, run);
         return;
     }
@@ -75,16 +58,15 @@ void print_text(const sim::Trace& trace, const std::string& file, const JudgedTr
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
               judged.observations, judged.operations, trace.records.size());
     print_lines(exemptions);
-    if (outcome.reported)
+    if (reported)
         print_out(
             "  The trace shows no violation, but the run failed a check that needs more than its "
             "trace:\n  {}: {}: {}\n",
-            name_of(outcome.reported->verdict), printable(outcome.reported->name),
-            printable(outcome.reported->sentence));
+            name_of(reported->verdict), printable(reported->name), printable(reported->sentence));
     print_lines(explanation);
 }
 
-void print_json(const sim::Trace& trace, const std::string& file, const JudgedTrace& outcome) {
+void print_json(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
     using Ordered = nlohmann::ordered_json;
     Ordered line;
     line["file"] = file;
@@ -93,33 +75,32 @@ void print_json(const sim::Trace& trace, const std::string& file, const JudgedTr
     line["seed"] = trace.seed;
     if (!trace.raft.empty()) line["raft"] = trace.raft;
     line["events"] = trace.records.size();
-    line["observations"] = outcome.judged.observations;
-    line["operations"] = outcome.judged.operations;
-    line["verdict"] = name_of(outcome.finding.verdict);
-    line["exit"] = exit_code(outcome.finding.verdict);
+    line["observations"] = judged.observations;
+    line["operations"] = judged.operations;
+    line["verdict"] = name_of(verdict_of(trace, judged));
+    line["exit"] = exit_code(verdict_of(trace, judged));
     line["verdict_of_run"] = trace.verdict;
-    line["exemptions"] = exemptions_json(exemptions_of(trace, outcome.judged));
-    line["findings"] = scenarios::findings_json(outcome.judged.findings);
-    line["not_checked"] = scenarios::skipped_json(outcome.judged.skipped);
+    line["exemptions"] = exemptions_json(exemptions_of(trace, judged));
+    line["findings"] = scenarios::findings_json(judged.findings);
+    line["not_checked"] = scenarios::skipped_json(judged.skipped);
     line["void"] = scenarios::void_json(scenarios::void_reason(trace));
-    line["explanation"] = scenarios::sentences_json(outcome.judged.explanation.sentences);
-    print_json_lines(line.dump(-1, ' ', false, Ordered::error_handler_t::replace) + "\n");
+    line["explanation"] = scenarios::sentences_json(judged.explanation.sentences);
+    print_json_lines(scenarios::json_line(line));
 }
 
 }  // namespace
 
-Finding check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
+Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
                     ResultFormat format) {
     const Result<Judgement> judged = judge(trace, file, explain);
     if (!judged) {
         report_errors(judged.errors());
-        return finding_of(Verdict::usage);
+        return Verdict::usage;
     }
     report_refuted_steps(judged.value().explanation, file);
-    const JudgedTrace outcome = outcome_of(trace, judged.value());
-    format == ResultFormat::json ? print_json(trace, file, outcome)
-                                 : print_text(trace, file, outcome);
-    return outcome.finding;
+    format == ResultFormat::json ? print_json(trace, file, judged.value())
+                                 : print_text(trace, file, judged.value());
+    return verdict_of(trace, judged.value());
 }
 
 }  // namespace whitewater::tools

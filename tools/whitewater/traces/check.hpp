@@ -12,9 +12,8 @@ namespace whitewater::tools {
 
 enum class ResultFormat : std::uint8_t { text, json };
 
-// Checks the trace, prints the result, and returns the finding that determines the verdict. A trace
-// without events is vacuous.
-scenarios::Finding check_trace(const sim::Trace& trace, const std::string& file,
+// Checks the trace, prints the result, and returns the verdict. A trace without events is vacuous.
+scenarios::Verdict check_trace(const sim::Trace& trace, const std::string& file,
                                ExplainMode explain, ResultFormat format);
 
 }  // namespace whitewater::tools

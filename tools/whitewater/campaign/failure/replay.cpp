@@ -2,7 +2,6 @@
 #include "tools/whitewater/campaign/failure/replay.hpp"
 
 #include "scenarios/runner/report.hpp"
-#include "sim/trace/file.hpp"
 #include "tools/whitewater/campaign/failure/drift.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
@@ -10,6 +9,7 @@
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
@@ -61,9 +61,7 @@ class Replay {
 
     std::vector<Diagnostic> print_drift(const Scenario& scenario) {
         if (failure_.trace_file.empty()) return {};
-        const Result<Bytes> bytes = read_file(failure_.trace_file);
-        if (!bytes) return bytes.errors();
-        const Result<sim::Trace> recorded = sim::read_trace(bytes.value(), failure_.trace_file);
+        const Result<sim::Trace> recorded = load_trace(failure_.trace_file);
         if (!recorded) return recorded.errors();
         const sim::Seq event = failure_.saved.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;

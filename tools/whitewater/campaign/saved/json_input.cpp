@@ -5,10 +5,6 @@
 
 namespace whitewater::tools {
 
-std::string json_line(const Json& json) {
-    return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
-}
-
 std::vector<Diagnostic> read_json(std::string_view text, Place place,
                                   const std::function<void(const Json&)>& read) {
     // The library copies values recursively, so deep nesting would overflow the stack.

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "scenarios/runner/report.hpp"
 #include "sim/base/result.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 
@@ -17,8 +18,7 @@ using Json = nlohmann::ordered_json;
 // Version 1 has no IDs, exemptions, or times, and is still read.
 inline constexpr std::uint64_t folder_format_version = 2;
 
-// Returns the JSON as one line, with its line break.
-std::string json_line(const Json& json);
+using scenarios::json_line;
 
 // Parses the text, which begins at `place`, and passes it to `read`. Returns an error if it isn't
 // JSON, if it names an unknown version of the format, or if `read` throws.

@@ -74,7 +74,7 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["not_checked"] = Json::array();
     for (const NotChecked& each : judged.not_checked)
         line["not_checked"].push_back({{"check", name_of(each.check)}, {"reason", each.reason}});
-    print_json_lines(line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+    print_json_lines(scenarios::json_line(line));
 }
 
 }  // namespace
