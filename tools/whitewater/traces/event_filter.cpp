@@ -37,13 +37,15 @@ std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details det
 // index, and operation, and no new distinction.
 class RepeatedMessages {
   public:
+    explicit RepeatedMessages(const Trace& trace) : trace_(trace) {}
+
     // Returns true if the message of this event repeats no earlier one. Call it for each event in
     // order.
-    bool is_new(const Record& record, const Trace& trace) {
+    bool is_new(const Record& record) {
         if (record.kind != sim::Kind::send) return new_messages_.contains(record.msg);
         auto& distinctions =
             seen_[{record.label, record.node, record.peer, record.term, record.a, record.op}];
-        const auto distinction = distinction_of(record, trace.details_of(record.seq));
+        const auto distinction = distinction_of(record, trace_.details_of(record.seq));
         const bool is_first = distinctions.insert(distinction).second;
         distinctions.insert(std::nullopt);
         if (is_first) new_messages_.insert(record.msg);
@@ -54,6 +56,7 @@ class RepeatedMessages {
   private:
     using Message =
         std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>;
+    const Trace& trace_;
     std::map<Message, std::set<std::optional<std::uint64_t>>> seen_;
     std::set<std::uint64_t> new_messages_;
 };
@@ -73,66 +76,18 @@ std::vector<bool> causes_with_side_effects(const Trace& trace, const std::vector
     return selected;
 }
 
-class EventSelector {
-  public:
-    EventSelector(const Trace& trace, const EventFilter& filter, const EventFormatter& formatter)
-        : trace_(trace), filter_(filter), formatter_(formatter), kinds_(256, filter.kinds.empty()) {
-        for (const sim::Schema::KindRow& row : trace.schema.kinds)
-            if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
-                kinds_[static_cast<std::size_t>(row.kind)] = true;
-    }
-
-    std::vector<bool> select() {
-        std::vector<bool> result =
-            filter_.why
-                ? causes_with_side_effects(trace_, causes_of(trace_, *filter_.why), formatter_)
-                : std::vector<bool>(trace_.records.size(), true);
-        for (const Record& record : trace_.records) {
-            const bool has_detail = filter_.why || is_at_detail_level(record);
-            const bool is_wanted = has_detail && kinds_[static_cast<std::size_t>(record.kind)] &&
-                                   record.time >= filter_.from && record.time <= filter_.to &&
-                                   is_at_selected_nodes(record);
-            if (!is_wanted) result[record.seq - 1] = false;
-        }
-        return result;
-    }
-
-  private:
-    // Returns true if the filter's level of detail includes the event. Call it for each event in
-    // order, because repeated messages depend on earlier ones.
-    bool is_at_detail_level(const Record& record) {
-        if (filter_.detail == EventFilter::Detail::everything || !filter_.kinds.empty())
-            return true;
-        const Importance importance = formatter_.importance(record);
-        if (filter_.detail == EventFilter::Detail::summary)
-            return importance == Importance::milestone;
-        switch (importance) {
-            case Importance::milestone:
-            case Importance::standard:
-                return true;
-            case Importance::unless_repeated:
-                return messages_.is_new(record, trace_);
-            case Importance::with_peer:
-                return record.peer != nobody;
-            case Importance::minor:
-                break;
-        }
-        return filter_.with_arrivals && record.kind == sim::Kind::deliver &&
-               messages_.was_new(record.msg);
-    }
-
-    // Steps and faults happen at no node, so every selection of nodes includes them.
-    bool is_at_selected_nodes(const Record& record) const {
-        return filter_.nodes.is_empty() || record.node == nobody ||
-               filter_.nodes.contains(record.node) || filter_.nodes.contains(record.peer);
-    }
-
-    const Trace& trace_;
-    const EventFilter& filter_;
-    const EventFormatter& formatter_;
-    std::vector<bool> kinds_;
-    RepeatedMessages messages_;
-};
+// Returns true if the filter's level of detail includes the event. Call it for each event in order,
+// because repeated messages depend on earlier ones.
+bool is_at_detail_level(const Record& record, const EventFilter& filter,
+                        const EventFormatter& formatter, RepeatedMessages& messages) {
+    if (filter.detail == EventFilter::Detail::everything || !filter.kinds.empty()) return true;
+    const Importance importance = formatter.importance(record);
+    if (filter.detail == EventFilter::Detail::summary) return importance == Importance::milestone;
+    if (importance == Importance::unless_repeated) return messages.is_new(record);
+    if (importance != Importance::minor) return formatter.is_notable(record);
+    return filter.with_arrivals && record.kind == sim::Kind::deliver &&
+           messages.was_new(record.msg);
+}
 
 // Returns all nodes and clients that take part in an event.
 NodeSet addresses_in(const Trace& trace) {
@@ -156,7 +111,27 @@ std::string unknown_kind(const std::string& kind, const std::vector<std::string_
 
 std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
                                   const EventFormatter& formatter) {
-    return EventSelector(trace, filter, formatter).select();
+    std::vector<bool> kinds(256, filter.kinds.empty());
+    for (const sim::Schema::KindRow& row : trace.schema.kinds)
+        if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
+            kinds[static_cast<std::size_t>(row.kind)] = true;
+    std::vector<bool> result =
+        filter.why ? causes_with_side_effects(trace, causes_of(trace, *filter.why), formatter)
+                   : std::vector<bool>(trace.records.size(), true);
+    RepeatedMessages messages(trace);
+    for (const Record& record : trace.records) {
+        const bool has_detail =
+            filter.why || is_at_detail_level(record, filter, formatter, messages);
+        // Steps and faults happen at no node, so every selection of nodes includes them.
+        const bool is_at_nodes = filter.nodes.is_empty() || record.node == nobody ||
+                                 filter.nodes.contains(record.node) ||
+                                 filter.nodes.contains(record.peer);
+        const bool is_wanted = has_detail && is_at_nodes &&
+                               kinds[static_cast<std::size_t>(record.kind)] &&
+                               record.time >= filter.from && record.time <= filter.to;
+        if (!is_wanted) result[record.seq - 1] = false;
+    }
+    return result;
 }
 
 std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& filter,

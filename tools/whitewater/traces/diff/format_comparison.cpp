@@ -135,7 +135,7 @@ class ComparisonFormatter {
         for (std::size_t i = first + 1; i < comparison_.differences.size(); ++i) {
             const Difference& each = comparison_.differences[i];
             if (each.root != 0) continue;
-            tally.count(each, place_of(each));
+            tally.count(each, event_of(each).node);
             if (is_notable(each)) notable.push_back(&each);
         }
         if (tally.all() == 0) return line("it had no consequences");
@@ -161,11 +161,8 @@ class ComparisonFormatter {
         table(last);
     }
     std::string_view kind_of(const Difference& difference) const {
-        const Trace& trace = difference.a != 0 ? a_ : b_;
-        const sim::Kind kind =
-            trace.records[(difference.a != 0 ? difference.a : difference.b) - 1].kind;
-        for (const sim::Schema::KindRow& row : trace.schema.kinds)
-            if (row.kind == kind) return row.name;
+        for (const sim::Schema::KindRow& row : (difference.a != 0 ? a_ : b_).schema.kinds)
+            if (row.kind == event_of(difference).kind) return row.name;
         return {};
     }
     Time time_of(const Difference& difference) const {
@@ -175,17 +172,14 @@ class ComparisonFormatter {
         return time;
     }
 
-    NodeId place_of(const Difference& difference) const {
-        return difference.a != 0 ? a_.records[difference.a - 1].node
-                                 : b_.records[difference.b - 1].node;
+    const Record& event_of(const Difference& difference) const {
+        return difference.a != 0 ? a_.records[difference.a - 1] : b_.records[difference.b - 1];
     }
 
     // Leaves out minor events and those that only happened at a different time.
     bool is_notable(const Difference& difference) const {
         if (difference.kind == Difference::Kind::moved) return false;
-        const Record& record =
-            difference.a != 0 ? a_.records[difference.a - 1] : b_.records[difference.b - 1];
-        return (difference.a != 0 ? formatter_a_ : formatter_b_).is_notable(record);
+        return (difference.a != 0 ? formatter_a_ : formatter_b_).is_notable(event_of(difference));
     }
 
     void other_differences() {

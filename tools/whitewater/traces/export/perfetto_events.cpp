@@ -13,7 +13,8 @@ std::uint32_t thread_of(NodeId id, std::uint32_t track) {
 
 }  // namespace
 
-std::string& PerfettoEvents::begin(char phase, const Spot& spot, const Named& named) {
+void PerfettoEvents::write(char phase, const Spot& spot, const Named& named,
+                           std::string_view more) {
     std::string& line = buffer_.text();
     line += has_any_ ? ",\n" : "\n";
     has_any_ = true;
@@ -25,62 +26,48 @@ std::string& PerfettoEvents::begin(char phase, const Spot& spot, const Named& na
     if (!named.category.empty())
         fmt::format_to(std::back_inserter(line), R"(,"cat":"{}")", named.category);
     if (!named.args.empty()) fmt::format_to(std::back_inserter(line), R"(,"args":{})", named.args);
-    return line;
-}
-
-void PerfettoEvents::end() {
-    buffer_.text() += '}';
+    line.append(more) += '}';
     buffer_.flush_if_large();
 }
 
 void PerfettoEvents::process_name(NodeId id, std::string_view name) {
     std::string args = R"({"name":)";
     sim::append_string(args, name);
-    begin('M', {id, {}, 0, Time{0}}, {"process_name", "", args + "}"});
-    end();
+    write('M', {id, {}, 0, Time{0}}, {"process_name", "", args + "}"}, "");
     args = fmt::format(R"({{"sort_index":{}}})", process_of(id) % scenario_process);
-    begin('M', {id, {}, 0, Time{0}}, {"process_sort_index", "", args});
-    end();
+    write('M', {id, {}, 0, Time{0}}, {"process_sort_index", "", args}, "");
 }
 
 void PerfettoEvents::track_name(NodeId id, std::uint32_t track, std::string_view name) {
     std::string args = R"({"name":)";
     sim::append_string(args, name);
-    begin('M', {id, Track{track}, 0, Time{0}}, {"thread_name", "", args + "}"});
-    end();
+    write('M', {id, Track{track}, 0, Time{0}}, {"thread_name", "", args + "}"}, "");
     args = fmt::format(R"({{"sort_index":{}}})", track);
-    begin('M', {id, Track{track}, 0, Time{0}}, {"thread_sort_index", "", args});
-    end();
+    write('M', {id, Track{track}, 0, Time{0}}, {"thread_sort_index", "", args}, "");
 }
 
 void PerfettoEvents::slice(const Spot& spot, Duration length, const Named& named) {
-    begin('X', spot, named) += fmt::format(R"(,"dur":{})", length.us);
-    end();
+    write('X', spot, named, fmt::format(R"(,"dur":{})", length.us));
 }
 
 void PerfettoEvents::instant(const Spot& spot, const Named& named) {
-    begin('i', spot, named) += R"(,"s":"t")";
-    end();
+    write('i', spot, named, R"(,"s":"t")");
 }
 
 void PerfettoEvents::global_instant(const Spot& spot, const Named& named) {
-    begin('i', spot, named) += R"(,"s":"g")";
-    end();
+    write('i', spot, named, R"(,"s":"g")");
 }
 
 void PerfettoEvents::counter(const Spot& spot, std::string_view name, std::uint64_t value) {
-    begin('C', spot, {name, "", fmt::format(R"({{"value":{}}})", value)});
-    end();
+    write('C', spot, {name, "", fmt::format(R"({{"value":{}}})", value)}, "");
 }
 
 void PerfettoEvents::arrow_begin(const Spot& spot, std::uint64_t id) {
-    begin('s', spot, {"message", "message", ""}) += fmt::format(R"(,"id":{})", id);
-    end();
+    write('s', spot, {"message", "message", ""}, fmt::format(R"(,"id":{})", id));
 }
 
 void PerfettoEvents::arrow_end(const Spot& spot, std::uint64_t id) {
-    begin('f', spot, {"message", "message", ""}) += fmt::format(R"(,"id":{},"bp":"e")", id);
-    end();
+    write('f', spot, {"message", "message", ""}, fmt::format(R"(,"id":{},"bp":"e")", id));
 }
 
 }  // namespace whitewater::tools

@@ -43,8 +43,8 @@ class PerfettoEvents {
     void arrow_end(const Spot& spot, std::uint64_t id);
 
   private:
-    std::string& begin(char phase, const Spot& spot, const Named& named);
-    void end();
+    // `more` has further members of the object, each after a comma.
+    void write(char phase, const Spot& spot, const Named& named, std::string_view more);
 
     TextBuffer& buffer_;
     bool has_any_ = false;

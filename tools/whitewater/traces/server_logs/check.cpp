@@ -39,11 +39,9 @@ std::string coverage(const ServerLogVerdict& judged) {
 }
 
 void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
-    std::string files;
-    for (const std::string& file : logs.files) files += (files.empty() ? "" : ", ") + file;
     const std::string what =
-        fmt::format("{}: {}, {}", files, counted(logs.servers.size(), "server"),
-                    counted(logs.events.size(), "event"));
+        fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
+                    counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
     if (!judged.findings.is_empty()) {
         print_out("FAILED  {}\n", what);
         for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
