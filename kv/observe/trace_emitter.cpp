@@ -11,12 +11,10 @@ using raft::Observation;
 using raft::ObservationKind;
 
 sim::Record TraceEmitter::record(TraceKind kind, NodeId node) const {
-    sim::Record record;
-    record.time = timeline_.now;
-    record.cause = timeline_.cause;
-    record.kind = static_cast<sim::Kind>(kind);
-    record.node = node;
-    return record;
+    return {.time = timeline_.now,
+            .cause = timeline_.cause,
+            .kind = static_cast<sim::Kind>(kind),
+            .node = node};
 }
 
 namespace {

@@ -18,12 +18,10 @@ const std::vector<std::string> type_names = {"number", "flag", "word", "node", "
 
 // -- Writing --------------------------------------------------------------------------------------
 
-void append_list(std::string& out, const std::vector<std::string>& strings) {
+template <class Item, class Append>
+void append_list(std::string& out, const std::vector<Item>& items, Append append) {
     out += '[';
-    for (std::size_t i = 0; i < strings.size(); ++i) {
-        if (i > 0) out += ',';
-        append_string(out, strings[i]);
-    }
+    for (const Item& item : items) append(&item == &items.front() ? out : out += ',', item);
     out += ']';
 }
 
@@ -43,41 +41,29 @@ void append_kind(std::string& out, const Schema::KindRow& row) {
 }
 
 void append_schema(std::string& out, const Schema& schema) {
-    out += "{\"kinds\":[";
-    for (std::size_t i = 0; i < schema.kinds.size(); ++i) {
-        if (i > 0) out += ',';
-        append_kind(out, schema.kinds[i]);
-    }
-    out += "],\"labels\":[";
-    for (std::size_t i = 0; i < schema.labels.size(); ++i) {
-        out += i > 0 ? ",{\"name\":" : "{\"name\":";
-        append_string(out, schema.labels[i].name);
-        out += ",\"words\":";
-        append_list(out, schema.labels[i].words);
-        out += '}';
-    }
-    out += "],\"fields\":";
-    append_list(out, schema.fields);
-    out += ",\"details\":[";
-    for (const Schema::DetailRow& row : schema.details) {
-        out += fmt::format("{}[{},", out.back() == '[' ? "" : ",", static_cast<unsigned>(row.key));
-        append_string(out, row.name);
-        out += fmt::format(",\"{}\"", type_names[static_cast<std::size_t>(row.type)]);
-        if (!row.words.empty()) append_string(out += ',', row.words);
-        out += ']';
-    }
-    out += "]}";
+    append_list(out += "{\"kinds\":", schema.kinds, append_kind);
+    append_list(out += ",\"labels\":", schema.labels,
+                [](std::string& to, const Schema::LabelList& list) {
+                    append_string(to += "{\"name\":", list.name);
+                    append_list(to += ",\"words\":", list.words, append_string);
+                    to += '}';
+                });
+    append_list(out += ",\"fields\":", schema.fields, append_string);
+    append_list(
+        out += ",\"details\":", schema.details, [](std::string& to, const Schema::DetailRow& row) {
+            append_string(to += fmt::format("[{},", static_cast<unsigned>(row.key)), row.name);
+            append_string(to += ',', type_names[static_cast<std::size_t>(row.type)]);
+            if (!row.words.empty()) append_string(to += ',', row.words);
+            to += ']';
+        });
+    out += '}';
 }
 
 // Appends nothing if there are no items.
 template <class Item, class Append>
 void append_named_list(std::string& out, const char* key, const std::vector<Item>& items,
                        Append append) {
-    for (const Item& item : items) {
-        out += &item == &items.front() ? fmt::format(",\"{}\":[", key) : ",";
-        append(out, item);
-    }
-    if (!items.empty()) out += ']';
+    if (!items.empty()) append_list(out += fmt::format(",\"{}\":", key), items, append);
 }
 
 void append_finding(std::string& out, const TraceFinding& finding) {
@@ -227,10 +213,7 @@ std::string header_of(const Trace& trace, Counts counts) {
                                   trace_format_version);
     append_string(out, trace.version);
     append_named_string(out, "raft", trace.raft);
-    if (!trace.known.empty()) {
-        out += ",\"known\":";
-        append_list(out, trace.known);
-    }
+    append_named_list(out, "known", trace.known, append_string);
     out += ",\"scenario_file\":";
     append_string(out, trace.scenario_file);
     out += ",\"seed\":";
