@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "tools/whitewater/campaign/workers/death_finding.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 

@@ -9,7 +9,6 @@
 
 #include "sim/trace/file.hpp"
 #include "tests/scenarios/play.hpp"
-#include "tools/whitewater/campaign/workers/confirm.hpp"
 
 namespace whitewater::tools {
 namespace {

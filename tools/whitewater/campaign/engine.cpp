@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "tools/whitewater/campaign/workers/confirm.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

@@ -1,8 +1,7 @@
 // Checks that the shards belong together, and adds them up.
-#include "tools/whitewater/campaign/merge.hpp"
-
 #include <fmt/ranges.h>
 
+#include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -15,7 +15,6 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/check.hpp"
-#include "tools/whitewater/traces/server_logs/check.hpp"
 
 namespace whitewater::tools {
 

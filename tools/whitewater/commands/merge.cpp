@@ -1,5 +1,5 @@
 // whitewater merge: reports on the shards of a campaign as if one machine had run them all.
-#include "tools/whitewater/campaign/merge.hpp"
+#include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/campaign/saved/folder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

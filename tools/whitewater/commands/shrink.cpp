@@ -1,5 +1,5 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
-#include "tools/whitewater/campaign/failure/shrink.hpp"
+#include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

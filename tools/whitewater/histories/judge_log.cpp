@@ -11,7 +11,6 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/histories/deadline.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
-#include "tools/whitewater/histories/judge_model.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -54,4 +54,10 @@ Result<LogVerdict> judge_log(const linearizability::Log& log, const std::string&
                              std::chrono::milliseconds budget,
                              TimelineOf timeline_of = TimelineOf::everything);
 
+// Each function returns an error if the log has an operation that the model doesn't know.
+Result<LogVerdict> judge_mutex(const linearizability::Log& log, const JudgeOptions& options);
+Result<LogVerdict> judge_queue(const linearizability::Log& log, const JudgeOptions& options);
+Result<LogVerdict> judge_stack(const linearizability::Log& log, const JudgeOptions& options);
+Result<LogVerdict> judge_registers(const linearizability::Log& log, const JudgeOptions& options);
+
 }  // namespace whitewater::tools

@@ -1,6 +1,4 @@
 // Checks a history of a lock, a queue, a stack, or registers, and explains what is wrong.
-#include "tools/whitewater/histories/judge_model.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +10,7 @@
 #include "kv/linearizability/models/models.hpp"
 #include "tools/whitewater/histories/deadline.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
+#include "tools/whitewater/histories/judge_log.hpp"
 
 namespace whitewater::tools {
 

@@ -1,9 +1,8 @@
 // Shows the shrinker's progress, and writes its result.
-#include "tools/whitewater/campaign/failure/shrink.hpp"
-
 #include <fmt/format.h>
 
 #include "scenarios/shrink/shrunk_text.hpp"
+#include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -33,4 +33,8 @@ std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptio
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,
                                                  scenarios::Executor& executor);
 
+// Writes the shortest scenario to `output`, or prints it if that is empty. Returns the exit code.
+int shrink_failure(const FailureFile& file, const SimulationOptions& options,
+                   const std::string& output);
+
 }  // namespace whitewater::tools

@@ -1,10 +1,9 @@
 // Compares a run in the middle of a batch with the same run alone.
-#include "tools/whitewater/campaign/workers/confirm.hpp"
-
 #include <fmt/format.h>
 
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -1,6 +1,4 @@
 // Finds the words for the death of a worker.
-#include "tools/whitewater/campaign/workers/death_finding.hpp"
-
 #include <fmt/format.h>
 
 #include <csignal>
@@ -8,6 +6,7 @@
 #include <utility>
 #include "raft/safety/old_signatures.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 

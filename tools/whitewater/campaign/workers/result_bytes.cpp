@@ -1,11 +1,10 @@
 // Lists the fields of a result once, for writing and for reading.
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
-
 #include <algorithm>
 #include <tuple>
 #include <type_traits>
 
 #include "sim/base/check.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -6,8 +6,6 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "sim/trace/binary.hpp"
-#include "tools/whitewater/campaign/workers/death_finding.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 
 namespace whitewater::tools {
 

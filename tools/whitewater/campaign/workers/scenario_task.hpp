@@ -37,4 +37,21 @@ ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
 Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options, const Assignment& assignment);
 
+void write_result(const scenarios::RunResult& result, Writer& to);
+
+// Reads what write_result() wrote in the same program. REQUIRES: nothing is missing.
+scenarios::RunResult read_result(Reader& from);
+
+// The finding is called "crash", "assertion", "exit", "hang", "lost", or "interrupted". A run is
+// lost if somebody else killed the worker, because then nobody knows what the run would have shown.
+scenarios::Finding finding_of(const Death& death);
+
+// Repeats a failed run alone in a new process. If the outcome differs, adds a finding that says so,
+// and the verdict becomes `nondeterministic`. REQUIRES: the task isn't recorded.
+void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
+             const Assignment& assignment, scenarios::RunResult& result);
+
+// Returns whether confirm() found that. Then only all seeds together reproduce the result.
+bool depends_on_earlier_runs(const scenarios::RunResult& result);
+
 }  // namespace whitewater::tools

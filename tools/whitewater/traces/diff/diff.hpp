@@ -57,4 +57,8 @@ struct DiffOptions {
 std::string format_comparison(const sim::Trace& a, const sim::Trace& b,
                               const Comparison& comparison, const DiffOptions& options);
 
+// Returns lines for both runs and for differences in version, seed, and scenario.
+std::vector<std::string> head_lines(const sim::Trace& a, const sim::Trace& b,
+                                    const DiffOptions& options);
+
 }  // namespace whitewater::tools

@@ -9,7 +9,6 @@
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
-#include "tools/whitewater/traces/diff/head.hpp"
 #include "tools/whitewater/traces/diff/table.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 

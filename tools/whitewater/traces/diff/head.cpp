@@ -1,6 +1,4 @@
 // Formats the headers of two traces and their differences.
-#include "tools/whitewater/traces/diff/head.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,6 +7,7 @@
 
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {

@@ -1,6 +1,4 @@
 // Prints the verdict on server logs as text or as a line of JSON.
-#include "tools/whitewater/traces/server_logs/check.hpp"
-
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
@@ -10,6 +8,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/check.hpp"
 #include "tools/whitewater/traces/server_logs/judge.hpp"
 
 namespace whitewater::tools {
