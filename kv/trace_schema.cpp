@@ -11,67 +11,46 @@ namespace whitewater::kv {
 
 namespace {
 
-using Row = sim::Schema::KindRow;
-
-Row row(TraceKind kind, const char* name) {
-    Row result;
-    result.kind = static_cast<sim::Kind>(kind);
-    result.name = name;
-    return result;
-}
-
-Row row(TraceKind kind, const char* name, const char* a) {
-    Row result = row(kind, name);
-    result.a = a;
-    return result;
-}
-
-Row row(TraceKind kind, const char* name, const char* a, const char* b) {
-    Row result = row(kind, name, a);
-    result.b = b;
-    return result;
-}
-
-Row labeled(Row row_without, const char* list) {
-    row_without.label = list;
-    return row_without;
-}
-
-void add_kinds(std::vector<Row>& kinds) {
-    kinds.push_back(row(TraceKind::recovered, "recovered", "last_index", "last_term"));
-    kinds.push_back(labeled(row(TraceKind::role_changed, "role"), "role"));
-    kinds.push_back(row(TraceKind::term_changed, "term"));
-    kinds.push_back(row(TraceKind::voted, "vote"));
-    kinds.push_back(row(TraceKind::vote_received, "vote_received"));
-    kinds.push_back(labeled(row(TraceKind::appended, "append", "index", "log_hash"), "entry"));
-    kinds.push_back(row(TraceKind::truncated, "truncate", "index"));
-    kinds.push_back(row(TraceKind::committed, "commit", "index", "log_hash"));
-    kinds.push_back(labeled(row(TraceKind::applied, "apply", "index", "state_hash"), "effect"));
-    kinds.push_back(row(TraceKind::match_advanced, "match", "index"));
-    kinds.push_back(row(TraceKind::persisting, "persisting", "last_index", "token"));
-    kinds.push_back(row(TraceKind::persisted, "persisted", "", "token"));
-    kinds.push_back(row(TraceKind::vote_sent, "vote_sent"));
-    kinds.push_back(row(TraceKind::ack_sent, "ack_sent", "index"));
-    kinds.push_back(row(TraceKind::read_confirmed, "read_confirmed", "index"));
-    kinds.push_back(labeled(row(TraceKind::ignored, "ignored"), "reason"));
-    kinds.push_back(labeled(row(TraceKind::invoke, "invoke"), "operation"));
-    kinds.push_back(labeled(row(TraceKind::result, "result", "index"), "result"));
-    kinds.push_back(row(TraceKind::read_served, "read_served", "index"));
-    kinds.push_back(labeled(row(TraceKind::step, "step", "line"), "step"));
-    kinds.push_back(row(TraceKind::converged, "converged"));
-    kinds.push_back(labeled(row(TraceKind::violation, "violation", "ordinal"), "check"));
-    kinds.push_back(row(TraceKind::proposed, "proposed", "index"));
-    kinds.push_back(labeled(row(TraceKind::unreported, "unreported"), "evidence"));
-    kinds.push_back(row(TraceKind::snapshot_taken, "snapshot_taken", "index", "state_hash"));
-    kinds.push_back(row(TraceKind::snapshot_loaded, "snapshot_loaded", "index", "log_hash"));
-    kinds.push_back(row(TraceKind::restored, "restored", "index", "state_hash"));
-    kinds.push_back(row(TraceKind::configured, "configured", "index"));
-    kinds.push_back(row(TraceKind::transferring, "transferring"));
-    kinds.push_back(row(TraceKind::leased, "leased", "", "until"));
-    kinds.push_back(row(TraceKind::overloaded, "overloaded"));
-    kinds.push_back(row(TraceKind::replaced, "replaced"));
-    kinds.push_back(row(TraceKind::members, "members", "index"));
-    kinds.push_back(labeled(row(TraceKind::requested, "requested"), "request"));
+void add_kinds(std::vector<sim::Schema::KindRow>& kinds) {
+    using enum TraceKind;
+    const auto add = [&kinds](TraceKind kind, const char* name, const char* label = "",
+                              const char* a = "", const char* b = "") {
+        kinds.push_back({static_cast<sim::Kind>(kind), name, label, a, b});
+    };
+    add(recovered, "recovered", "", "last_index", "last_term");
+    add(role_changed, "role", "role");
+    add(term_changed, "term");
+    add(voted, "vote");
+    add(vote_received, "vote_received");
+    add(appended, "append", "entry", "index", "log_hash");
+    add(truncated, "truncate", "", "index");
+    add(committed, "commit", "", "index", "log_hash");
+    add(applied, "apply", "effect", "index", "state_hash");
+    add(match_advanced, "match", "", "index");
+    add(persisting, "persisting", "", "last_index", "token");
+    add(persisted, "persisted", "", "", "token");
+    add(vote_sent, "vote_sent");
+    add(ack_sent, "ack_sent", "", "index");
+    add(read_confirmed, "read_confirmed", "", "index");
+    add(ignored, "ignored", "reason");
+    add(invoke, "invoke", "operation");
+    add(result, "result", "result", "index");
+    add(read_served, "read_served", "", "index");
+    add(step, "step", "step", "line");
+    add(converged, "converged");
+    add(violation, "violation", "check", "ordinal");
+    add(proposed, "proposed", "", "index");
+    add(unreported, "unreported", "evidence");
+    add(snapshot_taken, "snapshot_taken", "", "index", "state_hash");
+    add(snapshot_loaded, "snapshot_loaded", "", "index", "log_hash");
+    add(restored, "restored", "", "index", "state_hash");
+    add(configured, "configured", "", "index");
+    add(transferring, "transferring");
+    add(leased, "leased", "", "", "until");
+    add(overloaded, "overloaded");
+    add(replaced, "replaced");
+    add(members, "members", "", "index");
+    add(requested, "requested", "request");
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {

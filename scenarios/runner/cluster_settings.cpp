@@ -2,6 +2,7 @@
 #include "scenarios/runner/cluster_settings.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace whitewater::scenarios {
 
@@ -12,17 +13,8 @@ raft::Switch as_switch(bool on) {
 }
 
 raft::ReadMode read_mode(ReadMode mode) {
-    switch (mode) {
-        case ReadMode::log:
-            return raft::ReadMode::log;
-        case ReadMode::index:
-            return raft::ReadMode::index;
-        case ReadMode::lease:
-            return raft::ReadMode::lease;
-        case ReadMode::local:
-            return raft::ReadMode::local;
-    }
-    return raft::ReadMode::index;
+    using enum raft::ReadMode;
+    return std::array{log, index, lease, local}[static_cast<std::size_t>(mode)];
 }
 
 raft::Settings raft_settings(const Setup& setup) {
@@ -115,19 +107,8 @@ Duration recovery_bound(const Setup& setup) {
 }
 
 kv::OperationKind operation_kind(OperationKind kind) {
-    switch (kind) {
-        case OperationKind::put:
-            return kv::OperationKind::put;
-        case OperationKind::get:
-            return kv::OperationKind::get;
-        case OperationKind::remove:
-            return kv::OperationKind::remove;
-        case OperationKind::append:
-            return kv::OperationKind::append;
-        case OperationKind::cas:
-            return kv::OperationKind::cas;
-    }
-    return kv::OperationKind::get;
+    using enum linearizability::Kind;
+    return std::array{put, get, remove, append, cas}[static_cast<std::size_t>(kind)];
 }
 
 }  // namespace whitewater::scenarios

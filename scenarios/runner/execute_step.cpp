@@ -133,19 +133,12 @@ std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, c
 namespace {
 
 kv::Request request_of(const ClientOperation& operation) {
-    switch (operation.kind) {
-        case OperationKind::put:
-            return kv::Request::put(operation.key, operation.value);
-        case OperationKind::get:
-            return kv::Request::get(operation.key);
-        case OperationKind::remove:
-            return kv::Request::remove(operation.key);
-        case OperationKind::append:
-            return kv::Request::append(operation.key, operation.value);
-        case OperationKind::cas:
-            return kv::Request::cas(operation.key, operation.expected, operation.value);
-    }
-    return {};
+    kv::Request request = kv::Request::get(operation.key);
+    request.kind = operation_kind(operation.kind);
+    if (operation.kind == OperationKind::cas) request.expected = operation.expected;
+    if (operation.kind != OperationKind::get && operation.kind != OperationKind::remove)
+        request.argument = operation.value;
+    return request;
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 // Saves message counts when the time comes, and subtracts them later.
 #include "scenarios/runner/conditions/message_counts.hpp"
 
+#include <array>
+
 #include "raft/consensus.hpp"
 
 namespace whitewater::scenarios {
@@ -72,34 +74,24 @@ std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSe
 }
 
 std::vector<std::uint8_t> kinds_of(MessageKind kind) {
-    using Raft = raft::MessageKind;
-    const auto number = [](Raft of) { return static_cast<std::uint8_t>(of); };
-    switch (kind) {
-        case MessageKind::any: {
-            std::vector<std::uint8_t> all;
-            for (std::uint8_t i = 0; i < kind_count; ++i) all.push_back(i);
-            return all;
-        }
-        case MessageKind::request_vote:
-            return {number(Raft::request_vote), number(Raft::pre_vote)};
-        case MessageKind::request_vote_reply:
-            return {number(Raft::request_vote_reply), number(Raft::pre_vote_reply)};
-        case MessageKind::append_entries:
-            return {number(Raft::append_entries)};
-        case MessageKind::append_entries_reply:
-            return {number(Raft::append_entries_reply)};
-        case MessageKind::install_snapshot:
-            return {number(Raft::install_snapshot)};
-        case MessageKind::install_snapshot_reply:
-            return {number(Raft::install_snapshot_reply)};
-        case MessageKind::timeout_now:
-            return {number(Raft::timeout_now)};
-        case MessageKind::request:
-            return {number(Raft::request)};
-        case MessageKind::reply:
-            return {number(Raft::reply)};
-    }
-    return {};
+    using enum MessageKind;
+    // In the order of raft::MessageKind. The language counts pre-votes as votes.
+    constexpr std::array counted_as = {request_vote,
+                                       request_vote_reply,
+                                       request_vote,
+                                       request_vote_reply,
+                                       append_entries,
+                                       append_entries_reply,
+                                       install_snapshot,
+                                       install_snapshot_reply,
+                                       timeout_now,
+                                       request,
+                                       reply};
+    static_assert(counted_as.size() == kind_count);
+    std::vector<std::uint8_t> numbers;
+    for (std::uint8_t number = 0; number < kind_count; ++number)
+        if (kind == any || kind == counted_as[number]) numbers.push_back(number);
+    return numbers;
 }
 
 }  // namespace whitewater::scenarios
