@@ -79,21 +79,13 @@ class OfflineJudge {
     }
 
     OfflineJudgement judge() {
-        std::size_t next_text = 0;
-        for (const sim::Record& event : trace_.records) {
-            std::string_view text;
-            while (next_text < trace_.texts.size() && trace_.texts[next_text].seq < event.seq)
-                ++next_text;
-            if (next_text < trace_.texts.size() && trace_.texts[next_text].seq == event.seq)
-                text = trace_.texts[next_text].text;
-            add(event, text);
-        }
+        for (const sim::Record& event : trace_.records) add(event);
         judgement_.findings = safety_.findings();
         return std::move(judgement_);
     }
 
   private:
-    void add(const sim::Record& event, std::string_view text) {
+    void add(const sim::Record& event) {
         if (const auto said = decoder_.observation(event)) {
             ++judgement_.observations;
             check_index(event);
@@ -111,9 +103,9 @@ class OfflineJudge {
             up_.erase(event.node);
             return safety_.crashed(event.node);
         }
-        if (is(event, TraceKind::invoke)) add_call(event, text);
+        if (is(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
         if (is(event, TraceKind::proposed)) operation_in_.emplace(entry_of(event), event.op);
-        if (is(event, TraceKind::result)) add_result(event, text);
+        if (is(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
         if (is(event, TraceKind::converged))
             safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
                               event.seq);

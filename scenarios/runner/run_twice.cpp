@@ -17,19 +17,12 @@ const char* kind_name(const sim::Trace& trace, sim::Kind kind) {
     return "?";
 }
 
-std::string_view text_at(const sim::Trace& trace, sim::Seq seq) {
-    const auto found = std::lower_bound(
-        trace.texts.begin(), trace.texts.end(), seq,
-        [](const sim::Trace::TextOf& text, sim::Seq wanted) { return text.seq < wanted; });
-    return found != trace.texts.end() && found->seq == seq ? found->text : "";
-}
-
 std::string event_text(const sim::Trace& trace, const sim::Record& record) {
     return fmt::format(
         "time {} cause {} node {} kind {} label {} peer {} msg {} term {} op {:x} a {} b {} '{}'",
         to_text(record.time), record.cause, name_of(record.node), kind_name(trace, record.kind),
         record.label, name_of(record.peer), record.msg, record.term, record.op.value, record.a,
-        record.b, printable(text_at(trace, record.seq)));
+        record.b, printable(trace.text_of(record.seq)));
 }
 
 }  // namespace

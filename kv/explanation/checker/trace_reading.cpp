@@ -59,10 +59,7 @@ std::vector<Seq> ClaimChecker::lost_acknowledgments() const {
 }
 
 std::string ClaimChecker::text_of(Seq seq) const {
-    const auto found =
-        std::lower_bound(trace_.texts.begin(), trace_.texts.end(), seq,
-                         [](const sim::Trace::TextOf& text, Seq at) { return text.seq < at; });
-    return found != trace_.texts.end() && found->seq == seq ? std::string(found->text) : "";
+    return std::string(trace_.text_of(seq));
 }
 
 std::string ClaimChecker::request_of(OperationId op) const {

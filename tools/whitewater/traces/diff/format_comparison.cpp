@@ -118,8 +118,7 @@ class ComparisonFormatter {
         const Record& in_a = a_.records[difference.a - 1];
         const Record& in_b = b_.records[difference.b - 1];
         return fmt::format("{} asks for something different: {} in A, {} in B", name_of(in_a.node),
-                           printable(formatter_a_.text_of(in_a.seq)),
-                           printable(formatter_b_.text_of(in_b.seq)));
+                           printable(a_.text_of(in_a.seq)), printable(b_.text_of(in_b.seq)));
     }
     bool is_end_of_message(const Difference& difference) const {
         if (difference.a == 0) return false;

@@ -101,16 +101,11 @@ std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::stri
                      "this trace is not of the key-value store, so it has no known operations");
     std::string lines = "{\"meta\":{\"model\":\"kv\"}}\n";
     HistoryWriter writer(file, lines);
-    std::size_t next_text = 0;
     for (const Record& event : trace.records) {
         const bool is_call = event.kind == static_cast<sim::Kind>(TraceKind::invoke);
         const bool is_end = event.kind == static_cast<sim::Kind>(TraceKind::result);
         if (!is_call && !is_end) continue;
-        while (next_text < trace.texts.size() && trace.texts[next_text].seq < event.seq)
-            ++next_text;
-        const bool has_text =
-            next_text < trace.texts.size() && trace.texts[next_text].seq == event.seq;
-        const std::string_view text = has_text ? trace.texts[next_text].text : std::string_view();
+        const std::string_view text = trace.text_of(event.seq);
         if (auto wrong = is_end ? writer.end(event, text) : writer.call(event, text)) return wrong;
         if (lines.size() < 65'536) continue;
         out(lines);

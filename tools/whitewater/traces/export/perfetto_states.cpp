@@ -120,7 +120,7 @@ void PerfettoStates::end_syncs_of(const Record& crash) {
 
 void PerfettoStates::begin_operation(const Record& record) {
     if (operations_.contains(record.op)) return;
-    const Open open{record.time, lanes_.take(record.node), printable(text_of(trace_, record.seq)),
+    const Open open{record.time, lanes_.take(record.node), printable(trace_.text_of(record.seq)),
                     record.seq};
     operations_.insert({record.op, {record.node, open}});
 }
@@ -130,7 +130,7 @@ void PerfettoStates::end_operation(const Record& record) {
     if (found == operations_.end()) return;
     const sim::WordList* const words = names_.of(record.kind).label.words;
     std::string ending(words == nullptr ? std::string_view() : words->word(record.label));
-    if (const std::string value = printable(text_of(trace_, record.seq)); !value.empty())
+    if (const std::string value = printable(trace_.text_of(record.seq)); !value.empty())
         ending += " " + value;
     end(found->second.first, found->second.second, record.time, ending);
     operations_.erase(found);

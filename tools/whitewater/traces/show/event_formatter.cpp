@@ -115,10 +115,6 @@ std::string word_or_number(const WordList* words, std::uint64_t value) {
     return word.empty() ? number_text(value) : printable(word);
 }
 
-std::string_view text_of(const sim::Trace& trace, Seq seq) {
-    return trace.text_of(seq);
-}
-
 const Phrase* phrase_for(std::string_view kind) {
     const auto found = std::find_if(phrases.begin(), phrases.end(),
                                     [&](const Phrase& phrase) { return phrase.kind == kind; });
@@ -210,10 +206,10 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     if (placeholder == "contents") return {contents(record), false};
     // The value that an operation read. An empty value is shown as "".
     if (placeholder == "value")
-        return {printable(kv::word_of(text_of(record.seq))),
+        return {printable(kv::word_of(trace_.text_of(record.seq))),
                 !word_or_number(names.label.words, record.label).ends_with("value")};
     CHECK(placeholder == "text", "a phrase has the unknown placeholder {}", placeholder);
-    const std::string text = printable(text_of(record.seq));
+    const std::string text = printable(trace_.text_of(record.seq));
     return {text, text.empty()};
 }
 
@@ -280,12 +276,8 @@ std::string EventFormatter::by_schema(const Record& record) const {
     column(names.a, record.a);
     column(names.b, record.b);
     if (record.op != OperationId{}) text += " about " + operation(record, Naming::with_id).text;
-    const std::string_view own = text_of(record.seq);
+    const std::string_view own = trace_.text_of(record.seq);
     return own.empty() ? text : text + ": " + printable(own);
-}
-
-std::string_view EventFormatter::text_of(Seq seq) const {
-    return tools::text_of(trace_, seq);
 }
 
 }  // namespace whitewater::tools

@@ -37,9 +37,6 @@ const Phrase* phrase_for(std::string_view kind);
 // Returns the word for a number or, if it has none, the number.
 std::string word_or_number(const sim::WordList* words, std::uint64_t value);
 
-// Returns the text that the trace holds for an event, or an empty string.
-std::string_view text_of(const sim::Trace& trace, sim::Seq seq);
-
 // Describes the events of one trace. Keeps a reference to it.
 class EventFormatter {
   public:
@@ -53,8 +50,6 @@ class EventFormatter {
     std::string describe(const sim::Record& record) const;
     // Returns the description without the node: "<- n1 append_entries".
     std::string describe_at_node(const sim::Record& record) const;
-    // Returns the text that the trace holds for the event, or an empty string.
-    std::string_view text_of(sim::Seq seq) const;
     // Returns a description such as "n2 role: candidate -> leader".
     std::string describe(const sim::Fact& fact) const;
 

@@ -47,7 +47,7 @@ class Show {
         std::size_t shown = 0;
         for (const Record& record : trace_.records) {
             columns_.follow(record);
-            if (options_.why) loss_reasons_.follow(record, formatter_.text_of(record.seq));
+            if (options_.why) loss_reasons_.follow(record, trace_.text_of(record.seq));
             const std::size_t first = fact;
             fact = follow_facts(fact, record.seq);
             if (!selected_[record.seq - 1]) continue;
