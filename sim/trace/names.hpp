@@ -84,4 +84,11 @@ class Names {
 // Returns the address with a name such as "n3", "c1", or "-", or nullopt if there is none.
 std::optional<NodeId> address_named(std::string_view name);
 
+// Returns what the schema calls this kind of event; empty if it doesn't have the kind.
+inline std::string_view name_of(Kind kind, const Schema& schema) {
+    for (const Schema::KindRow& row : schema.kinds)
+        if (row.kind == kind) return row.name;
+    return {};
+}
+
 }  // namespace whitewater::sim

@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/destination.hpp"
 
 namespace whitewater::tools {
@@ -36,32 +35,31 @@ std::string folder_problem(const std::string& name) {
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
                                       Dash dash) {
     std::vector<Diagnostic> errors;
+    const auto add_error = [&errors](const OutputFile& output, std::string message) {
+        errors.push_back({{output.option, 0, 0, 1}, std::move(message), ""});
+    };
     for (std::size_t i = 0; i < outputs.size(); ++i) {
         const OutputFile& output = outputs[i];
         if (output.name.empty()) {
-            errors.push_back(about(output.option, "the file name is empty"));
+            add_error(output, "the file name is empty");
             continue;
         }
         if (output.name == "-") {
             if (dash == Dash::is_refused)
-                errors.push_back(about(
-                    output.option,
-                    "cannot write to standard output; name a file (./- if it is called '-')"));
+                add_error(output,
+                          "cannot write to standard output; name a file (./- if it is called '-')");
             continue;
         }
         if (const std::string problem = folder_problem(output.name); !problem.empty())
-            errors.push_back(
-                about(output.option, fmt::format("cannot write {}: {}", output.name, problem)));
+            add_error(output, fmt::format("cannot write {}: {}", output.name, problem));
         for (const std::string& input : inputs)
             if (is_one_file(output.name, input))
-                errors.push_back(
-                    about(output.option, fmt::format("writing '{}' would overwrite the input '{}'",
-                                                     output.name, input)));
+                add_error(output, fmt::format("writing '{}' would overwrite the input '{}'",
+                                              output.name, input));
         for (std::size_t earlier = 0; earlier < i; ++earlier)
             if (is_one_file(output.name, outputs[earlier].name))
-                errors.push_back(
-                    about(output.option, fmt::format("'{}' is already the output of {}",
-                                                     output.name, outputs[earlier].option)));
+                add_error(output, fmt::format("'{}' is already the output of {}", output.name,
+                                              outputs[earlier].option));
     }
     return errors;
 }

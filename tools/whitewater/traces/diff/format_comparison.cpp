@@ -159,9 +159,7 @@ class ComparisonFormatter {
         table(last);
     }
     std::string_view kind_of(const Difference& difference) const {
-        for (const sim::Schema::KindRow& row : (difference.a != 0 ? a_ : b_).schema.kinds)
-            if (row.kind == event_of(difference).kind) return row.name;
-        return {};
+        return name_of(event_of(difference).kind, (difference.a != 0 ? a_ : b_).schema);
     }
     Time time_of(const Difference& difference) const {
         Time time = Time::never();

@@ -242,7 +242,7 @@ class EventNamer {
 std::map<NodeId, std::vector<OperationId>> operations_of(const Trace& trace) {
     std::vector<bool> is_invoke;
     for (std::size_t kind = 0; kind < 256; ++kind)
-        is_invoke.push_back(is_named(trace, static_cast<Kind>(kind), "invoke"));
+        is_invoke.push_back(name_of(static_cast<Kind>(kind), trace.schema) == "invoke");
     std::map<NodeId, std::vector<OperationId>> found;
     for (const Record& record : trace.records)
         if (is_invoke[static_cast<std::size_t>(record.kind)])
@@ -272,15 +272,9 @@ OperationAliases replaced_operations(const Trace& a, const Trace& b) {
     return aliases;
 }
 
-bool is_named(const Trace& trace, Kind kind, std::string_view name) {
-    const auto row =
-        std::find_if(trace.schema.kinds.begin(), trace.schema.kinds.end(),
-                     [&](const sim::Schema::KindRow& each) { return each.kind == kind; });
-    return row != trace.schema.kinds.end() && row->name == name;
-}
-
 bool is_of_script(const Trace& trace, Kind kind) {
-    return kind == Kind::fault_on || kind == Kind::fault_off || is_named(trace, kind, "step");
+    return kind == Kind::fault_on || kind == Kind::fault_off ||
+           name_of(kind, trace.schema) == "step";
 }
 
 }  // namespace whitewater::tools

@@ -32,8 +32,6 @@ EventNames event_names(const sim::Trace& trace, const OperationAliases& aliases 
 // one in `a`, so that their results can be compared.
 OperationAliases replaced_operations(const sim::Trace& a, const sim::Trace& b);
 
-// Returns true if the schema calls this kind of event `name`.
-bool is_named(const sim::Trace& trace, sim::Kind kind, std::string_view name);
 // Returns true if events of this kind are steps or faults of the scenario.
 bool is_of_script(const sim::Trace& trace, sim::Kind kind);
 

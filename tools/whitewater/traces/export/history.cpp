@@ -6,6 +6,7 @@
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/json_text.hpp"
+#include "sim/trace/names.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
@@ -85,18 +86,11 @@ class HistoryWriter {
     std::uint64_t operations_ = 0;
 };
 
-// Returns true if the trace is of the key-value store.
-bool has_operations(const sim::Schema& schema) {
-    for (const sim::Schema::KindRow& row : schema.kinds)
-        if (row.kind == static_cast<sim::Kind>(TraceKind::invoke)) return row.name == "invoke";
-    return false;
-}
-
 }  // namespace
 
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
                                         const TextOut& out) {
-    if (!has_operations(trace.schema))
+    if (name_of(static_cast<sim::Kind>(TraceKind::invoke), trace.schema) != "invoke")
         return about(file,
                      "this trace is not of the key-value store, so it has no known operations");
     std::string lines = "{\"meta\":{\"model\":\"kv\"}}\n";
