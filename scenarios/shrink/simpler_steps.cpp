@@ -103,11 +103,7 @@ class StepVariants {
             round_fault<OnMachines>(on->fault);
         if (const auto* on = std::get_if<OnLinks>(&fault.fault)) round_fault<OnLinks>(on->fault);
     }
-    void round(const Chaos& chaos) {
-        for (const Duration lasting : rounder(chaos.lasting))
-            if (lasting > Duration{} && lasting < chaos.lasting)
-                change<Chaos>([lasting](Chaos& c) { c.lasting = lasting; });
-    }
+    void round(const Chaos& chaos) { shorten(chaos); }
     void round(const Load& load) { shorten(load); }
     void round(const Administration& request) { shorten(request); }
     template <class Other>
@@ -116,9 +112,9 @@ class StepVariants {
   private:
     template <class Kind>
     void shorten(const Kind& step) {
-        if (!step.lasting) return;
-        for (const Duration lasting : rounder(*step.lasting))
-            if (lasting > Duration{} && lasting < *step.lasting)
+        const std::optional<Duration> before = step.lasting;
+        for (const Duration lasting : rounder(before.value_or(Duration{})))
+            if (lasting > Duration{} && lasting < before)
                 change<Kind>([lasting](Kind& shorter) { shorter.lasting = lasting; });
     }
     // Adds a draft in which `edit` has changed the step.

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"

@@ -15,20 +15,11 @@ bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationR
     if (result.ending != Ending::answered) return false;
     const bool is_get = kind == OperationKind::get;
     const bool is_done = result.response.outcome == kv::Outcome::ok;
-    switch (outcome.kind) {
-        case Outcome::Kind::ok:
-            return is_done;
-        case Outcome::Kind::value:
-            return is_get && result.response.value == std::optional(outcome.value);
-        case Outcome::Kind::none:
-            return is_get && is_done && !result.response.value.has_value();
-        case Outcome::Kind::failed:
-            return !is_done;
-        case Outcome::Kind::refused:
-        case Outcome::Kind::timeout:
-            break;
-    }
-    return false;
+    if (outcome.kind == Outcome::Kind::value)
+        return is_get && result.response.value == std::optional(outcome.value);
+    if (outcome.kind == Outcome::Kind::none)
+        return is_get && is_done && !result.response.value.has_value();
+    return outcome.kind == (is_done ? Outcome::Kind::ok : Outcome::Kind::failed);
 }
 
 }  // namespace

@@ -25,16 +25,9 @@ void write(const std::string& name, std::string_view contents, const std::string
 }
 
 std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles::Rank rank) {
-    const std::string run = fmt::format("seed {} of {}", result.seed, scenario.source.file);
-    switch (rank) {
-        case RunFiles::Rank::the_only_one:
-            return {};
-        case RunFiles::Rank::shows_the_bug:
-            return fmt::format("{}, the first run that shows the bug; ", run);
-        case RunFiles::Rank::failed:
-            break;
-    }
-    return fmt::format("{}, the first run that failed; ", run);
+    if (rank == RunFiles::Rank::the_only_one) return {};
+    return fmt::format("seed {} of {}, the first run that {}; ", result.seed, scenario.source.file,
+                       rank == RunFiles::Rank::failed ? "failed" : "shows the bug");
 }
 
 }  // namespace

@@ -30,15 +30,23 @@ namespace {
 
 enum class Format : std::uint8_t { jsonl, binary, shiviz, perfetto, history, mermaid };
 
+void print_printable(std::string_view text) {
+    print_bytes(printable_lines(text));
+}
+
 struct FormatRow {
     std::string_view name;
     Format format;
-    bool takes_filter;  // the others always contain the whole run
+    bool takes_filter;                // the others always contain the whole run
+    void (*print)(std::string_view);  // to standard output, so that a terminal can show it safely
 };
 constexpr std::array formats = {
-    FormatRow{"jsonl", Format::jsonl, false},     FormatRow{"binary", Format::binary, false},
-    FormatRow{"shiviz", Format::shiviz, true},    FormatRow{"perfetto", Format::perfetto, true},
-    FormatRow{"history", Format::history, false}, FormatRow{"mermaid", Format::mermaid, true},
+    FormatRow{"jsonl", Format::jsonl, false, print_json_lines},
+    FormatRow{"binary", Format::binary, false, print_bytes},
+    FormatRow{"shiviz", Format::shiviz, true, print_printable},
+    FormatRow{"perfetto", Format::perfetto, true, print_json_lines},
+    FormatRow{"history", Format::history, false, print_json_lines},
+    FormatRow{"mermaid", Format::mermaid, true, print_printable},
 };
 
 struct TraceCommandOptions {
@@ -104,22 +112,6 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
     return errors;
 }
 
-// Returns a function that prints the format to standard output. A terminal can show it safely.
-TextOut printer_for(Format format) {
-    switch (format) {
-        case Format::jsonl:
-        case Format::perfetto:
-        case Format::history:
-            return print_json_lines;
-        case Format::shiviz:
-        case Format::mermaid:
-            return [](std::string_view text) { print_bytes(printable_lines(text)); };
-        case Format::binary:
-            break;
-    }
-    return print_bytes;
-}
-
 // Writes the trace in the requested format. Sets `remark` to a hint for the user.
 std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
                                        const TextOut& out, std::string& remark) {
@@ -163,13 +155,13 @@ int write_one(const TraceCommandOptions& options) {
     if (auto errors = filter_errors(trace.value(), options.filter, options.file); !errors.empty())
         return report_errors(errors);
     const bool is_printed = options.output.empty();
-    const TextOut print = printer_for(options.format.format);
     std::optional<FileWriter> file;
     if (!is_printed) file.emplace(options.output);
     std::string remark;
     const auto error = write_format(
         trace.value(), options,
-        [&](std::string_view text) { is_printed ? print(text) : file->write(text); }, remark);
+        [&](std::string_view text) { is_printed ? options.format.print(text) : file->write(text); },
+        remark);
     if (error) return report_errors({*error});
     if (file) {
         if (const std::string problem = file->commit(); !problem.empty()) {

@@ -146,17 +146,9 @@ Importance EventFormatter::importance(const Record& record) const {
 }
 
 bool EventFormatter::is_notable(const Record& record) const {
-    switch (importance(record)) {
-        case Importance::milestone:
-        case Importance::standard:
-            return true;
-        case Importance::with_peer:
-            return record.peer != nobody;
-        case Importance::unless_repeated:
-        case Importance::minor:
-            break;
-    }
-    return false;
+    const Importance its = importance(record);
+    return its == Importance::milestone || its == Importance::standard ||
+           (its == Importance::with_peer && record.peer != nobody);
 }
 
 std::string EventFormatter::describe(const Record& record) const {
