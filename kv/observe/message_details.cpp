@@ -1,6 +1,8 @@
 // Says which details each kind of message has.
 #include "kv/observe/message_details.hpp"
 
+#include <array>
+
 #include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {
@@ -17,19 +19,8 @@ void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::Det
 }
 
 MessageOutcome outcome_of(ReplyStatus status) {
-    switch (status) {
-        case ReplyStatus::done:
-            return MessageOutcome::done;
-        case ReplyStatus::busy:
-            return MessageOutcome::busy;
-        case ReplyStatus::opened:
-            return MessageOutcome::opened;
-        case ReplyStatus::expired:
-            return MessageOutcome::expired;
-        case ReplyStatus::refused:
-            break;
-    }
-    return MessageOutcome::refused;
+    using enum MessageOutcome;
+    return std::array{done, refused, busy, opened, expired}[static_cast<std::size_t>(status)];
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"

@@ -1,4 +1,4 @@
-// Finds the run that `whitewater shrink` and `whitewater replay` start from.
+// Finds the run that `whitewater shrink` and `whitewater replay` start from, and shrinks it.
 #pragma once
 
 #include <optional>

@@ -11,7 +11,6 @@
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/show/message_words.hpp"
 
 namespace whitewater::tools {
 

@@ -74,4 +74,8 @@ class EventFormatter {
     std::map<OperationId, std::string_view> operations_;  // the text of each request
 };
 
+// Returns the words that follow the kind of the message, such as " term 2: refused, already voted".
+// Without details, as in old traces and those of other Rafts, it says only the term and the index.
+std::string message_words(const sim::Record& sent, sim::Details details, const sim::Names& names);
+
 }  // namespace whitewater::tools

@@ -1,6 +1,4 @@
 // Has the words for each detail of a message.
-#include "tools/whitewater/traces/show/message_words.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
