@@ -149,7 +149,7 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
         listener_.on_observation(promise);
     }
     if (machine_.is_tracing()) {
-        describe(message, content_);
+        fill_details(message, content_);
         label.content = &content_;
     }
     const sim::Seq sent = machine_.send(message.to, label, bytes);

@@ -221,7 +221,7 @@ void Replica::answer(NodeId client, const Reply& reply) {
     label.op = reply.op;
     label.is_numbered = true;
     if (machine_.is_tracing()) {
-        describe(reply, content_);
+        fill_details(reply, content_);
         label.content = &content_;
     }
     machine_.send(client, label, scratch_);

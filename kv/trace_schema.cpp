@@ -91,7 +91,7 @@ void set_words(sim::Schema& schema, const char* name, std::vector<std::string> w
 
 }  // namespace
 
-const sim::TraceFinding* finding_of(const sim::Trace& trace, const sim::Record& violation) {
+const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& violation) {
     std::string_view check;
     for (const sim::Schema::LabelList& list : trace.schema.labels)
         if (list.name == "check" && violation.label < list.words.size())

@@ -37,7 +37,7 @@ enum class TraceKind : std::uint8_t {
     read_served,     // node, op, a = index applied
     step,            // label = StepKind, a = its line, text = the scenario's step
     converged,       // all running servers have the same log and state
-    violation,   // label = its check, a = its number among those of that check; see finding_of()
+    violation,   // label = its check, a = its number among those of that check; see finding_at()
     proposed,    // a leader, op, term, a = index of the entry that it appended for the operation
     unreported,  // an observation, too: node, label = raft::Evidence
     // In these three, term and a are those of the snapshot's last entry.
@@ -176,7 +176,7 @@ enum class Field : std::uint8_t {
 };
 
 // Returns the finding that a `violation` event reports, or null if the trace lacks it.
-const sim::TraceFinding* finding_of(const sim::Trace& trace, const sim::Record& violation);
+const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& violation);
 
 // Returns the simulator's schema, extended by the kinds, labels and fields above.
 sim::Schema trace_schema();

@@ -25,7 +25,7 @@ MessageOutcome outcome_of(ReplyStatus status) {
 
 }  // namespace
 
-void describe(const raft::Outgoing& message, sim::DetailList& details) {
+void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
     using enum TraceDetail;
     details.clear();
     if (!message.content) return;
@@ -65,7 +65,7 @@ void describe(const raft::Outgoing& message, sim::DetailList& details) {
     }
 }
 
-void describe(const Reply& reply, sim::DetailList& details) {
+void fill_details(const Reply& reply, sim::DetailList& details) {
     details.clear();
     details.add(TraceDetail::outcome, outcome_of(reply.status));
     if (reply.leader != nobody) details.add(TraceDetail::leader, reply.leader.value);

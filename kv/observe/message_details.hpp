@@ -8,7 +8,7 @@
 namespace whitewater::kv {
 
 // These replace what `details` holds.
-void describe(const raft::Outgoing& message, sim::DetailList& details);
-void describe(const Reply& reply, sim::DetailList& details);
+void fill_details(const raft::Outgoing& message, sim::DetailList& details);
+void fill_details(const Reply& reply, sim::DetailList& details);
 
 }  // namespace whitewater::kv

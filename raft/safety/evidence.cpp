@@ -29,7 +29,7 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
 }  // namespace
 
 EvidenceSet lacked_by(Check check, EvidenceSet missing) {
-    const CheckRow& row = row_of(check);
+    const CheckRow& row = check_row(check);
     const bool has_enough = (row.needs & missing).is_empty() ||
                             (!row.or_needs.is_empty() && (row.or_needs & missing).is_empty());
     return has_enough ? EvidenceSet{} : (row.needs | row.or_needs) & missing;

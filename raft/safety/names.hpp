@@ -149,14 +149,14 @@ enum class Check : std::uint8_t {
 inline constexpr std::size_t check_count = check_table::rows.size();
 inline constexpr Check first_rule_check = Check::persisted_before_sent;
 
-constexpr const CheckRow& row_of(Check check) {
+constexpr const CheckRow& check_row(Check check) {
     return check_table::rows[static_cast<std::size_t>(check)];
 }
 constexpr std::string_view name_of(Check check) {
-    return row_of(check).name;
+    return check_row(check).name;
 }
 constexpr bool is_property(Check check) {
-    return row_of(check).kind == CheckKind::property;
+    return check_row(check).kind == CheckKind::property;
 }
 
 // Returns nullopt if no check has that name.

@@ -1,4 +1,4 @@
-// What a row in the table of settings can say. The table itself is in setup.hpp.
+// The columns of the table of settings. The table itself is in setup.hpp.
 #pragma once
 
 #include <cstdint>

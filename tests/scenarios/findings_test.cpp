@@ -139,7 +139,7 @@ TEST(Finding, FollowsFromEachViolationEvent) {
     std::set<const sim::TraceFinding*> reached;
     for (const sim::Record& event : bug.trace.records) {
         if (event.kind != static_cast<sim::Kind>(kv::TraceKind::violation)) continue;
-        const sim::TraceFinding* finding = kv::finding_of(bug.trace, event);
+        const sim::TraceFinding* finding = kv::finding_at(bug.trace, event);
         ASSERT_NE(finding, nullptr);
         EXPECT_EQ(bug.trace.text_of(event.seq), finding->name + ": " + finding->sentence);
         EXPECT_TRUE(reached.insert(finding).second);

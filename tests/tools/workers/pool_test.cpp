@@ -23,7 +23,7 @@ Bytes bytes_of(const std::string& text) {
 }
 
 std::string text_of(const Outcome& outcome) {
-    const std::string result = outcome.death.has_value() ? finding_of(*outcome.death).name
+    const std::string result = outcome.death.has_value() ? finding_for(*outcome.death).name
                                                          : std::string(as_text(outcome.answer));
     return std::to_string(outcome.scenario) + ":" + std::to_string(outcome.seed) + "=" + result;
 }

@@ -9,7 +9,7 @@ namespace whitewater::tools {
 
 namespace {
 
-std::string words_of(const VerdictOptions& options) {
+std::string option_words(const VerdictOptions& options) {
     std::string words;
     for (const std::string& setting : options.settings) words += " --set " + shell_word(setting);
     for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
@@ -30,7 +30,7 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
     const std::string range = seeds.first == seeds.last
                                   ? fmt::format("--seed {}", seeds.first)
                                   : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
-    return fmt::format("whitewater run {} {}{}{}{}", shell_word(file), range, words_of(options),
+    return fmt::format("whitewater run {} {}{}{}{}", shell_word(file), range, option_words(options),
                        options.twice ? " --twice" : "", words_of_raft(plan_of(options, {})));
 }
 
@@ -46,7 +46,7 @@ std::string command_to_repeat(const Plan& plan, const RunId& run) {
                        plan.is_swarm || is_planned ? "explore" : "run",
                        file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
                        plan.is_swarm ? " --swarm" : "", is_planned ? " --planned-failure" : "",
-                       words_of(plan.options), words_of_raft(plan));
+                       option_words(plan.options), words_of_raft(plan));
 }
 
 }  // namespace whitewater::tools

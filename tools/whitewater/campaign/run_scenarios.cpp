@@ -5,6 +5,7 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"

@@ -74,7 +74,7 @@ RunResult Summary::judge_budgets() const {
         all.findings.push_back(
             make_finding(Verdict::expectation, fmt::format("budget.{}", budgets[i].name),
                          fmt::format("{}. The worst run is {}; --print shows its scenario.",
-                                     to_text(budget.total, budgets[i]), name_of(budget.worst)),
+                                     to_text(budget.total, budgets[i]), run_name(budget.worst)),
                          {std::string(budgets[i].name)}));
     }
     ignore_known(all, plan_.options.known);

@@ -67,7 +67,7 @@ class Summary {
     // Returns the failures by their first runs, then the other problems.
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
-    std::string name_of(const RunId& run) const;
+    std::string run_name(const RunId& run) const;
     std::string line_of(const Problem& problem) const;
     std::string junit() const;
 

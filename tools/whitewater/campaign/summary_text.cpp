@@ -55,7 +55,7 @@ std::string left_out_lines(const Plan& plan) {
 
 }  // namespace
 
-std::string Summary::name_of(const RunId& run) const {
+std::string Summary::run_name(const RunId& run) const {
     if (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run)) return seed_of(run);
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
@@ -64,7 +64,7 @@ std::string Summary::line_of(const Problem& problem) const {
     std::string what = scenarios::name_of(problem.finding.verdict);
     if (problem.runs > 0)
         what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
-                            name_of({problem.seed, *problem.scenario}));
+                            run_name({problem.seed, *problem.scenario}));
     else if (problem.scenario)
         what += " in " + plan_.name_of_scenario(*problem.scenario);
     return indented({what + ": " + problem.finding.sentence});
@@ -86,7 +86,7 @@ std::string Summary::report() const {
 }
 
 std::string Summary::exemptions() const {
-    std::string text = exemption_counts(total_, [this](RunId run) { return name_of(run); });
+    std::string text = exemption_counts(total_, [this](RunId run) { return run_name(run); });
     for (const scenarios::Exemption& each : judge_budgets().exemptions)
         text += printable(fmt::format("exempt in all runs together: {}: {}, because {}", each.id,
                                       each.what, each.reason)) +

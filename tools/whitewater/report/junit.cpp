@@ -51,14 +51,14 @@ std::string content_of(const JunitCase& test) {
 
 }  // namespace
 
-std::string junit_text(const std::string& raft, const std::vector<JunitCase>& cases) {
+std::string junit_text(const std::string& title, const std::vector<JunitCase>& cases) {
     std::string text;
     Duration time;
     std::size_t failed = 0;
     std::size_t skipped = 0;
     for (const JunitCase& test : cases) {
         text += fmt::format("    <testcase classname=\"{}\" name=\"{}\" {}>{}</testcase>\n",
-                            xml(raft), xml(test.name), time_of(test.time), content_of(test));
+                            xml(title), xml(test.name), time_of(test.time), content_of(test));
         time = time + test.time;
         failed += test.outcome == Outcome::failed ? 1 : 0;
         skipped += test.outcome == Outcome::skipped ? 1 : 0;

@@ -20,7 +20,7 @@ struct JunitCase {
     Duration time{};
 };
 
-// Returns the file, which is valid XML for any bytes. `raft` is the class of each case.
-std::string junit_text(const std::string& raft, const std::vector<JunitCase>& cases);
+// Returns the file, which is valid XML for any bytes. `title` is the class of each case.
+std::string junit_text(const std::string& title, const std::vector<JunitCase>& cases);
 
 }  // namespace whitewater::tools

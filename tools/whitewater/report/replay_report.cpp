@@ -16,13 +16,13 @@ using Ordered = nlohmann::ordered_json;
 void add_check(const scenarios::Finding& finding, Ordered& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
-    json["title"] = is_violation ? row_of(*check).title : "";
+    json["title"] = is_violation ? check_row(*check).title : "";
     json["severity"] = !is_violation ? "" : is_property(*check) ? "property" : "rule";
 }
 
 Ordered step_json(const kv::Sentence& step) {
     const auto check = raft::check_named(step.check);
-    Ordered json = {{"title", check ? row_of(*check).title : ""},
+    Ordered json = {{"title", check ? check_row(*check).title : ""},
                     {"text", step.text},
                     {"events", step.events},
                     {"entries", Ordered::array()},

@@ -40,7 +40,7 @@ std::string word_for(int signal) {
     return fmt::format("signal_{}", signal);
 }
 
-Finding finding_of(const FailedAssertion& failed, const std::string& when) {
+Finding finding_for(const FailedAssertion& failed, const std::string& when) {
     const std::string expression(failed.expression.view());
     const std::string function(failed.function.view());
     const std::string file(failed.file.view());
@@ -74,7 +74,7 @@ Finding cause_of(const Death& death) {
             Verdict::internal_error, "lost.killed",
             "this seed has no result: its process was killed, perhaps because memory ran out");
     if (death.code == SIGABRT && !activity.assertion.expression.view().empty())
-        return finding_of(activity.assertion, when);
+        return finding_for(activity.assertion, when);
     const char* signal = ::strsignal(death.code);
     return make_finding(Verdict::safety, fmt::format("crash.{}_{}", word_for(death.code), place),
                         fmt::format("the process crashed{}: {}", when, signal),
@@ -83,7 +83,7 @@ Finding cause_of(const Death& death) {
 
 }  // namespace
 
-Finding finding_of(const Death& death) {
+Finding finding_for(const Death& death) {
     Finding finding = cause_of(death);
     finding.at = death.activity.now;
     finding.event = death.activity.event;

@@ -51,7 +51,7 @@ Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions&
         recorded.seed = assignment.seed;
         recorded.trace = &trace;
         recorded.recording = &recording;
-        scenarios::Finding finding = finding_of(death);
+        scenarios::Finding finding = finding_for(death);
         recorded.watch = [&](const kv::Cluster& cluster) {
             finding.event = activity().event;
             if (cluster.world().steps() >= death.activity.steps) throw EndOfRecording{};
@@ -102,7 +102,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     const Activity& activity = outcome.death->activity;
     RunResult& result = answer.result;
     result.seed = outcome.seed;
-    result.findings.push_back(finding_of(*outcome.death));
+    result.findings.push_back(finding_for(*outcome.death));
     result.verdict = result.findings.front().verdict;
     result.figures.ended = activity.now;
     result.figures.steps = activity.steps;

@@ -44,7 +44,7 @@ scenarios::RunResult read_result(Reader& from);
 
 // The finding is called "crash", "assertion", "exit", "hang", "lost", or "interrupted". A run is
 // lost if somebody else killed the worker, because then nobody knows what the run would have shown.
-scenarios::Finding finding_of(const Death& death);
+scenarios::Finding finding_for(const Death& death);
 
 // Repeats a failed run alone in a new process. If the outcome differs, adds a finding that says so,
 // and the verdict becomes `nondeterministic`. REQUIRES: the task isn't recorded.
