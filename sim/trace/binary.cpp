@@ -12,7 +12,7 @@ namespace whitewater::sim {
 
 namespace {
 
-// Returns everything but the events.
+// Returns everything but the events and the findings.
 TraceHeader head_of(const Trace& trace) {
     TraceHeader head;
     head.trace.version = trace.version;
@@ -23,7 +23,6 @@ TraceHeader head_of(const Trace& trace) {
     head.trace.seed = trace.seed;
     head.trace.fingerprint = trace.fingerprint;
     head.trace.verdict = trace.verdict;
-    head.trace.findings = trace.findings;
     head.trace.schema = trace.schema;
     return head;
 }
@@ -68,7 +67,7 @@ BinaryRecording::BinaryRecording(std::uint64_t events_per_chunk, FieldState init
 BinaryRecording::~BinaryRecording() = default;
 
 void BinaryRecording::on_record(const Record& record, std::string_view text) {
-    if (chunk_.range().events == events_per_chunk_) pack();
+    if (chunk_.range().events == events_per_chunk_) pack({});
     chunk_.event(record);
     ++events_;
     if (!text.empty()) on_text(record.seq, text);
@@ -78,15 +77,18 @@ void BinaryRecording::on_fact(const Fact& fact) {
     chunk_.fact(fact);
 }
 
-void BinaryRecording::pack() {
-    packer_->add({chunk_.range(), chunk_.first_time(), chunk_.last_time(), chunk_.columns()});
+void BinaryRecording::pack(const std::vector<TraceFinding>& findings) {
+    Bytes columns = chunk_.columns();
+    if (!findings.empty()) Writer(columns).blob(as_bytes(findings_json(findings, events_)));
+    packer_->add({chunk_.range(), chunk_.first_time(), chunk_.last_time(), std::move(columns)});
     facts_ += chunk_.range().facts;
     texts_ += chunk_.range().texts;
     chunk_.begin(events_ + 1);
 }
 
 Bytes BinaryRecording::file(const Trace& about) {
-    if (chunk_.range().events > 0 || chunk_.range().facts > 0) pack();
+    if (chunk_.range().events > 0 || chunk_.range().facts > 0 || !about.findings.empty())
+        pack(about.findings);
     TraceHeader head = head_of(about);
     head.events = events_;
     head.facts = facts_;

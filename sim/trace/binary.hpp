@@ -47,7 +47,7 @@ class BinaryRecording : public Sink {
     std::uint64_t events() const { return events_; }
 
   private:
-    void pack();
+    void pack(const std::vector<TraceFinding>& findings);
 
     std::uint64_t events_per_chunk_;
     FieldState state_;

@@ -27,7 +27,7 @@ class BinaryReader {
         header_ = std::move(header.value());
         if (Problem problem = directory(); !problem.empty()) return error(problem);
         if (Problem problem = chunks(); !problem.empty()) return error(problem);
-        if (const auto broken = violated_invariant(header_.trace)) return error(*broken);
+        if (const auto broken = violated_in_file(header_.trace)) return error(*broken);
         if (header_.format < trace_format_version) upgrade(header_.trace);
         return std::move(header_.trace);
     }

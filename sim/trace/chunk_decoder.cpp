@@ -4,6 +4,7 @@
 #include "sim/trace/chunk.hpp"
 #include "sim/trace/chunk_predictions.hpp"
 #include "sim/trace/columns.hpp"
+#include "sim/trace/header.hpp"
 #include "sim/trace/numbers.hpp"
 
 namespace whitewater::sim {
@@ -27,6 +28,7 @@ class ChunkDecoder {
             if (!has_long_texts_ || (i == columns_of_version_3 && reader.at_end())) break;
             columns_[i] = ColumnReader(reader.blob());
         }
+        if (!reader.at_end()) findings_ = as_text(reader.blob());
         details_left_ = at(ChunkColumn::detail_key).size();
         return reader.ok() && reader.at_end() && at(ChunkColumn::kind).size() == range_.events &&
                at(ChunkColumn::fact_seq).size() >= range_.facts &&
@@ -68,6 +70,15 @@ class ChunkDecoder {
                 trace_.texts.emplace_back(seq, long_text(long_texts, size));
         }
         is_within_range_ = is_within_range_ && seq < range_.first + range_.events;
+    }
+
+    // Returns false if the chunk has findings that are malformed, or not the first of the trace.
+    bool findings() {
+        if (!findings_) return true;
+        const auto read = read_findings(*findings_);
+        if (!read || !trace_.findings.empty()) return false;
+        trace_.findings = *read;
+        return true;
     }
 
     // Returns a sentence about the first column that was too short, too long, or malformed, or an
@@ -180,6 +191,7 @@ class ChunkDecoder {
     const ChunkRange& range_;
     Trace& trace_;
     std::array<ColumnReader, chunk_columns> columns_;
+    std::optional<std::string_view> findings_;
     std::uint64_t time_ = 0;
     std::uint64_t facts_left_ = range_.facts;
     Seq fact_seq_ = range_.first - 1;
@@ -211,7 +223,7 @@ std::string decode_chunk(ByteView columns, const ChunkRange& range, FieldState& 
     if (checkpoint != state) return "its state does not follow from the chunks before it";
     decoder.events_and_facts(state);
     decoder.texts();
-    return decoder.problem();
+    return decoder.findings() ? decoder.problem() : "its findings are damaged";
 }
 
 }  // namespace whitewater::sim

@@ -31,7 +31,8 @@ void ChunkEncoder::checkpoint() {
     }
 }
 
-void ChunkEncoder::event(const Record& record) {
+// A traced run spends a sixth of its time in these three. Without inlining, it is 4% slower.
+[[gnu::flatten]] void ChunkEncoder::event(const Record& record) {
     if (range_.events++ == 0) first_time_ = record.time;
     const auto kind = static_cast<std::uint8_t>(record.kind);
     at(ChunkColumn::kind).byte(kind);
@@ -73,7 +74,7 @@ void ChunkEncoder::event(const Record& record) {
     predictions_.learn(record, likely);
 }
 
-void ChunkEncoder::details(Details of_last_event) {
+[[gnu::flatten]] void ChunkEncoder::details(Details of_last_event) {
     const Seq seq = range_.first + range_.events - 1;
     for (const Detail& detail : of_last_event) {
         at(ChunkColumn::detail_seq).varint(seq - std::exchange(last_detail_, seq));
@@ -83,7 +84,7 @@ void ChunkEncoder::details(Details of_last_event) {
     }
 }
 
-void ChunkEncoder::fact(const Fact& fact) {
+[[gnu::flatten]] void ChunkEncoder::fact(const Fact& fact) {
     const auto entity = static_cast<std::uint8_t>(fact.entity.value);
     const FieldState::Key key{entity, fact.field};
     std::uint64_t& held = state_.slot(key);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/trace/invariants.hpp"
 #include "sim/trace/json_text.hpp"
 #include "sim/trace/names.hpp"
 
@@ -225,7 +226,8 @@ std::string header_of(const Trace& trace, Counts counts) {
     append_hex(out, trace.fingerprint);
     out += ",\"verdict\":";
     append_string(out, trace.verdict);
-    append_named_list(out, "findings", trace.findings, append_finding);
+    if (!trace.findings.empty())
+        out += ",\"findings\":" + findings_json(trace.findings, counts.events);
     out += fmt::format(",\"events\":{},\"facts\":{},\"texts\":{},\"scenario\":", counts.events,
                        counts.facts, counts.texts);
     append_string(out, trace.scenario);
@@ -243,6 +245,22 @@ std::string header_json(const Trace& trace) {
 
 std::string header_json(const TraceHeader& head) {
     return header_of(head.trace, {head.events, head.facts, head.texts});
+}
+
+std::string findings_json(std::vector<TraceFinding> findings, Seq last) {
+    std::erase_if(findings, [last](const TraceFinding& each) { return !is_within(each, last); });
+    std::string out;
+    append_list(out, findings, append_finding);
+    return out;
+}
+
+std::optional<std::vector<TraceFinding>> read_findings(std::string_view json) {
+    const Json list = Json::parse(json, nullptr, false);
+    if (!list.is_array()) return std::nullopt;
+    FieldReader fields;
+    std::vector<TraceFinding> findings;
+    for (const Json& each : list) findings.push_back(finding_in(each, fields));
+    return fields.bad_key().empty() ? std::optional(findings) : std::nullopt;
 }
 
 Result<TraceHeader> read_header(std::string_view json, const Place& place) {

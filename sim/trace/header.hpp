@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/base/result.hpp"
 #include "sim/trace.hpp"
@@ -26,6 +28,12 @@ struct TraceHeader {
 // aren't in memory.
 std::string header_json(const Trace& trace);
 std::string header_json(const TraceHeader& head);
+
+// Convert the findings up to event `last` to a JSON list and back. The binary form has it in its
+// last chunk, where the sentences take little space beside those of the violations. Returns nullopt
+// if it is malformed.
+std::string findings_json(std::vector<TraceFinding> findings, Seq last);
+std::optional<std::vector<TraceFinding>> read_findings(std::string_view json);
 
 // Reads a header. Returns an error if it is from another program or an unknown format version. The
 // counts are only claims, so don't reserve memory for them. `place` is the header's position, for

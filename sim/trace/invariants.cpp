@@ -88,7 +88,8 @@ bool is_valid(const Detail& detail, const Detail* next, DetailType type) {
 Broken in_details(const Trace& trace, const Names& names) {
     Seq previous = 1;
     for (const Detail& detail : trace.details) {
-        if (detail.seq < previous || detail.seq > trace.records.size())
+        if (detail.seq > trace.records.size()) break;
+        if (detail.seq < previous)
             return fmt::format("a detail of event {} is out of order", detail.seq);
         const bool is_last = &detail == &trace.details.back() || (&detail + 1)->seq != detail.seq;
         const DetailType type = names.of(detail.key).type;
@@ -113,16 +114,6 @@ Broken in_detail_rows(const Schema& schema, const Names& names) {
     return {};
 }
 
-Broken in_findings(const Trace& trace) {
-    const auto is_missing = [&trace](Seq seq) { return seq == 0 || seq > trace.records.size(); };
-    for (const TraceFinding& finding : trace.findings)
-        if (finding.event > trace.records.size() ||
-            std::any_of(finding.events.begin(), finding.events.end(), is_missing))
-            return fmt::format("a finding names an event that is not among the {} events",
-                               trace.records.size());
-    return {};
-}
-
 Broken in_schema(const Schema& schema) {
     for (std::size_t i = 1; i < schema.kinds.size(); ++i) {
         if (schema.kinds[i].kind <= schema.kinds[i - 1].kind)
@@ -140,8 +131,21 @@ std::optional<std::string> violated_invariant(const Trace& trace) {
     if (Broken broken = in_records(trace)) return broken;
     if (Broken broken = in_details(trace, names)) return broken;
     if (Broken broken = in_facts(trace)) return broken;
-    if (Broken broken = in_texts(trace)) return broken;
-    return in_findings(trace);
+    return in_texts(trace);
+}
+
+bool is_within(const TraceFinding& finding, Seq last) {
+    const auto is_missing = [last](Seq seq) { return seq == 0 || seq > last; };
+    return finding.event <= last &&
+           std::none_of(finding.events.begin(), finding.events.end(), is_missing);
+}
+
+std::optional<std::string> violated_in_file(const Trace& trace) {
+    for (const TraceFinding& finding : trace.findings)
+        if (!is_within(finding, trace.records.size()))
+            return fmt::format("a finding names an event that is not among the {} events",
+                               trace.records.size());
+    return violated_invariant(trace);
 }
 
 }  // namespace whitewater::sim

@@ -22,6 +22,11 @@ namespace whitewater::sim {
 // - The schema lists its kinds and details in increasing order. Details have different names.
 std::optional<std::string> violated_invariant(const Trace& trace);
 
+// A program may cut off the end of a trace without knowing of details and findings. Writers then
+// leave out those of the missing events. So in a file, each finding is within the events, too.
+bool is_within(const TraceFinding& finding, Seq last);
+std::optional<std::string> violated_in_file(const Trace& trace);
+
 // Returns whether `id` is nobody, n1..n63, or c1..c63.
 constexpr bool is_address(NodeId id) {
     return id == nobody || is_node(id) || (is_client(id) && id.value <= 64 + max_clients);

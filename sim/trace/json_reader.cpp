@@ -260,7 +260,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
                                    check_count("texts", claims.texts, trace.texts.size())}) {
         if (!problem.empty()) return error(problem);
     }
-    if (const auto broken = violated_invariant(trace))
+    if (const auto broken = violated_in_file(trace))
         return Diagnostic{Place{file, 0, 0, 1}, *broken, {}};
     if (claims.format < trace_format_version) upgrade(trace);
     return trace;

@@ -48,7 +48,7 @@ struct Look {
         return true;
     }
 
-    // Notes that `never` looks at nothing, unless `who` matches and so many of its nodes run.
+    // Notes that `never` looks at nothing, unless `who` matches and enough of its nodes run.
     void needs(const Selector& who, Running running) {
         if (question != Question::missing_for_never) return;
         const auto chosen = at.selection.choose({&who}, key);

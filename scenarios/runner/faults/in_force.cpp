@@ -33,7 +33,7 @@ void add(Listed& listed, const sim::Fault& fault, NodeSet up) {
 }
 
 // Returns "'isolate n1' (line 12, since 1.204s)".
-std::string words_for(const Listed& listed) {
+std::string listed_words(const Listed& listed) {
     std::string text = listed.step->text;
     if (!listed.nodes.is_empty())
         text =
@@ -73,7 +73,7 @@ std::string FaultsInForce::clause() const {
                 cluster_.up());
     }
     std::vector<std::string> faults;
-    for (const auto& each : listed) faults.push_back(words_for(each.second));
+    for (const auto& each : listed) faults.push_back(listed_words(each.second));
     faults.insert(faults.end(), drawn.begin(), drawn.end());
     if (faults.empty()) return {};
     if (faults.size() > max_listed) {

@@ -125,7 +125,7 @@ TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
     const std::string document = testing::read_project_file("tools/docs/traces.md");
     const std::size_t begin = document.find("## The kinds");
     ASSERT_NE(begin, std::string::npos);
-    const std::string section = document.substr(begin, document.find("\n## ", begin) - begin);
+    const std::string section = document.substr(begin, document.find("\n##", begin) - begin);
     const auto cell = [](const std::string& name) {
         return name.empty() ? std::string() : "`" + name + "`";
     };

@@ -156,7 +156,7 @@ TEST(DamagedTrace, RefusesAFactOfALaterChunk) {
     Trace trace;
     FieldState state;
     EXPECT_EQ(decode_chunk(columns, {1, 2, 6, 0}, state, trace),
-              "a fact or a text belongs to an event of a later chunk");
+              "a fact, detail, or text belongs to an event of another chunk");
 }
 
 TEST(DamagedTrace, RefusesALongTextThatIsNotStored) {

@@ -55,6 +55,16 @@ TEST(TraceFindings, MustNameServersAndEventsThatExist) {
     }
 }
 
+TEST(TraceFindings, AreLeftOutIfAProgramCutsOffTheirEvents) {
+    Trace trace = failed_trace();
+    trace.records.resize(1);
+    trace.facts.clear();
+    trace.texts.clear();
+    trace.findings.resize(1);
+    EXPECT_TRUE(from_binary(to_binary(trace), "").value().findings.empty());
+    EXPECT_TRUE(from_jsonl(to_jsonl(trace), "").value().findings.empty());
+}
+
 TEST(OldFindings, ComeFromViolationsWithTheVerdictFirst) {
     const Trace trace = stored("0d518e1/fig8_commit_old_term");
     const TraceFinding& first = trace.findings.at(0);

@@ -17,13 +17,23 @@ namespace fs = std::filesystem;
 
 constexpr int most_calls = 1'000;
 
+// Returns the file without the times of JUnit, which differ from run to run.
+std::string without_times(const std::string& file) {
+    std::string text = testing::read_file(file);
+    if (!file.ends_with(".xml")) return text;
+    const std::string key = " time=\"";
+    for (std::size_t at = text.find(key); at != std::string::npos; at = text.find(key, at))
+        text.erase(at, text.find('"', at + key.size()) + 1 - at);
+    return text;
+}
+
 // Returns what the command writes if nothing fails.
 std::string new_text_of(const ReplacedFiles& files, const WritingCommand& one) {
     files.prepare(one);
     const CommandResult result = result_of(one.command, one.words);
     EXPECT_EQ(result.code, 0) << one.file << ": " << result.err;
     EXPECT_TRUE(files.leftovers(one).empty()) << one.file;
-    const std::string text = testing::read_file(one.file);
+    const std::string text = without_times(one.file);
     EXPECT_NE(text, one.old_text) << one.file;
     return text;
 }
@@ -36,7 +46,7 @@ TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
             files.prepare(one);
             const FailingCalls calls(n, [] { return true; });
             const CommandResult result = result_of(one.command, one.words);
-            const std::string text = testing::read_file(one.file);
+            const std::string text = without_times(one.file);
             if (calls.all_succeeded()) {
                 EXPECT_GT(n, 5) << one.file << " was not written with a FileWriter";
                 EXPECT_EQ(result.code, 0);
@@ -80,7 +90,7 @@ TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
             files.prepare(one);
             status_of(
                 one, n, [] { ::raise(SIGKILL); }, is_over);
-            const std::string text = testing::read_file(one.file);
+            const std::string text = without_times(one.file);
             EXPECT_TRUE(text == one.old_text || text == new_text) << one.file << ", call " << n;
         }
     }

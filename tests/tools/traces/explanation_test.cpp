@@ -1,4 +1,5 @@
 // Explanations as text, and the verdict in the header of a trace.
+#include "sim/trace/upgrade/upgrade.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 #include <fmt/format.h>
@@ -60,9 +61,10 @@ TEST(ExplanationText, EscapesControlCharacters) {
     EXPECT_NE(text.find("\\x1b[31m"), std::string::npos) << text;
 }
 
-TEST(FindingOfHeader, ParsesTheVerdict) {
+TEST(FindingOfHeader, FollowsFromTheVerdictOfAnOldTrace) {
     sim::Trace trace = trace_of(4);
     trace.verdict = "expectation: expect: leaders = 2, but there is 1: n3";
+    sim::upgrade(trace);
     const auto finding = finding_of_header(trace);
     ASSERT_TRUE(finding.has_value());
     EXPECT_EQ(finding->verdict, scenarios::Verdict::expectation);
@@ -76,6 +78,8 @@ TEST(FindingOfHeader, IsEmptyIfTheRunPassedOrTheVerdictIsUnknown) {
     sim::Trace trace = trace_of(1);
     for (const char* verdict : {"", "passed", "bad luck: it: rained", "safety: alone"}) {
         trace.verdict = verdict;
+        trace.findings.clear();
+        sim::upgrade(trace);
         EXPECT_FALSE(finding_of_header(trace).has_value()) << verdict;
     }
 }

@@ -71,6 +71,8 @@ function split(bytes: Uint8Array, version: number): Record<Name, Column> {
     columns[name] = new Column(bytes.subarray(at, at + size), name);
     at += size;
   }
+  // The findings may follow. The page has them from its report.
+  if (version >= 4 && at + 4 <= bytes.length) at += 4 + view.getUint32(at, true);
   if (at !== bytes.length) throw new Damage('the sizes of its columns are wrong');
   return columns;
 }

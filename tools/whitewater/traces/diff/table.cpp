@@ -99,7 +99,10 @@ std::vector<std::string> field_table(const Side& a, const Side& b) {
         const std::string value_b = value_in(in_b, name);
         const bool is_different = value_a != value_b && name != "event" && a.seq != 0 && b.seq != 0;
         rows.push_back((is_different ? "* " : "  ") + padded(name, name_width) + "  " +
-                       padded(value_a, value_width) + "  " + value_b);
+                       padded(value_a, value_width));
+        if (count_characters(value_a) > value_width)
+            rows.push_back(padded("", name_width + 4 + value_width));
+        rows.back() += "  " + value_b;
     }
     return rows;
 }
