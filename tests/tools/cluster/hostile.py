@@ -44,8 +44,9 @@ class Hostile(ClusterTest):
         idle = [self.connect(0) for _ in range(100)]
         for connection in idle:
             connection.sendall(PREFACE)
-            while not connection.recv(1_000).endswith(SETTINGS_ACK):
-                pass
+            received = b""
+            while SETTINGS_ACK not in received:
+                received += connection.recv(1_000) or self.fail("the connection was closed")
         self.run_tool("put", "--endpoints", self.endpoint(1), "a", "1")
         while idle[0].recv(1_000):
             pass
