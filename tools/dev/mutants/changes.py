@@ -2,6 +2,8 @@
 
 import dataclasses
 import re
+from collections.abc import Collection, Iterator
+from pathlib import Path
 
 TOKEN = re.compile(
     r"""//.*|\#.*|"(?:\\.|[^"\\])*"|\w[\w']*|::|->|\+\+|--|<<|>>|&&|\|\||[-+|<>=!]=|\S""")
@@ -27,25 +29,25 @@ class Change:
     added: str
     ordinal: int = 1  # among the changes that would have the same name
 
-    def key(self):
+    def key(self) -> str:
         """Names the change without its line, so that the name survives other edits."""
         text = f"{self.file} {self.function}: {self.removed} => {self.added or 'nothing'}"
         return " ".join(text.split()) + (f" #{self.ordinal}" if self.ordinal > 1 else "")
 
-    def bug_file(self):
+    def bug_file(self) -> str:
         parts = (" ", self.before), ("-", self.removed), ("+", self.added)
         lines = [f"{mark} {line}" for mark, text in parts for line in text.splitlines()]
         return "\n".join([f"# line {self.line}", self.file, *lines, ""])
 
 
 class Source:
-    def __init__(self, root, file):
+    def __init__(self, root: Path, file: str) -> None:
         self.file = file
         self.text = (root / file).read_text()
         self.tokens = [t for t in TOKEN.finditer(self.text) if not t[0].startswith(("//", "#"))]
         self.words = [t[0] for t in self.tokens]
-        self.partner = {}
-        self.names = set()
+        self.partner: dict[int, int] = {}
+        self.names: set[str] = set()
         unclosed = []
         for i, word in enumerate(self.words):
             if word in OPENING:
@@ -54,7 +56,7 @@ class Source:
                 self.partner[i] = unclosed.pop()
                 self.partner[self.partner[i]] = i
 
-    def changes(self):
+    def changes(self) -> Iterator[Change]:
         i = 0
         while i < len(self.words):
             # The compiler evaluates the first, and the second is no part of the algorithm.
@@ -64,7 +66,7 @@ class Source:
                 yield from self.changes_at(i)
             i += 1
 
-    def changes_at(self, i):
+    def changes_at(self, i: int) -> Iterator[Change]:
         word, token = self.words[i], self.tokens[i]
         if (word in OPERATORS and self.is_spaced(i)) or word in WORDS:
             yield self.swap(self.end_of_expression(i, -1), self.end_of_expression(i, 1), i)
@@ -76,7 +78,7 @@ class Source:
             if self.words[last] == ";":
                 yield self.change(i, last, "")
 
-    def changes_of_conditions(self, before=()):
+    def changes_of_conditions(self, before: Collection[str] = ()) -> Iterator[Change]:
         """Yields the changes of each `if` and of each value of a local boolean.
 
         If `before` names functions, only the conditions count that come before a call of one
@@ -94,7 +96,7 @@ class Source:
                 elif self.words[i] in booleans and self.words[i + 1] == "=":
                     yield from self.changes_of_condition(i + 2, self.end_of_expression(i, 1, {";"}))
 
-    def changes_of_condition(self, first, last):
+    def changes_of_condition(self, first: int, last: int) -> Iterator[Change]:
         """Makes the condition constant, leaves out an operand of && or ||, or moves a bound."""
         if self.between(first, last) in WORDS:
             return
@@ -110,7 +112,7 @@ class Source:
             if self.words[i] in BOUNDS and self.is_spaced(i):
                 yield self.swap(first, last, i)
 
-    def replacement(self, removed, added):
+    def replacement(self, removed: str, added: str) -> Change:
         """Returns the change of an expression that occurs exactly once."""
         words = TOKEN.findall(removed)
         places = [i for i in range(len(self.words)) if self.words[i:i + len(words)] == words]
@@ -118,32 +120,32 @@ class Source:
             raise SystemExit(f"{self.file} has this {len(places)} times, not once: {removed}")
         return self.change(places[0], places[0] + len(words) - 1, added)
 
-    def bodies(self):
+    def bodies(self) -> Iterator[tuple[int, int]]:
         """Yields the braces around each function that ends in the first column."""
         for i, token in enumerate(self.tokens):
             if self.text[token.start() - 1:token.end() + 1] == "\n}\n":
                 yield self.partner[i], i
 
-    def is_spaced(self, i):
+    def is_spaced(self, i: int) -> bool:
         token = self.tokens[i]
         return self.text[token.start() - 1] == " " and self.text[token.end()].isspace()
 
-    def swap(self, first, last, i):
+    def swap(self, first: int, last: int, i: int) -> Change:
         """Returns the change of token i, in the expression from `first` to `last`."""
         head = self.text[self.tokens[first].start():self.tokens[i].start()]
         tail = self.text[self.tokens[i].end():self.tokens[last].end()]
         return self.change(first, last, head + (OPERATORS | WORDS)[self.words[i]] + tail)
 
-    def begins_statement(self, i):
+    def begins_statement(self, i: int) -> bool:
         is_indented = self.text[self.tokens[i].start() - 1] == " "
         return is_indented and self.words[i - 1] in (";", "{", "}", ")", "else")
 
-    def end_of_declaration(self, i):
+    def end_of_declaration(self, i: int) -> int:
         while self.words[i] not in (";", "}"):
             i = self.partner[i] if self.words[i] in OPENING else i + 1
         return i
 
-    def end_of_expression(self, i, step, ends=ENDS_EXPRESSION):
+    def end_of_expression(self, i: int, step: int, ends: set[str] = ENDS_EXPRESSION) -> int:
         """Returns the first (step -1) or last (step 1) token of the expression around token i."""
         entering, leaving = (OPENING, CLOSING) if step > 0 else (CLOSING, OPENING)
         while self.words[i + step] not in ends | leaving:
@@ -152,10 +154,10 @@ class Source:
                 i = self.partner[i]
         return i
 
-    def between(self, first, last):
+    def between(self, first: int, last: int) -> str:
         return self.text[self.tokens[first].start():self.tokens[last].end()]
 
-    def change(self, first, last, added):
+    def change(self, first: int, last: int, added: str) -> Change:
         context, code = first, "".join(self.words)
         while code.count("".join(self.words[context:last + 1])) > 1:
             context -= 1
