@@ -23,6 +23,12 @@ std::string resemblance(std::string_view text) {
 
 }  // namespace
 
+bool is_unknown_file(ByteView bytes) {
+    const std::string_view text = as_text(bytes);
+    return !text.empty() && !is_binary_trace(bytes) && !text.starts_with("{") &&
+           resemblance(text).empty();
+}
+
 Result<Trace> read_trace(ByteView bytes, const std::string& file) {
     const Place place{file, 0, 0, 1};
     if (bytes.empty()) return Diagnostic{place, "the file is empty: it holds no trace", {}};

@@ -267,6 +267,19 @@ TEST(Replay, JudgesAFailedStepOnlyInItsOwnScenario) {
     EXPECT_EQ(result_of(replay_command, {folder, "--set", "raft election=200ms..400ms"}).code, 0);
 }
 
+TEST(Replay, DoesNotCallAnExcusedFailureGone) {
+    const CommandResult result = result_of(
+        replay_command, {found_failure(), "--known", "exactly_once", "--known", "linearizability"});
+    expect_result(result, 0, "exempt: the finding exactly_once");
+    EXPECT_EQ(result.out.find("is gone"), std::string::npos) << result.out;
+}
+
+TEST(Explore, WarnsAboutAKnownFindingThatNoRunHad) {
+    const CommandResult result = explore({file_of("scenario", "wait 1s\n"), "--seeds", "1..2",
+                                          "--out", new_folder(), "--known", "election_safty"});
+    EXPECT_NE(result.err.find("no run had the known finding 'election_safty'"), std::string::npos);
+}
+
 TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
     const std::string folder = found_failure();
     const auto repair = [&folder](const char* name) {

@@ -174,7 +174,8 @@ void ExplanationBuilder::add_lease(NodeId server, Seq event) {
     if (add_last(TraceKind::leased, server, event) == 0) return;
     add_last(TraceKind::transferring, server, event);
     for (Seq seq = event; seq >= 1; --seq)
-        if (trace_.begins<ClockStep, ClockDrift, ClockFreeze, ClockMends>(seq))
+        if (const sim::Record& each = trace_.event(seq);
+            each.kind == sim::Kind::fault_on && sim::row_of(each).verb == "clock")
             return steps_.add(Step::Importance::detail, {event_claim(seq)});
 }
 

@@ -11,20 +11,21 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Leases rely on clocks (§6.4.1). With them, chaos doesn't step or freeze clocks, and no clock gets
+// Leases rely on clocks (§6.4.1). With them, chaos only lets clocks drift, and no clock gets
 // faster than the slowest one of the setup by more than the bound.
 std::optional<MachineFault> within_drift_bound(MachineFault fault,
                                                const kv::ClusterSettings& cluster) {
     if (cluster.raft.reads != raft::ReadMode::lease) return fault;
-    if (std::holds_alternative<ClockStep>(fault) || std::holds_alternative<ClockFreeze>(fault))
-        return std::nullopt;
     if (auto* drift = std::get_if<ClockDrift>(&fault)) {
         const Ratio slowest = cluster.world.clock.drift_min;
         const Ratio fastest{slowest.ppm +
                             cluster.raft.drift_bound.ppm * (Ratio::one + slowest.ppm) / Ratio::one};
         for (Ratio* rate : {&drift->rate.min, &drift->rate.max})
             *rate = std::clamp(*rate, slowest, fastest);
+        return fault;
     }
+    const FaultRow& row = row_of(fault);
+    if (row.verb == "clock" && row.course != FaultRow::Course::repairs) return std::nullopt;
     return fault;
 }
 

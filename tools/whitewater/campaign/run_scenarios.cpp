@@ -32,9 +32,6 @@ class Runner {
         flush_output();
         if (const std::string names = files_.unwritten(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
-        for (const std::string& signature : options_.known)
-            if (!known_found_.contains(signature))
-                print_err("no run had the known finding '{}'\n", signature);
         const int code = summary_.finish(options_.junit_file);
         // A single run has listed its own exemptions.
         const std::string exemptions = summary_.total().runs > 1 ? summary_.exemptions() : "";
@@ -87,7 +84,6 @@ class Runner {
 
     Next take(ScenarioAnswer answer) {
         const RunResult& result = answer.result;
-        known_found_.insert(result.known.begin(), result.known.end());
         const bool is_interrupted = result.verdict == Verdict::interrupted;
         const bool is_recorded = !answer.trace.empty();
         if (is_recorded) recordings_.add(current_, result.seed, std::move(answer.trace));
@@ -230,7 +226,6 @@ class Runner {
     RunFiles files_{options_, recordings_};
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
-    std::set<std::string> known_found_;
     ProgressLine progress_;
 };
 

@@ -7,6 +7,7 @@
 #include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -128,6 +129,10 @@ Verdict Summary::verdict() const {
 }
 
 int Summary::finish(const std::string& junit_file) const {
+    const std::set<std::string> budgets_excused = judge_budgets().known;
+    for (const std::string& word : plan_.options.known)
+        if (!total_.exemptions.contains("known." + word) && !budgets_excused.contains(word))
+            print_err("no run had the known finding '{}'\n", word);
     if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());
 }

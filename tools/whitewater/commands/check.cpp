@@ -40,7 +40,7 @@ Result<Recorded> read(const Bytes& bytes, const std::string& file,
     Result<sim::Trace> trace = sim::read_trace(bytes, file);
     if (trace) return Recorded{file, std::move(trace.value())};
     std::vector<Diagnostic> errors = trace.errors();
-    if (errors.front().message == "this is not a trace of Whitewater")
+    if (sim::is_unknown_file(bytes))
         errors.front().message =
             "this is not a trace of Whitewater, not a log of a Raft server, and not a history in a "
             "known format (jsonl, edn, porcupine, etcd, or etcd-report)";

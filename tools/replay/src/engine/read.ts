@@ -2,11 +2,11 @@
 import { crc32 } from './crc32.js';
 import { type Range, decodeChunk } from './chunk.js';
 import { Damage } from './damage.js';
-import { checkDetails, DetailList } from './detail_list.js';
+import { checkDetails } from './detail_list.js';
 import { checkMagic, type Entry, readDirectory, readHeader } from './frame.js';
 import { checkIndices } from './indices.js';
 import { WideList } from './numbers.js';
-import { Events, Facts, type Trace } from './trace.js';
+import { DetailList, Events, Facts, type Trace } from './trace.js';
 
 export type Progress = (share: number) => Promise<void> | void;
 

@@ -1,5 +1,4 @@
 // A whole run in memory: events and facts in columns, and the header.
-import type { DetailList } from './detail_list.js';
 import type { WideList } from './numbers.js';
 
 export type Seq = number;
@@ -90,4 +89,32 @@ export interface Trace {
   facts: Facts;
   texts: Map<Seq, Uint8Array>;
   wide: WideList;
+}
+
+// Sorted by event, then by key. A value is a double that WideList encodes.
+export class DetailList {
+  seq = new Uint32Array(0);
+  key = new Uint8Array(0);
+  value = new Float64Array(0);
+  count = 0;
+
+  // Makes room for `more` details. The directory doesn't say how many a chunk has.
+  reserve(more: number): void {
+    if (this.count + more > this.seq.length) this.resize(2 * this.count + more);
+  }
+
+  // Frees the room that is left.
+  seal(): void {
+    this.resize(this.count);
+  }
+
+  private resize(size: number): void {
+    const { count, key, seq, value } = this;
+    this.seq = new Uint32Array(size);
+    this.key = new Uint8Array(size);
+    this.value = new Float64Array(size);
+    this.seq.set(seq.subarray(0, count));
+    this.key.set(key.subarray(0, count));
+    this.value.set(value.subarray(0, count));
+  }
 }

@@ -1,6 +1,7 @@
 // Compares a run with the saved one, and looks for the failure in its simpler forms.
 #include "tools/whitewater/campaign/failure/replay.hpp"
 
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/failure/drift.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -35,7 +36,7 @@ class Replay {
         if (!was_interrupted(result)) {
             if (const auto errors = print_drift(shown); !errors.empty())
                 return report_errors(errors);
-            if (!is_the_same(result) && options_.scenarios.size() > 1)
+            if (!is_the_same(result) && !is_excused() && options_.scenarios.size() > 1)
                 try_other_forms(shown, result);
         }
         const Plan plan = plan_of(options_, {shown});
@@ -57,6 +58,14 @@ class Replay {
         if (result.findings.empty()) return false;
         const scenarios::Finding& first = result.findings.front();
         return first.id == failure_.saved.id || first.signature == failure_.saved.id;
+    }
+
+    // Returns true if --known names the saved failure. Then no run can show that it is gone.
+    bool is_excused() const {
+        RunResult saved;
+        saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
+        ignore_known(saved, options_.known);
+        return saved.findings.empty();
     }
 
     std::vector<Diagnostic> print_drift(const Scenario& scenario) {
@@ -91,8 +100,9 @@ class Replay {
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed;
-        print_wrapped(has_failed ? failure(scenario, result, command)
-                                 : headline(scenario, result) + "\n");
+        print_wrapped(has_failed
+                          ? failure(scenario, result, command)
+                          : headline(scenario, result) + "\n" + exemption_lines(result.exemptions));
         if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (!options_.explain && options_.html_file.empty()) return;

@@ -69,8 +69,13 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
             names.push_back(logs.servers[id.value - 1].name);
     }
     line["not_checked"] = Json::array();
-    for (const NotChecked& each : judged.not_checked)
-        line["not_checked"].push_back({{"check", name_of(each.check)}, {"reason", each.reason}});
+    std::vector<scenarios::Exemption> exemptions;
+    for (const NotChecked& each : judged.not_checked) {
+        const std::string check(name_of(each.check));
+        line["not_checked"].push_back({{"check", check}, {"reason", each.reason}});
+        exemptions.push_back({"not_checked." + check, check, std::string(each.reason)});
+    }
+    line["exemptions"] = exemptions_json(exemptions);
     print_json_lines(scenarios::json_line(line));
 }
 

@@ -224,9 +224,9 @@ ServerLogVerdict judge_server_logs(const ServerLogs& logs) {
 }
 
 bool ServerLogVerdict::is_vacuous() const {
-    return std::all_of(comparisons.begin(),
-                       comparisons.begin() + static_cast<std::ptrdiff_t>(raft::first_rule_check),
-                       [](std::uint64_t count) { return count == 0; });
+    for (std::size_t i = 0; i < comparisons.size(); ++i)
+        if (comparisons[i] > 0 && is_property(static_cast<raft::Check>(i))) return false;
+    return true;
 }
 
 }  // namespace whitewater::tools
