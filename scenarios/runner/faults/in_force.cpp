@@ -73,6 +73,7 @@ std::string FaultsInForce::clause() const {
                 cluster_.up());
     }
     std::vector<std::string> faults;
+    faults.reserve(listed.size() + drawn.size());
     for (const auto& each : listed) faults.push_back(listed_words(each.second));
     faults.insert(faults.end(), drawn.begin(), drawn.end());
     if (faults.empty()) return {};
