@@ -31,8 +31,6 @@ export function parseQuery(run: Run, text: string): Query {
     if (typeof made === 'string') problem ||= made;
     else tests.push(made);
   }
-  // Run cheap tests first, so that only the remaining events are formatted as text.
-  tests.sort((a, b) => Number(a.length) - Number(b.length));
   return { test: (seq) => tests.every((test) => test(seq)), problem, isEmpty: tests.length === 0 };
 }
 

@@ -59,11 +59,6 @@ export class Spots {
     button?.focus({ preventScroll: true });
     return button !== undefined;
   }
-
-  // Returns the server whose button has the focus, or 0.
-  get focused(): number {
-    return Number((document.activeElement as HTMLElement | null)?.dataset.node ?? 0);
-  }
 }
 
 // The page's policy forbids style attributes, but not the properties of an element's style.

@@ -1,7 +1,6 @@
 // Answers questions about the cluster at one event: who leads, who reaches whom, and who could
 // commit.
 import { among } from '../../engine/configurations.js';
-import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 
@@ -74,15 +73,6 @@ export function hasLabel(run: Run, seq: Seq, label: string): boolean {
 // Returns the events at which a server became leader.
 export function electionsOf(run: Run): Seq[] {
   return [...run.kinds.of('role')].filter((seq) => hasLabel(run, seq, 'leader'));
-}
-
-// Returns the event of this kind that follows `seq` directly at the same node, or 0.
-export function nextAt(run: Run, kind: string, seq: Seq): Seq {
-  const { node } = run.trace.events;
-  const list = run.kinds.of(kind);
-  for (let i = countUpTo(list, seq); i < list.length; ++i)
-    if (node[list[i]] === node[seq]) return list[i];
-  return 0;
 }
 
 // Returns what an event led to at the same instant, without an index of all effects.
