@@ -17,20 +17,13 @@ export class Landmarks {
 
   constructor(run: Run) {
     const { events } = run.trace;
-    const leader = run.names.label('role', 'leader');
     const kinds: Record<string, Landmark> = {
       violation: 'violation', fault_on: 'fault', fault_off: 'fault', truncate: 'truncation',
       disk_lost: 'loss', invoke: 'operation', result: 'operation', crash: 'crash', step: 'step',
     };
-    const byKind: (Landmark | undefined)[] = [];
-    for (const [name, landmark] of Object.entries(kinds))
-      if (run.names.kind(name) >= 0) byKind[run.names.kind(name)] = landmark;
-    const role = run.names.kind('role');
     const { important } = this.lists;
     for (const seq of run.kinds.of('role', ...Object.keys(kinds))) {
-      const kind = events.kind[seq];
-      const isElection = kind === role && events.label[seq] === leader;
-      const landmark = isElection ? 'election' : byKind[kind];
+      const landmark = run.isElection(seq) ? 'election' : kinds[run.kindName(seq)];
       if (!landmark || (landmark === 'loss' && !hasLostData(run, seq))) continue;
       this.lists[landmark].push(seq);
       if (landmark !== 'step') important.push(seq);

@@ -39,10 +39,10 @@ function comparison(run: Run, key: string, sign: string, value: string): Test | 
   const compare = comparisons[sign];
   if (key === 'kind' || key === 'label') {
     if (sign !== '=' && sign !== '!=') return `“${key}” supports only = and !=`;
-    const isKind = run.names.kinds.some((row) => row?.name.replaceAll(' ', '_').startsWith(value));
-    if (key === 'kind' && !isKind)
-      return `there is no kind “${value}”`;
-    const matches = wordMatches(run, key, value);
+    const kinds = run.names.kinds.map((row) => row?.name.replaceAll(' ', '_').startsWith(value));
+    if (key === 'kind' && !kinds.includes(true)) return `there is no kind “${value}”`;
+    const matches: Test = key === 'kind' ? (seq) => kinds[events.kind[seq]] === true
+      : (seq) => run.names.labelWord(events.kind[seq], events.label[seq]) === value;
     return (seq) => matches(seq) === (sign === '=');
   }
   if (key === 'node' || key === 'peer') {
@@ -62,16 +62,6 @@ function comparison(run: Run, key: string, sign: string, value: string): Test | 
   if (key === 'seq') return (seq) => compare(seq, number);
   const column = columns[key];
   return (seq) => compare(column[seq], number);
-}
-
-function wordMatches(run: Run, key: 'kind' | 'label', value: string): Test {
-  const { events } = run.trace;
-  if (key === 'kind') {
-    const wanted = run.names.kinds.map((row) =>
-      row !== undefined && row.name.replaceAll(' ', '_').startsWith(value));
-    return (seq) => wanted[events.kind[seq]] === true;
-  }
-  return (seq) => run.names.labelWord(events.kind[seq], events.label[seq]) === value;
 }
 
 function contains(run: Run, word: string): Test {

@@ -96,8 +96,7 @@ function findNewerLeader(run: Run, node: number, seq: Seq): Seq {
   let found: Seq = 0;
   for (const at of run.kinds.of('role')) {
     if (at > seq) break;
-    if (!isServer(events.node[at]) || events.term[at] <= term) continue;
-    if (run.names.labelWord(events.kind[at], events.label[at]) !== 'leader') continue;
+    if (!isServer(events.node[at]) || events.term[at] <= term || !run.isElection(at)) continue;
     term = events.term[at];
     found = at;
   }

@@ -132,6 +132,11 @@ export class Run {
     return this.kindName(seq) === 'step' && this.label(seq) === kind;
   }
 
+  // Returns true if a server becomes leader.
+  isElection(seq: Seq): boolean {
+    return this.kindName(seq) === 'role' && this.label(seq) === 'leader';
+  }
+
   kindName(seq: Seq): string {
     return this.names.kindName(this.trace.events.kind[seq]);
   }

@@ -22,19 +22,13 @@ const categories: Record<string, Category> = {
 };
 
 export function timelineOf(run: Run): TimelineItem[] {
-  const { events } = run.trace;
-  const byKind = run.names.kinds.map((row) => row && categories[row.name.replaceAll(' ', '_')]);
-  const role = run.names.kind('role');
-  const leader = run.names.label('role', 'leader');
-  const recovered = run.names.kind('recovered');
-  const lost = run.names.kind('disk_lost');
   const items: TimelineItem[] = [];
   for (const seq of run.kinds.of('role', ...Object.keys(categories))) {
-    const kind = events.kind[seq];
-    if (kind === role && events.label[seq] === leader) items.push({ seq, category: 'leader' });
+    const kind = run.kindName(seq);
     // Leave out that every server starts when the run does.
-    if (kind === recovered && events.time[seq] === 0) continue;
-    const category = kind === lost && !hasLostData(run, seq) ? undefined : byKind[kind];
+    if (kind === 'recovered' && run.trace.events.time[seq] === 0) continue;
+    if (kind === 'disk_lost' && !hasLostData(run, seq)) continue;
+    const category = run.isElection(seq) ? 'leader' : categories[kind];
     if (category) items.push({ seq, category });
   }
   return items;

@@ -96,8 +96,7 @@ function evidence(model: Model, seq: Seq): Node[] {
   const { run, landmarks } = model;
   const { events } = run.trace;
   const kind = run.kindName(seq);
-  if (kind === 'role' && run.names.labelWord(events.kind[seq], events.label[seq]) === 'leader')
-    return votes(model, seq);
+  if (run.isElection(seq)) return votes(model, seq);
   if (kind === 'result' && events.term[seq] !== 0)
     return [
       ...holders(model, seq, [events.a[seq], events.term[seq]], 'when the client got its answer'),

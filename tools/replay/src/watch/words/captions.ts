@@ -6,9 +6,7 @@ import { nameOf } from '../../engine/names.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import { changeCaptions } from './change_captions.js';
-import {
-  hasLabel, hasRunningMajority, isAsking, isRunning, leadersAt, runningMembers,
-} from './cluster.js';
+import { hasRunningMajority, isAsking, isRunning, leadersAt, runningMembers } from './cluster.js';
 import { electionCaptions } from './election_captions.js';
 import { faultCaptions, situation } from './fault_captions.js';
 import { logCaptions } from './log_captions.js';
@@ -46,7 +44,7 @@ function startCaption(run: Run): Caption {
 // Says how things are at the first heartbeat after a while without other sentences.
 function quietCaptions(run: Run, events: Caption[]): Caption[] {
   const { time } = run.trace.events;
-  const beats = run.kinds.of('send').filter((seq) => hasLabel(run, seq, 'append_entries'));
+  const beats = run.kinds.of('send').filter((seq) => run.label(seq) === 'append_entries');
   const beatTimes = beats.map((seq) => time[seq]);
   const found: Caption[] = [];
   const pause = quiet * messageTime(run);

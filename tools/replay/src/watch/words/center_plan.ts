@@ -4,7 +4,7 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import { messageTime } from '../stage/pace.js';
-import { hasLabel, isRunning, leadersAt, reachesMajority } from './cluster.js';
+import { isRunning, leadersAt, reachesMajority } from './cluster.js';
 
 // An election or an entry that is shown from one time to another.
 export interface Stretch {
@@ -59,7 +59,7 @@ function electionStretches(run: Run, held: number): Stretch[] {
     open = undefined;
   };
   for (const seq of run.kinds.of('role', 'crash')) {
-    const hasWon = run.kindName(seq) === 'role' && hasLabel(run, seq, 'leader');
+    const hasWon = run.isElection(seq);
     const shown = hasWon ? node[seq] : candidateAt(run, seq, open?.node ?? 0);
     if (open && open.node !== shown) close(time[seq]);
     if (shown === 0) continue;

@@ -4,7 +4,6 @@ import { nameOf } from '../../engine/names.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
-import { hasLabel } from './cluster.js';
 import { nodeList } from './phrases.js';
 import { caption, type Priority } from './priorities.js';
 
@@ -78,7 +77,7 @@ function transferWords(run: Run, seq: Seq, who: string): Words {
 // A read that had to wait for the others is confirmed by their answer, not by the request.
 function leaseWords(run: Run, seq: Seq, who: string): Words | undefined {
   const { cause, node } = run.trace.events;
-  if (!run.leadership.lease(node[seq], seq) || !hasLabel(run, cause[seq], 'request'))
+  if (!run.leadership.lease(node[seq], seq) || run.label(cause[seq]) !== 'request')
     return undefined;
   return [`${who} answers a read without asking the others.`,
     'It has a lease, so it assumes that no other server can lead yet.'];

@@ -64,15 +64,9 @@ export function isCommitted(run: Run, index: number, term: number, seq: Seq): bo
     run.entry(node, index, seq)?.term === term);
 }
 
-// Returns true if an event of this kind at `node` has the label, such as a role of "leader".
-export function hasLabel(run: Run, seq: Seq, label: string): boolean {
-  const { kind, label: labels } = run.trace.events;
-  return run.names.labelWord(kind[seq], labels[seq]) === label;
-}
-
 // Returns the events at which a server became leader.
 export function electionsOf(run: Run): Seq[] {
-  return [...run.kinds.of('role')].filter((seq) => hasLabel(run, seq, 'leader'));
+  return [...run.kinds.of('role')].filter((seq) => run.label(seq) === 'leader');
 }
 
 // Returns what an event led to at the same instant, without an index of all effects.

@@ -3,7 +3,6 @@ import { addressOf } from '../../engine/names.js';
 import type { Finding, Report, TourStep } from '../../engine/report.js';
 import type { Run } from '../../engine/run.js';
 import type { Caption, Conflict, StepRow } from '../facts.js';
-import { hasLabel } from './cluster.js';
 import { caption } from './priorities.js';
 
 // Returns the first violated property or, if only rules were broken, the first of them. Returns
@@ -46,7 +45,7 @@ export function howItHappened(run: Run, report: Report, conflict: Conflict): Ste
   return stepsUntil(run, report, conflict.time).map(({ events: [seq], text, title }) => ({
     seq,
     time: run.trace.events.time[seq],
-    icon: title ? 'violation' : hasLabel(run, seq, 'leader') ? 'leader' : 'event',
+    icon: title ? 'violation' : run.label(seq) === 'leader' ? 'leader' : 'event',
     words: title || text,
     detail: title ? text : '',
     line: 0,

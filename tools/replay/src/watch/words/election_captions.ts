@@ -6,7 +6,7 @@ import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import {
-  effectsAtOnce, hasLabel, isAsking as isAskingNow, isRunning, leadersAt, passes, peersOf,
+  effectsAtOnce, isAsking as isAskingNow, isRunning, leadersAt, passes, peersOf,
   reachableFrom, reachesMajority,
 } from './cluster.js';
 import { refusalsForOldLogs, refusalWords } from './entry_words.js';
@@ -16,9 +16,9 @@ import { caption } from './priorities.js';
 export function electionCaptions(run: Run): Caption[] {
   const found: Caption[] = [];
   for (const seq of run.kinds.of('role')) {
-    if (hasLabel(run, seq, 'leader')) found.push(...leaderCaptions(run, seq));
-    else if (hasLabel(run, seq, 'candidate')) found.push(candidateCaption(run, seq));
-    else if (hasLabel(run, seq, 'pre_candidate')) found.push(attemptCaption(run, seq));
+    if (run.label(seq) === 'leader') found.push(...leaderCaptions(run, seq));
+    else if (run.label(seq) === 'candidate') found.push(candidateCaption(run, seq));
+    else if (run.label(seq) === 'pre_candidate') found.push(attemptCaption(run, seq));
     else found.push(...deposedCaptions(run, seq));
   }
   return [...found, ...retryCaptions(run), ...refusalCaptions(run)];
@@ -69,7 +69,7 @@ function candidateCaption(run: Run, seq: Seq): Caption {
   const { cause, node: nodes, peer, term: terms } = run.trace.events;
   const [node, term] = [nodes[seq], terms[seq]];
   const name = nameOf(node);
-  if (hasLabel(run, cause[seq], 'timeout_now'))
+  if (run.label(cause[seq]) === 'timeout_now')
     return caption(run, seq, 'leader', [`${name} asks for votes in term ${term}.`,
       `${nameOf(peer[cause[seq]])} told it to take over, so it doesn’t wait for a timeout.`]);
   const rivals = run.servers.filter((other) => other !== node && isRunning(run, other, seq) &&
@@ -86,7 +86,7 @@ function candidateCaption(run: Run, seq: Seq): Caption {
 // Returns a sentence about a server whose election timeout has expired.
 function attemptCaption(run: Run, seq: Seq): Caption {
   const node = run.trace.events.node[seq];
-  const isAsking = hasLabel(run, seq, 'candidate');
+  const isAsking = run.label(seq) === 'candidate';
   const configuration = run.configurations.of(node, seq);
   const isEnough = (peers: number[]) => configuration.isQuorum([node, ...peers]);
   const others = peersOf(run, node, seq);
@@ -132,7 +132,7 @@ function retryCaptions(run: Run): Caption[] {
   const found: Caption[] = [];
   let last = 0;
   for (const seq of run.kinds.of('send')) {
-    if (!hasLabel(run, seq, 'pre_vote') || cause[seq] === last) continue;
+    if (run.label(seq) !== 'pre_vote' || cause[seq] === last) continue;
     last = cause[seq];
     if (run.role(node[seq], last) === 'pre_candidate') found.push(attemptCaption(run, seq));
   }
@@ -170,7 +170,7 @@ function deposedCaptions(run: Run, seq: Seq): Caption[] {
   if (isNewTerm)
     return [caption(run, seq, 'leader', [
       `${name} hears of term ${term[seq]} and steps down.`, 'A later term always wins.'])];
-  const handover = effectsAtOnce(run, cause[seq]).find((at) => hasLabel(run, at, 'timeout_now'));
+  const handover = effectsAtOnce(run, cause[seq]).find((at) => run.label(at) === 'timeout_now');
   if (handover)
     return [caption(run, seq, 'leader', [`${name} steps down, because it is no longer a voter.`,
       `It tells ${nameOf(peer[handover])} to take over.`])];

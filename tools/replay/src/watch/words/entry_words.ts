@@ -3,7 +3,7 @@ import { nameOf } from '../../engine/names.js';
 import type { Entry } from '../../engine/logs.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
-import { effectsAtOnce, hasLabel } from './cluster.js';
+import { effectsAtOnce } from './cluster.js';
 import { effectOf } from './phrases.js';
 
 // Returns "city = Pune", or '' for an entry that carries no operation of a client.
@@ -15,11 +15,11 @@ export function entryWords(run: Run, entry: Entry | undefined): string {
 // Returns the events at which a voter refuses a candidate, its peer, whose log is behind its own.
 export function refusalsForOldLogs(run: Run): Seq[] {
   const replies = [...run.kinds.of('send')].filter((seq) =>
-    hasLabel(run, seq, 'request_vote_reply') || hasLabel(run, seq, 'pre_vote_reply'));
+    run.label(seq) === 'request_vote_reply' || run.label(seq) === 'pre_vote_reply');
   if (replies.some((seq) => run.messages.outcome(seq) !== undefined))
     return replies.filter((seq) => run.details.word(seq, 'reason') === 'log_behind');
   return [...run.kinds.of('deliver')].filter((seq) =>
-    (hasLabel(run, seq, 'request_vote') || hasLabel(run, seq, 'pre_vote')) && mustRefuse(run, seq));
+    (run.label(seq) === 'request_vote' || run.label(seq) === 'pre_vote') && mustRefuse(run, seq));
 }
 
 // Compares the logs, for old traces and other Rafts, whose replies have no content.

@@ -72,12 +72,10 @@ function crashCaption(run: Run, group: Seq[]): Caption {
 // Returns what a crash lost: entries or a vote that were not on disk yet.
 export function lostWords(run: Run, crash: Seq): string {
   const { a, b, node } = run.trace.events;
-  const losses = effectsAtOnce(run, crash).filter((seq) => run.kindName(seq) === 'disk_lost' &&
-    b[seq] < a[seq]);
-  const files = [...losses].map((seq) =>
-    run.names.labelWord(run.trace.events.kind[seq], run.trace.events.label[seq]));
+  const losesLog = effectsAtOnce(run, crash).some((seq) =>
+    run.kindName(seq) === 'disk_lost' && run.label(seq) === 'log' && b[seq] < a[seq]);
   const before = run.server(node[crash], crash - 1);
-  if (files.includes('log') && before.last > before.durable) {
+  if (losesLog && before.last > before.durable) {
     const count = before.last - before.durable;
     const effect = entryWords(run, run.entry(node[crash], before.last, crash - 1));
     if (count > 1) return `It loses ${countWord(count)} entries that weren’t on its disk yet.`;

@@ -9,7 +9,7 @@ import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import { messageTime } from '../stage/pace.js';
 import {
-  effectsAtOnce, hasLabel, holdersOf, leadersAt, peersOf, reachableFrom, reachesMajority,
+  effectsAtOnce, holdersOf, leadersAt, peersOf, reachableFrom, reachesMajority,
 } from './cluster.js';
 import { rivalWords } from './election_captions.js';
 import { entryWords } from './entry_words.js';
@@ -32,7 +32,7 @@ function requestCaptions(run: Run): Caption[] {
   const asked = new Map<number, number>(); // by operation: the server that was asked last
   const found: Caption[] = [];
   for (const seq of run.kinds.of('send')) {
-    if (!hasLabel(run, seq, 'request')) continue;
+    if (run.label(seq) !== 'request') continue;
     const operation = run.operations.of(op[seq]);
     if (!operation) continue;
     const [client, server] = [nameOf(nodes[seq]), nameOf(peer[seq])];
@@ -63,7 +63,7 @@ function isReplyTo(run: Run, seq: Seq, effect: string): boolean {
   const { a, cause, msg, op, term } = run.trace.events;
   const outcome = run.messages.outcome(msg[seq]);
   if (outcome !== undefined) return outcome === effect;
-  return effectsAtOnce(run, cause[msg[seq]]).some((apply) => hasLabel(run, apply, effect) &&
+  return effectsAtOnce(run, cause[msg[seq]]).some((apply) => run.label(apply) === effect &&
     run.kinds.of('proposed').some((at) =>
       op[at] === op[seq] && a[at] === a[apply] && term[at] === term[apply]));
 }
@@ -83,7 +83,7 @@ function proposalCaption(run: Run, seq: Seq): Caption {
       'The servers can’t tell whether it is a retry, so they won’t execute it.']);
   if (hasCopy(run, seq))
     return caption(run, seq, 'commit', [`${name} gets ${effect} for the second time.`,
-      hasLabel(run, appliedAt(run, seq), 'executed')
+      run.label(appliedAt(run, seq)) === 'executed'
         ? 'It doesn’t recognize the retry, so it will apply it twice.'
         : 'It recognizes the retry, so the servers will apply it only once.']);
   return caption(run, seq, 'replication', [`${name} sends ${effect} to its followers.`]);
@@ -207,7 +207,7 @@ function lossCaptions(run: Run): Caption[] {
   return [...run.kinds.of('drop')].flatMap((seq) => {
     const operation = run.operations.of(op[seq]);
     const isDone = a[seq] !== 0 && (run.messages.outcome(msg[seq]) ?? 'done') === 'done';
-    if (!hasLabel(run, seq, 'reply') || !operation || !isDone) return [];
+    if (run.label(seq) !== 'reply' || !operation || !isDone) return [];
     const client = nameOf(peer[seq]);
     const words: [string, string] = [`The reply to ${client} is lost.`, operation.verb === 'get'
       ? `So ${client} will ask again.` : `So ${client} doesn’t know that its write succeeded.`];
