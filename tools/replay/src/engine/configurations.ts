@@ -1,6 +1,6 @@
 // Finds the configuration that a server uses after any event, and counts majorities in it.
 import type { Details } from './details.js';
-import type { Kinds } from './kinds.js';
+import type { ByNode, Kinds } from './kinds.js';
 import { nameOf } from './names.js';
 import { lastUpTo } from './rows.js';
 import type { Seq, Trace } from './trace.js';
@@ -98,12 +98,11 @@ export class Configurations {
   readonly isFixed: boolean; // all servers vote throughout the run
   private readonly parsed = new Map<Seq, Configuration>();
   private readonly byEntry = new Map<string, Configuration>();
-  private readonly changes: Seq[][] = []; // by server; 0: of the committed configuration
+  private readonly changes: ByNode; // by server; 0: of the committed configuration
 
   constructor(private readonly run: Source) {
-    const { a, node, term } = run.trace.events;
-    for (const seq of run.kinds.of('configured', 'members', 'recovered'))
-      (this.changes[node[seq]] ??= []).push(seq);
+    const { a, term } = run.trace.events;
+    this.changes = run.kinds.byNode('configured', 'members', 'recovered');
     // Only the simulator can convert the configurations of an old trace.
     for (const seq of run.details.exist ? run.kinds.of('configured', 'members') : []) {
       const [voters, oldVoters, learners] =
@@ -120,7 +119,7 @@ export class Configurations {
 
   // Returns the configuration that a server uses after `seq`.
   of(node: number, seq: Seq): Configuration {
-    return this.parsed.get(lastUpTo(this.changes[node] ?? [], seq)) ?? this.first;
+    return this.parsed.get(lastUpTo(this.changes(node), seq)) ?? this.first;
   }
 
   committed(seq: Seq): Configuration {

@@ -1,7 +1,10 @@
 // An index of the events by kind, so that finding a few doesn't require a scan of all.
 import type { Names } from './names.js';
 import { Rows } from './rows.js';
-import type { Events } from './trace.js';
+import type { Events, Seq } from './trace.js';
+
+// Returns some of a node's events in order.
+export type ByNode = (node: number) => Seq[];
 
 export class Kinds {
   private readonly rows: Rows;
@@ -17,6 +20,12 @@ export class Kinds {
     if (lists.length <= 1) return lists[0] ?? new Uint32Array(0);
     const count = lists.reduce((sum, list) => sum + list.length, 0);
     return 16 * count < this.events.count ? merge(lists, count) : this.scan(kinds, count);
+  }
+
+  byNode(...names: string[]): ByNode {
+    const lists: Seq[][] = [];
+    for (const seq of this.of(...names)) (lists[this.events.node[seq]] ??= []).push(seq);
+    return (node) => lists[node] ?? [];
   }
 
   // For many events, one scan of the trace is faster than sorting.

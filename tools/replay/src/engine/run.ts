@@ -6,14 +6,14 @@ import { Details } from './details.js';
 import { Disks } from './disks.js';
 import { Faults } from './faults.js';
 import { Fields, type History } from './fields.js';
-import { Kinds } from './kinds.js';
+import { type ByNode, Kinds } from './kinds.js';
 import { Leadership } from './leadership.js';
 import { Links } from './links.js';
 import { type Entry, Logs } from './logs.js';
 import { Messages } from './messages.js';
 import { isClient, isServer, Names } from './names.js';
 import { Operations } from './operations.js';
-import { countUpTo, Rows } from './rows.js';
+import { countUpTo, lastUpTo, Rows } from './rows.js';
 import { Snapshots } from './snapshots.js';
 import { Stores } from './stores.js';
 import { bytesToText, printable } from './text.js';
@@ -57,7 +57,7 @@ export class Run {
   private cachedStores: Stores | undefined;
   private cachedDisks: Disks | undefined;
   private readonly byNode: Rows;
-  private readonly pauses = new Map<number, { seqs: Seq[]; paused: boolean[] }>();
+  private readonly pauses: ByNode; // the events that begin or end one
   private readonly field: Record<string, number> = {};
 
   constructor(readonly trace: Trace) {
@@ -82,7 +82,7 @@ export class Run {
       if (isClient(address)) this.clients.push(address);
     }
     this.names.fields.forEach((name, number) => (this.field[name] = number));
-    this.recordPauses();
+    this.pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
     this.configurations = new Configurations(this);
     this.leadership = new Leadership(this);
   }
@@ -95,17 +95,6 @@ export class Run {
   }
   get disks(): Disks {
     return (this.cachedDisks ??= new Disks(this.trace.events, this.names, this.kinds));
-  }
-
-  private recordPauses(): void {
-    const { events } = this.trace;
-    const pause = this.names.kind('pause');
-    for (const node of this.servers) this.pauses.set(node, { seqs: [], paused: [] });
-    for (const seq of this.kinds.of('pause', 'resume', 'crash', 'boot')) {
-      const history = this.pauses.get(events.node[seq]);
-      history?.seqs.push(seq);
-      history?.paused.push(events.kind[seq] === pause);
-    }
   }
 
   // Returns the events at one address in order. Address 0 has those that belong to no node.
@@ -157,15 +146,13 @@ export class Run {
 
   // Returns each pause, up to the event that ended it or the end of the run.
   pausesOf(node: number): { from: Seq; to: Seq }[] {
-    const { seqs, paused } = this.pauses.get(node) ?? { seqs: [], paused: [] };
+    const seqs = this.pauses(node);
     return seqs.map((from, i) => ({ from, to: seqs[i + 1] ?? this.last }))
-      .filter((_, i) => paused[i]);
+      .filter(({ from }) => this.kindName(from) === 'pause');
   }
 
   isPaused(node: number, seq: Seq): boolean {
-    const history = this.pauses.get(node);
-    const count = history ? countUpTo(history.seqs, seq) : 0;
-    return count > 0 && history!.paused[count - 1];
+    return isServer(node) && this.kindName(lastUpTo(this.pauses(node), seq)) === 'pause';
   }
 
   role(node: number, seq: Seq): string {
