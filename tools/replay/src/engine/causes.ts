@@ -18,8 +18,8 @@ export class Causes {
   // Returns the direct effects in order.
   effectsOf(seq: Seq): Uint32Array {
     const { cause, count } = this.events;
-    this.effects ??= Rows.by(count, count + 1, (at) => (cause[at] === 0 ? -1 : cause[at]));
-    return this.effects.row(seq);
+    this.effects ??= Rows.byColumn(cause, count + 1, 1);
+    return seq === 0 ? new Uint32Array(0) : this.effects.row(seq);
   }
 
   // Returns the later events of the same step: those with the same cause, time, and node. A

@@ -67,7 +67,6 @@ export function goneAt(run: Run, node: number, index: number, seq: Seq): Seq {
   const { events } = run.trace;
   const list = run.kinds.of('recovered', 'truncate', 'snapshot_loaded');
   const term = run.entry(node, index, seq)?.term ?? events.term[seq];
-  const recovered = run.names.kind('recovered');
   for (let i = countUpTo(list, seq); i < list.length; ++i) {
     const at = list[i];
     if (events.node[at] !== node) continue;
@@ -75,31 +74,16 @@ export function goneAt(run: Run, node: number, index: number, seq: Seq): Seq {
       if (events.peer[at] !== 0 && run.entry(node, index, at)?.term !== term) return at;
       continue;
     }
-    const isGone = events.kind[at] === recovered ? events.a[at] < index : events.a[at] <= index;
+    const isGone = run.kindName(at) === 'recovered' ? events.a[at] < index : events.a[at] <= index;
     if (isGone) return at;
   }
   return 0;
 }
 
-// One log entry that carried an operation. Independent of what the client was told.
-export interface Fate {
-  proposed: Seq;
-  index: number;
-  term: number;
-  committed: Seq; // 0: never
-  removed: Seq; // the event at which its leader lost it; 0: never
-}
-
-export function fatesOf(run: Run, landmarks: Landmarks, op: number): Fate[] {
-  const { events } = run.trace;
-  return run.logs.proposalsOf(op).map((proposed) => {
-    const index = events.a[proposed];
-    const term = events.term[proposed];
-    const commit = landmarks.firstCommit(index);
-    const isIts = commit !== 0 && run.entry(events.node[commit], index, commit)?.term === term;
-    return {
-      proposed, index, term, committed: isIts ? commit : 0,
-      removed: goneAt(run, events.node[proposed], index, proposed),
-    };
-  });
+// Returns the event at which the proposed entry was first committed, or 0.
+export function commitOf(run: Run, landmarks: Landmarks, proposed: Seq): Seq {
+  const { a, node, term } = run.trace.events;
+  const commit = landmarks.firstCommit(a[proposed]);
+  const entry = commit === 0 ? undefined : run.entry(node[commit], a[proposed], commit);
+  return entry?.term === term[proposed] ? commit : 0;
 }

@@ -1,5 +1,5 @@
 // Finds the value of each state field of each server after any event, with a binary search.
-import { countUpTo, Rows } from './rows.js';
+import { countUpTo, lastUpTo, Rows } from './rows.js';
 import type { Facts, Seq } from './trace.js';
 
 // The changes of one field of one entity.
@@ -43,8 +43,6 @@ export class Fields {
 
   // Returns the event that wrote the value that the field has after `seq`, or 0 if none did.
   writer(entity: number, field: number, seq: Seq): Seq {
-    const history = this.history(entity, field);
-    const count = countUpTo(history.seqs, seq);
-    return count === 0 ? 0 : history.seqs[count - 1];
+    return lastUpTo(this.history(entity, field).seqs, seq);
   }
 }

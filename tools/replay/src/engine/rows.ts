@@ -1,28 +1,13 @@
 // Groups items by a key. Row r is items[starts[r]] up to items[starts[r + 1] - 1].
 
+type Keys = Uint8Array | Uint16Array | Uint32Array;
+
 export class Rows {
   private constructor(
     private readonly starts: Uint32Array, private readonly items: Uint32Array) {}
 
-  // Puts each item from 1 to `count` into row key(item), in order. Skips items with a negative key.
-  static by(count: number, rows: number, key: (item: number) => number): Rows {
-    const starts = new Uint32Array(rows + 1);
-    for (let item = 1; item <= count; ++item) {
-      const row = key(item);
-      if (row >= 0) ++starts[row + 1];
-    }
-    for (let row = 0; row < rows; ++row) starts[row + 1] += starts[row];
-    const items = new Uint32Array(starts[rows]);
-    const next = starts.slice();
-    for (let item = 1; item <= count; ++item) {
-      const row = key(item);
-      if (row >= 0) items[next[row]++] = item;
-    }
-    return new Rows(starts, items);
-  }
-
   // Puts each item i of the column, from `first` on, into row column[i].
-  static byColumn(column: Uint8Array | Uint16Array, rows: number, first: number): Rows {
+  static byColumn(column: Keys, rows: number, first: number): Rows {
     const starts = counted(column, first, new Uint32Array(rows + 1));
     for (let row = 0; row < rows; ++row) starts[row + 1] += starts[row];
     return new Rows(starts, placed(column, first, starts.slice(), new Uint32Array(starts[rows])));
@@ -35,15 +20,12 @@ export class Rows {
 
 // The long loops are separate functions. The JavaScript engine optimizes a function while its loop
 // runs, and compiles it again when code after the loop runs for the first time.
-function counted(
-  column: Uint8Array | Uint16Array, first: number, counts: Uint32Array): Uint32Array {
+function counted(column: Keys, first: number, counts: Uint32Array): Uint32Array {
   for (let item = first; item < column.length; ++item) ++counts[column[item] + 1];
   return counts;
 }
 
-function placed(
-  column: Uint8Array | Uint16Array, first: number, next: Uint32Array,
-  items: Uint32Array): Uint32Array {
+function placed(column: Keys, first: number, next: Uint32Array, items: Uint32Array): Uint32Array {
   for (let item = first; item < column.length; ++item) items[next[column[item]]++] = item;
   return items;
 }

@@ -2,9 +2,10 @@
 // knows, such as which disks had an acknowledged write.
 import { h } from '../drawing/dom.js';
 import type { Configuration } from '../engine/configurations.js';
-import { fatesOf, goneAt, holdersAt, isDurableVote, votesFor } from '../engine/evidence.js';
+import { commitOf, goneAt, holdersAt, isDurableVote, votesFor } from '../engine/evidence.js';
 import { nameOf } from '../engine/names.js';
 import { type Retry, retryBetween } from '../engine/retries.js';
+import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import { printable } from '../engine/text.js';
 import { formatTime, formatDuration } from '../engine/time_format.js';
@@ -56,15 +57,8 @@ function fields(model: Model, seq: Seq): HTMLElement {
 function changes(model: Model, seq: Seq): Node[] {
   const { run } = model;
   const { facts } = run.trace;
-  let low = 0;
-  let high = facts.count;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (facts.seq[middle] < seq) low = middle + 1;
-    else high = middle;
-  }
   const list = h('ul', { class: 'changes' });
-  for (let i = low; i < facts.count && facts.seq[i] === seq; ++i) {
+  for (let i = countUpTo(facts.seq, seq - 1); i < facts.count && facts.seq[i] === seq; ++i) {
     const field = run.names.fields[facts.slot[i] & 255] ?? '?';
     const words = (value: number) => {
       if (field === 'vote' || field === 'leader') return nameOf(value);
@@ -181,24 +175,27 @@ function fates(model: Model, op: number): Node[] {
   const { run, landmarks } = model;
   const operation = run.operations.of(op);
   if (!operation) return [];
-  const found = fatesOf(run, landmarks, operation.op);
+  const found = run.logs.proposalsOf(operation.op);
   if (found.length === 0)
     return operation.verb === 'get' ? []
       : [h('h3', {}, 'Outcome'), h('p', {}, 'No leader appended it to its log.')];
   const list = h('ol', { class: 'chain' });
-  found.forEach((fate, i) => {
+  found.forEach((proposed, i) => {
+    const index = run.trace.events.a[proposed];
+    const committed = commitOf(run, landmarks, proposed);
+    const removed = goneAt(run, run.trace.events.node[proposed], index, proposed);
     const add = (className: string, what: Node) => list.append(h('li', { class: className }, what));
     const link = (seq: Seq, words?: string) => eventLink(model, seq, words);
-    const retry = i > 0 && retryBetween(run, found[i - 1].proposed, fate.proposed);
+    const retry = i > 0 && retryBetween(run, found[i - 1], proposed);
     if (retry && retry.lost) add('', link(retry.lost));
     if (retry) add('', link(retry.again, retryText(run, retry)));
-    add('', link(fate.proposed));
-    const entry = `entry ${fate.index} is`;
-    if (fate.committed)
-      add('good', link(fate.committed, `${entry} committed, so the operation took effect`));
-    const never = fate.committed ? '' : ' without being committed';
-    if (fate.removed) add('bad', link(fate.removed, `${entry} removed from that log${never}`));
-    else if (!fate.committed)
+    add('', link(proposed));
+    const entry = `entry ${index} is`;
+    if (committed)
+      add('good', link(committed, `${entry} committed, so the operation took effect`));
+    const never = committed ? '' : ' without being committed';
+    if (removed) add('bad', link(removed, `${entry} removed from that log${never}`));
+    else if (!committed)
       add('bad', h('span', { class: 'quiet' }, 'no server knew that it was committed'));
   });
   return [h('h3', {}, 'Outcome'), list];

@@ -1,8 +1,8 @@
 // Draws what acts on the cluster from outside: the scenario's steps and the clients.
+import { commitOf } from '../engine/evidence.js';
 import type { Operation } from '../engine/operations.js';
 import { countUpTo } from '../engine/rows.js';
 import { printable, quotedWord } from '../engine/text.js';
-import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
 import type { Lane } from './lanes.js';
 import { type Picture, point } from './drawing.js';
@@ -95,8 +95,9 @@ function drawOperation(picture: Picture, operation: Operation): void {
     pen.text(start, lane.y, words, { color, size, weight: 500, max: room - 6 });
   point(picture, operation.invoke, x1, lane.y);
   if (operation.result !== 0) point(picture, operation.result, x2, lane.y);
-  const took = tookEffect(picture, operation);
-  if (took !== 0 && took >= operation.invoke && x2 - x1 > 14) {
+  const took = model.run.logs.proposalsOf(operation.op)
+    .map((proposed) => commitOf(model.run, model.landmarks, proposed)).find(Boolean);
+  if (took && took >= operation.invoke && x2 - x1 > 14) {
     const x = layout.x(axis.position(took));
     const y = top + height;
     pen.poly([x - 4, y + 3, x, y - 4, x + 4, y + 3], { fill: theme.commit });
@@ -108,17 +109,4 @@ function outcomeMark(operation: Operation): string {
   if (operation.outcome === 'value') return ` → ${quotedWord(operation.value)}`;
   if (operation.outcome === '' || operation.outcome === 'timeout') return ' → ?';
   return ` → ${operation.outcome.replaceAll('_', ' ')}`;
-}
-
-// Returns the event at which an entry with this operation was first committed, or 0.
-function tookEffect({ model }: Picture, operation: Operation): Seq {
-  const { run, landmarks } = model;
-  for (const proposed of run.logs.proposalsOf(operation.op)) {
-    const index = run.trace.events.a[proposed];
-    const commit = landmarks.firstCommit(index);
-    if (commit === 0) continue;
-    const by = run.trace.events.node[commit];
-    if (run.entry(by, index, commit)?.term === run.trace.events.term[proposed]) return commit;
-  }
-  return 0;
 }

@@ -11,6 +11,7 @@ import type { Moment } from './moment.js';
 import { Pointer } from './pointer.js';
 import { roleWords, Spots } from './spots.js';
 import type { Place, StageLayout, StageOptions } from './stage/types.js';
+import { nodeList } from './words/phrases.js';
 
 // The state and the actions that gestures use.
 export interface Actor {
@@ -167,7 +168,7 @@ export class Gestures {
     this.tip.hidden = !line || !groups;
     if (!line) return this.release();
     if (groups) {
-      this.tip.replaceChildren(h('b', {}, groups.map(listOf).join(' | ')),
+      this.tip.replaceChildren(h('b', {}, groups.map(nodeList).join(' | ')),
         h('code', {}, partitionStep(groups)));
       this.placeTip(line[1]);
       this.actor.prepare(partitionStep(groups));
@@ -247,10 +248,4 @@ function itemsOf(gestures: Gesture[]): MenuContent['items'] {
 function middleOf(layout: StageLayout, [a, b]: [number, number]): Place {
   const [from, to] = [layout.servers.get(a)!, layout.servers.get(b)!];
   return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-}
-
-const names = new Intl.ListFormat('en');
-
-function listOf(group: number[]): string {
-  return names.format(group.map(nameOf));
 }
