@@ -1,20 +1,9 @@
 // Finds the configuration that a server uses after any event, and counts majorities in it.
-import type { Details } from './details.js';
-import type { ByNode, Kinds } from './kinds.js';
+import type { ByNode } from './kinds.js';
 import { nameOf } from './names.js';
 import { lastUpTo } from './rows.js';
-import type { Seq, Trace } from './trace.js';
-
-// The part of a Run that this index reads.
-interface Source {
-  trace: Trace;
-  kinds: Kinds;
-  servers: number[];
-  details: Details;
-  isUp(node: number, seq: Seq): boolean;
-  role(node: number, seq: Seq): string;
-  value(node: number, field: string, seq: Seq): number;
-}
+import type { Source } from './source.js';
+import type { Seq } from './trace.js';
 
 export const majorityOf = (voters: number[]) => Math.floor(voters.length / 2) + 1;
 

@@ -1,16 +1,6 @@
 // Finds the faults that were active at any event.
-import type { Details } from './details.js';
-import type { Kinds } from './kinds.js';
-import type { Seq, Trace } from './trace.js';
-
-// The part of a Run that this index reads.
-interface Source {
-  trace: Trace;
-  kinds: Kinds;
-  details: Details;
-  label(seq: Seq): string;
-  printableText(seq: Seq): string;
-}
+import type { Source } from './source.js';
+import type { Seq } from './trace.js';
 
 // tools/docs/traces.md says which kinds have which details.
 export interface Fault {

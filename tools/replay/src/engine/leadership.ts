@@ -1,14 +1,8 @@
 // Finds a leader's lease and its leadership transfer after any event.
-import type { ByNode, Kinds } from './kinds.js';
+import type { ByNode } from './kinds.js';
 import { lastUpTo } from './rows.js';
-import type { Seq, Trace } from './trace.js';
-
-// The part of a Run that this index reads.
-interface Source {
-  trace: Trace;
-  kinds: Kinds;
-  kindName(seq: Seq): string;
-}
+import type { Source } from './source.js';
+import type { Seq } from './trace.js';
 
 export class Leadership {
   // By server: the events that begin or end one.

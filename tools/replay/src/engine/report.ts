@@ -1,8 +1,10 @@
 // The verdict, the findings, and the explanation, which the command-line tool adds to a trace.
-import type { EntryName } from './entry_names.js';
 import type { Run } from './run.js';
 import { escapeUnsafe } from './text.js';
 import type { Seq } from './trace.js';
+
+// An entry has an index and the term of the leader that created it.
+export type EntryName = { index: number; term: number };
 
 export interface Finding {
   verdict: string;

@@ -3,7 +3,7 @@ import { countUpTo } from './rows.js';
 import type { Logs } from './logs.js';
 import type { Kinds } from './kinds.js';
 import type { Names } from './names.js';
-import type { Operation, Operations } from './operations.js';
+import type { Operations } from './operations.js';
 import type { Snapshots } from './snapshots.js';
 import type { Events, Seq } from './trace.js';
 
@@ -41,9 +41,7 @@ export class Stores {
 
   // Returns keys and values. Don't modify them. For a stopped server, returns its last contents.
   at(node: number, seq: Seq): Map<string, string> {
-    const processes = this.processes[node] ?? [];
-    let process: Process | undefined;
-    for (const candidate of processes) if (candidate.start <= seq) process = candidate;
+    const process = this.processes[node]?.filter(({ start }) => start <= seq).at(-1);
     if (!process) return new Map();
     process.copies[0] ??= this.after(this.reference, process.base);
     return this.after(process, countUpTo(process.applied, seq));
@@ -59,14 +57,10 @@ export class Stores {
     return store;
   }
 
-  // Returns the operation that an `apply` event executed, or undefined if it changed nothing.
-  executedBy(seq: Seq): Operation | undefined {
-    if (this.events.label[seq] !== this.executed) return undefined;
-    return this.operations.of(this.logs.operationIn(this.events.a[seq], this.events.term[seq]));
-  }
-
   private execute(seq: Seq, store: Map<string, string>): void {
-    const operation = this.executedBy(seq);
+    const { a, label, term } = this.events;
+    if (label[seq] !== this.executed) return;
+    const operation = this.operations.of(this.logs.operationIn(a[seq], term[seq]));
     if (!operation) return;
     const { verb, key, args } = operation;
     if (verb === 'put') store.set(key, args[0]);

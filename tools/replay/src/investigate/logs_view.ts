@@ -4,7 +4,7 @@ import { byId, Surface } from '../drawing/dom.js';
 import { CanvasPen, type Pen, type TextStyle } from '../drawing/pen.js';
 import { scrollBar } from '../drawing/shapes.js';
 import { light, type Theme } from '../drawing/theme.js';
-import { type EntryName, nameOfEntry } from '../engine/entry_names.js';
+import type { EntryName } from '../engine/report.js';
 import type { Entry } from '../engine/logs.js';
 import { nameOf } from '../engine/names.js';
 import type { ServerState } from '../engine/run.js';
@@ -219,7 +219,8 @@ function drawLegend(pen: Pen, theme: Theme, width: number, outlined: EntryName[]
   const red = theme.violation;
   const mark = (at: number) => box(at, { stroke: theme.accent, width: 2.5 });
   if (outlined.length > 0)
-    word(outlined.length === 1 ? nameOfEntry(outlined[0]) : 'entries of this step', mark);
+    word(outlined.length === 1 ? `entry ${outlined[0].index} (term ${outlined[0].term})`
+      : 'entries of this step', mark);
   word('differs', (at) => box(at, { stroke: red, width: 2 }));
   word('applied', (at) =>
     pen.text(at + 1, y, '✓', { color: theme.commit, size: 11, weight: 700 }));

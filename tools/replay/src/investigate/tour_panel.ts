@@ -1,7 +1,6 @@
 // The Explain tab: a guided tour through the steps of the explanation.
 import { h } from '../drawing/dom.js';
-import type { EntryName } from '../engine/entry_names.js';
-import type { TourStep } from '../engine/report.js';
+import type { EntryName, TourStep } from '../engine/report.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventLink, shortText } from './event_link.js';

@@ -1,0 +1,17 @@
+// The part of a Run that its indexes read. They can't import Run, because it imports them.
+import type { Details } from './details.js';
+import type { Kinds } from './kinds.js';
+import type { Seq, Trace } from './trace.js';
+
+export interface Source {
+  trace: Trace;
+  kinds: Kinds;
+  details: Details;
+  servers: number[];
+  kindName(seq: Seq): string;
+  label(seq: Seq): string;
+  printableText(seq: Seq): string;
+  isUp(node: number, seq: Seq): boolean;
+  role(node: number, seq: Seq): string;
+  value(node: number, field: string, seq: Seq): number;
+}
