@@ -41,16 +41,6 @@ export class Landmarks {
   firstCommit(index: number): Seq {
     return this.lists.commit[countUpTo(this.reached, index - 1)] ?? 0;
   }
-
-  // Returns the next event of this sort after `seq`, or 0 if there is none.
-  next(of: Landmark, seq: Seq): Seq {
-    const list = this.lists[of];
-    return list[countUpTo(list, seq)] ?? 0;
-  }
-  previous(of: Landmark, seq: Seq): Seq {
-    const list = this.lists[of];
-    return list[countUpTo(list, seq - 1) - 1] ?? 0;
-  }
 }
 
 // Returns true if a crash lost any of the unsynced bytes that a disk_lost event is about.

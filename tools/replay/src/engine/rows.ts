@@ -47,3 +47,8 @@ export function lastUpTo(items: ArrayLike<number>, limit: number): number {
   const count = countUpTo(items, limit);
   return count === 0 ? 0 : items[count - 1];
 }
+
+// Returns the nearest item above (1) or below (-1) an integer. REQUIRES: `items` is sorted.
+export function beside(items: ArrayLike<number>, at: number, side: 1 | -1): number | undefined {
+  return items[side > 0 ? countUpTo(items, at) : countUpTo(items, at - 1) - 1];
+}

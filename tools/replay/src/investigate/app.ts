@@ -3,7 +3,7 @@ import { byId, h } from '../drawing/dom.js';
 import { dark, light, type Theme } from '../drawing/theme.js';
 import type { Landmark } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';
-import { countUpTo } from '../engine/rows.js';
+import { beside } from '../engine/rows.js';
 import { escapeUnsafeLines, shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
@@ -259,9 +259,9 @@ export class App implements Page {
 
   jump(to: Landmark, direction: 1 | -1): void {
     const { landmarks, view } = this.model;
-    const seq = direction > 0 ? landmarks.next(to, view.seq) : landmarks.previous(to, view.seq);
+    const seq = beside(landmarks.lists[to], view.seq, direction);
     const what = to === 'important' ? 'important event' : to;
-    if (seq !== 0) this.model.goTo(seq);
+    if (seq !== undefined) this.model.goTo(seq);
     else this.showMessage(`There is no ${direction > 0 ? 'later' : 'earlier'} ${what}.`);
   }
 
@@ -284,9 +284,8 @@ export class App implements Page {
   stepAtNode(direction: 1 | -1): void {
     const { run, view } = this.model;
     const node = view.node || run.trace.events.node[view.seq] || run.servers[0];
-    const own = run.eventsAt(node ?? 0);
     const isLater = direction > 0;
-    const seq = own[isLater ? countUpTo(own, view.seq) : countUpTo(own, view.seq - 1) - 1];
+    const seq = beside(run.eventsAt(node ?? 0), view.seq, direction);
     if (seq !== undefined) this.model.goTo(seq);
     else this.showMessage(`${nameOf(node ?? 0)} has no ${isLater ? 'later' : 'earlier'} event.`);
   }

@@ -12,3 +12,15 @@ export interface Moment {
 export function momentAt(run: Run, time: number): Moment {
   return { run, time, seq: run.seqAt(time) };
 }
+
+// Returns a function that computes again only for another event, run, or layout.
+export function oncePerEvent<Layout extends object, Value>(
+  compute: (moment: Moment, layout: Layout) => Value): typeof compute {
+  const known = new WeakMap<Layout, Moment & { value: Value }>();
+  return (moment, layout) => {
+    let last = known.get(layout);
+    if (last?.run !== moment.run || last.seq !== moment.seq)
+      known.set(layout, (last = { ...moment, value: compute(moment, layout) }));
+    return last.value;
+  };
+}

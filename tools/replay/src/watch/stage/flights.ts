@@ -3,7 +3,7 @@ import type { Shape } from '../../engine/messages.js';
 import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
-import type { Moment } from '../moment.js';
+import { oncePerEvent } from '../moment.js';
 import { reachOf } from './layout.js';
 import { messageTime } from './pace.js';
 import { crossing, partitionLines } from './partition.js';
@@ -23,22 +23,11 @@ export interface Flight extends Shape {
 export const isolationReach = 1.25;
 const most = 160;
 
-interface Known {
-  run: Run;
-  seq: Seq;
-  flights: Flight[];
-}
-const known = new WeakMap<StageLayout, Known>();
-
 // Returns the messages to draw until the next event.
-export function flightsAt({ run, seq }: Moment, layout: StageLayout): Flight[] {
-  const last = known.get(layout);
-  if (last?.run === run && last.seq === seq) return last.flights;
+export const flightsAt = oncePerEvent(({ run, seq }, layout: StageLayout): Flight[] => {
   const sends = [...lostBefore(run, seq), ...run.messages.inFlight(seq)];
-  const flights = sends.slice(-most).flatMap((send) => flightOf(run, send, layout) ?? []);
-  known.set(layout, { run, seq, flights });
-  return flights;
-}
+  return sends.slice(-most).flatMap((send) => flightOf(run, send, layout) ?? []);
+});
 
 // Returns the send events of messages whose loss is still visible.
 function lostBefore(run: Run, seq: Seq): Seq[] {

@@ -3,7 +3,7 @@ import { type ElectionTimer, electionTimer } from '../../engine/election_timer.j
 import type { Fault } from '../../engine/faults.js';
 import type { Run, ServerState } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
-import type { Moment } from '../moment.js';
+import { oncePerEvent } from '../moment.js';
 import { isIsolated } from './flights.js';
 import type { StageLayout } from './types.js';
 
@@ -16,20 +16,8 @@ export interface ServerFacts extends ServerState {
   faults: string[]; // "clock 5% fast"
 }
 
-interface Known {
-  run: Run;
-  seq: Seq;
-  servers: ServerFacts[];
-}
-const known = new WeakMap<StageLayout, Known>();
-
-export function serversAt({ run, seq }: Moment, layout: StageLayout): ServerFacts[] {
-  const last = known.get(layout);
-  if (last?.run === run && last.seq === seq) return last.servers;
-  const servers = run.servers.map((node) => factsOf(run, node, seq));
-  known.set(layout, { run, seq, servers });
-  return servers;
-}
+export const serversAt = oncePerEvent<StageLayout, ServerFacts[]>(({ run, seq }) =>
+  run.servers.map((node) => factsOf(run, node, seq)));
 
 function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   const state = run.server(node, seq);
