@@ -10,22 +10,17 @@ const refusals = new Set(['refused', 'rejected', 'busy', 'expired']);
 
 export class Messages {
   // By the event that sent the message: its first delivery or its loss, or 0 if neither happened.
-  readonly end: Uint32Array;
-  readonly send: number;
-  readonly deliver: number;
-  readonly drop: number;
+  readonly end = new Uint32Array(this.events.count + 1);
+  readonly send = this.names.kind('send');
+  readonly deliver = this.names.kind('deliver');
+  readonly drop = this.names.kind('drop');
   private readonly inFlightLists: Seq[][] = [[]];
-  private readonly append: number;
+  private readonly append = this.names.label('message', 'append_entries');
   private readonly emptyAppend: number;
 
   constructor(
     private readonly events: Events, private readonly names: Names, kinds: Kinds,
     private readonly details: Details) {
-    this.end = new Uint32Array(events.count + 1);
-    this.send = names.kind('send');
-    this.drop = names.kind('drop');
-    this.deliver = names.kind('deliver');
-    this.append = names.label('message', 'append_entries');
     for (const kind of ['deliver', 'drop'])
       kinds.of(kind).forEach((seq) => {
         const known = this.end[events.msg[seq]];

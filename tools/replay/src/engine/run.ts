@@ -6,7 +6,7 @@ import { Details } from './details.js';
 import { Disks } from './disks.js';
 import { Faults } from './faults.js';
 import { Fields, type History } from './fields.js';
-import { type ByNode, Kinds } from './kinds.js';
+import { Kinds } from './kinds.js';
 import { Leadership } from './leadership.js';
 import { Links } from './links.js';
 import { type Entry, Logs } from './logs.js';
@@ -37,54 +37,33 @@ export interface ServerState {
 }
 
 export class Run {
-  readonly names: Names;
-  readonly kinds: Kinds;
-  readonly details: Details;
-  readonly fields: Fields;
-  readonly logs: Logs;
-  readonly snapshots: Snapshots;
-  private readonly crashedLogs: CrashedLogs;
-  readonly operations: Operations;
-  readonly messages: Messages;
-  readonly faults: Faults;
-  readonly links: Links;
-  readonly causes: Causes;
-  readonly configurations: Configurations;
-  readonly leadership: Leadership;
-  readonly servers: number[] = [];
-  readonly clients: number[] = [];
-  readonly last: Seq;
+  readonly last: Seq = this.trace.events.count;
+  readonly names = new Names(this.trace.header);
+  private readonly field = new Map(this.names.fields.map((name, number) => [name, number]));
+  private readonly byNode = Rows.byColumn(this.trace.events.node, 256, 1);
+  readonly servers = this.addresses(isServer);
+  readonly clients = this.addresses(isClient);
+  readonly kinds = new Kinds(this.trace.events, this.names);
+  readonly details = new Details(this.trace, this.names);
+  readonly fields = new Fields(this.trace.facts);
+  readonly snapshots = new Snapshots(this.trace.events, this.kinds);
+  readonly logs = new Logs(this.trace.events, this.names, this.kinds);
+  private readonly crashedLogs = new CrashedLogs(this.trace.events, this.names, this.kinds);
+  private readonly pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
+  readonly operations = new Operations(this.trace, this.names, this.kinds);
+  readonly messages = new Messages(this.trace.events, this.names, this.kinds, this.details);
+  readonly faults: Faults = new Faults(this);
+  readonly links = new Links(this.faults);
+  readonly causes = new Causes(this.trace.events);
+  readonly configurations: Configurations = new Configurations(this);
+  readonly leadership: Leadership = new Leadership(this);
   private cachedStores: Stores | undefined;
   private cachedDisks: Disks | undefined;
-  private readonly byNode: Rows;
-  private readonly pauses: ByNode; // the events that begin or end one
-  private readonly field: Record<string, number> = {};
 
-  constructor(readonly trace: Trace) {
-    const { events } = trace;
-    this.names = new Names(trace.header);
-    this.last = events.count;
-    this.kinds = new Kinds(events, this.names);
-    this.details = new Details(trace, this.names);
-    this.fields = new Fields(trace.facts);
-    this.snapshots = new Snapshots(events, this.kinds);
-    this.logs = new Logs(events, this.names, this.kinds);
-    this.crashedLogs = new CrashedLogs(events, this.names, this.kinds);
-    this.operations = new Operations(trace, this.names, this.kinds);
-    this.messages = new Messages(events, this.names, this.kinds, this.details);
-    this.faults = new Faults(this);
-    this.links = new Links(this.faults);
-    this.causes = new Causes(events);
-    this.byNode = Rows.byColumn(events.node, 256, 1);
-    for (let address = 1; address < 128; ++address) {
-      if (this.byNode.row(address).length === 0) continue;
-      if (isServer(address)) this.servers.push(address);
-      if (isClient(address)) this.clients.push(address);
-    }
-    this.names.fields.forEach((name, number) => (this.field[name] = number));
-    this.pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
-    this.configurations = new Configurations(this);
-    this.leadership = new Leadership(this);
+  constructor(readonly trace: Trace) {}
+
+  private addresses(isWanted: (address: number) => boolean): number[] {
+    return [...Array(128).keys()].filter((at) => isWanted(at) && this.eventsAt(at).length > 0);
   }
 
   // These are built on first use, because the first view doesn't need them.
@@ -131,17 +110,17 @@ export class Run {
   }
 
   value(node: number, field: string, seq: Seq): number {
-    const number = this.field[field];
+    const number = this.field.get(field);
     return number === undefined ? 0 : this.fields.at(node, number, seq);
   }
 
   // Returns the event that wrote the value that the field has after `seq`.
   writer(node: number, field: string, seq: Seq): Seq {
-    return this.fields.writer(node, this.field[field] ?? -1, seq);
+    return this.fields.writer(node, this.field.get(field) ?? -1, seq);
   }
 
   history(node: number, field: string): History {
-    return this.fields.history(node, this.field[field] ?? -1);
+    return this.fields.history(node, this.field.get(field) ?? -1);
   }
 
   // Returns each pause, up to the event that ended it or the end of the run.

@@ -38,46 +38,29 @@ export interface Header {
 // Columns are indexed by event number, which starts at 1. Slot 0 is the start of the run. `term`,
 // `a`, `b`, and `op` contain doubles that WideList encodes.
 export class Events {
-  readonly time: Float64Array;
-  readonly kind: Uint8Array;
-  readonly label: Uint8Array;
-  readonly node: Uint8Array;
-  readonly peer: Uint8Array;
-  readonly cause: Uint32Array;
-  readonly msg: Uint32Array;
-  readonly term: Float64Array;
-  readonly a: Float64Array;
-  readonly b: Float64Array;
-  readonly op: Int32Array; // 0: none; otherwise encoded by WideList
+  readonly time = new Float64Array(this.count + 1);
+  readonly kind = new Uint8Array(this.count + 1);
+  readonly label = new Uint8Array(this.count + 1);
+  readonly node = new Uint8Array(this.count + 1);
+  readonly peer = new Uint8Array(this.count + 1);
+  readonly cause = new Uint32Array(this.count + 1);
+  readonly msg = new Uint32Array(this.count + 1);
+  readonly term = new Float64Array(this.count + 1);
+  readonly a = new Float64Array(this.count + 1);
+  readonly b = new Float64Array(this.count + 1);
+  readonly op = new Int32Array(this.count + 1); // 0: none; otherwise encoded by WideList
 
-  constructor(readonly count: number) {
-    this.time = new Float64Array(count + 1);
-    this.kind = new Uint8Array(count + 1);
-    this.label = new Uint8Array(count + 1);
-    this.node = new Uint8Array(count + 1);
-    this.peer = new Uint8Array(count + 1);
-    this.cause = new Uint32Array(count + 1);
-    this.msg = new Uint32Array(count + 1);
-    this.term = new Float64Array(count + 1);
-    this.a = new Float64Array(count + 1);
-    this.b = new Float64Array(count + 1);
-    this.op = new Int32Array(count + 1);
-  }
+  constructor(readonly count: number) {}
 }
 
 // Changes of the servers' state, by increasing seq.
 export class Facts {
-  readonly seq: Uint32Array;
-  readonly slot: Uint16Array; // 256 * entity + field
-  readonly before: Float64Array;
-  readonly after: Float64Array;
+  readonly seq = new Uint32Array(this.count);
+  readonly slot = new Uint16Array(this.count); // 256 * entity + field
+  readonly before = new Float64Array(this.count);
+  readonly after = new Float64Array(this.count);
 
-  constructor(readonly count: number) {
-    this.seq = new Uint32Array(count);
-    this.slot = new Uint16Array(count);
-    this.before = new Float64Array(count);
-    this.after = new Float64Array(count);
-  }
+  constructor(readonly count: number) {}
 }
 
 export type Texts = ReadonlyMap<Seq, Uint8Array>;

@@ -27,12 +27,12 @@ export class App implements Page {
   readonly player: Player;
   readonly palette: Palette;
   theme: Theme = light;
-  private readonly ring: RingView;
-  private readonly spacetime: SpaceTimeView;
-  private readonly logs: LogsView;
-  private readonly overview: OverviewView;
-  private readonly inspector: Inspector;
-  private readonly table: TableView;
+  private readonly ring = new RingView(this.model);
+  private readonly spacetime = new SpaceTimeView(this.model);
+  private readonly logs = new LogsView(this.model, () => this.inspector.tour.entries());
+  private readonly overview = new OverviewView(this.model);
+  private readonly inspector = new Inspector(this.model);
+  private readonly table = new TableView(this.model);
   private readonly systemTheme = matchMedia('(prefers-color-scheme: dark)');
   private readonly range = byId('range') as HTMLInputElement;
   private readonly searchBox = byId('search') as HTMLInputElement;
@@ -44,12 +44,6 @@ export class App implements Page {
   constructor(
     readonly model: Model, private readonly signal: AbortSignal,
     private readonly place = () => '') {
-    this.ring = new RingView(model);
-    this.spacetime = new SpaceTimeView(model);
-    this.logs = new LogsView(model, () => this.inspector.tour.entries());
-    this.overview = new OverviewView(model);
-    this.inspector = new Inspector(model);
-    this.table = new TableView(model);
     this.player = new Player(model, () => this.drawMoving());
     this.palette = new Palette(this);
     showVerdict(model);
