@@ -26,6 +26,15 @@ export function byId(id: string): HTMLElement {
   return found;
 }
 
+export function saveFile(name: string, contents: string | Blob, type = 'text/plain'): void {
+  const url = URL.createObjectURL(new Blob([contents], { type }));
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}
+
 // A canvas at the screen's resolution. Drawing uses CSS pixels.
 export class Surface {
   width = 0;

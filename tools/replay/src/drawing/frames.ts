@@ -73,7 +73,7 @@ export function awayFromRun(place: Place, run: Place[]): number {
   return away;
 }
 
-function awayFromLine({ x, y }: Place, a: Place, b: Place): number {
+export function awayFromLine({ x, y }: Place, a: Place, b: Place): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = dx * dx + dy * dy;
   const share = length === 0 ? 0 : ((x - a.x) * dx + (y - a.y) * dy) / length;

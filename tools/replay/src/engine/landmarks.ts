@@ -48,3 +48,13 @@ export function hasLostData(run: Run, seq: Seq): boolean {
   const { a, b } = run.trace.events;
   return b[seq] < a[seq];
 }
+
+// Returns when servers believed that they led, by the start. `to` is missing if that never ended.
+export function leaderships(run: Run): { node: number; term: number; from: Seq; to?: Seq }[] {
+  const found = run.servers.flatMap((node) => {
+    const { seqs, values } = run.history(node, 'role');
+    return Array.from(seqs).flatMap((from, i) => run.names.word('role', values[i]) === 'leader'
+      ? [{ node, from, to: seqs[i + 1], term: run.value(node, 'term', from) }] : []);
+  });
+  return found.sort((a, b) => a.from - b.from);
+}

@@ -1,4 +1,5 @@
 // Exports: a link, pictures, a report, the scenario, and the run in the formats of other tools.
+import { saveFile } from '../drawing/dom.js';
 import { SvgPen } from '../drawing/pen.js';
 import { historyLines } from '../engine/history.js';
 import { nameOf } from '../engine/names.js';
@@ -20,18 +21,9 @@ export function copyLink(page: Page): void {
   navigator.clipboard?.writeText(link).then(done, show) ?? show();
 }
 
-function save(name: string, type: string, text: string | Blob): void {
-  const url = URL.createObjectURL(text instanceof Blob ? text : new Blob([text], { type }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
-}
-
 function textExport(
   name: string, file: string, type: string, make: (model: Model) => string): Export {
-  return { name, run: (page) => save(file, type, make(page.model)) };
+  return { name, run: (page) => saveFile(file, make(page.model), type) };
 }
 
 interface Export {
@@ -40,7 +32,8 @@ interface Export {
 }
 
 export const exports: Export[] = [
-  { name: 'Save the picture as SVG', run: (page) => save('run.svg', 'image/svg+xml', svg(page)) },
+  { name: 'Save the picture as SVG',
+    run: (page) => saveFile('run.svg', svg(page), 'image/svg+xml') },
   { name: 'Save the picture as PNG', run: savePng },
   textExport('Save a report in Markdown', 'run.md', 'text/markdown', markdownReport),
   textExport('Save the scenario', 'run.scenario', 'text/plain',
@@ -69,7 +62,7 @@ function savePng(page: Page): void {
   pen.fillStyle = page.theme.paper;
   pen.fillRect(0, 0, picture.width, picture.height);
   pen.drawImage(canvas, 0, 0);
-  picture.toBlob((blob) => blob && save('run.png', 'image/png', blob));
+  picture.toBlob((blob) => blob && saveFile('run.png', blob, 'image/png'));
 }
 
 export function markdownReport(model: Model): string {
@@ -165,5 +158,5 @@ function saveHistory(page: Page): void {
   const lines = historyLines(page.model.run);
   if (lines === '')
     return page.showMessage('This run has no client operations.');
-  save('run.history.jsonl', 'application/x-ndjson', lines);
+  saveFile('run.history.jsonl', lines, 'application/x-ndjson');
 }

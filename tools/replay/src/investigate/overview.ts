@@ -3,8 +3,8 @@ import { byId, Surface } from '../drawing/dom.js';
 import { CanvasPen, type Pen } from '../drawing/pen.js';
 import { cross } from '../drawing/shapes.js';
 import type { Theme } from '../drawing/theme.js';
+import { leaderships } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';
-import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import type { Model } from './model.js';
 
@@ -70,7 +70,6 @@ export class OverviewView {
     this.drawDensity(pen, theme);
     this.drawLeaders(pen, theme);
     this.drawMarkers(pen, theme);
-    this.drawMatches(pen, theme);
   }
 
   private drawDensity(pen: Pen, theme: Theme): void {
@@ -97,7 +96,7 @@ export class OverviewView {
     let end = -Infinity;
     for (const leadership of leaderships(run)) {
       const x1 = this.x(axis.position(leadership.from));
-      const x2 = Math.max(x1 + 1.5, this.x(axis.position(leadership.to)));
+      const x2 = Math.max(x1 + 1.5, this.x(axis.position(leadership.to ?? run.last)));
       const isBeside = x1 < end - 0.5;
       const isRival = (terms.get(leadership.term) ?? -Infinity) > x1;
       const color = isRival ? theme.violation : theme.role.leader;
@@ -110,17 +109,18 @@ export class OverviewView {
     }
   }
 
+  // Draws a mark for each event that is at least `gap` pixels after the last mark.
+  private mark(list: Seq[], gap: number, draw: (x: number) => void): void {
+    let last = -Infinity;
+    for (const seq of list) {
+      const x = this.x(this.model.axis.position(seq));
+      if (x - last >= gap) draw((last = x));
+    }
+  }
+
   private drawMarkers(pen: Pen, theme: Theme): void {
-    const { landmarks, axis } = this.model;
-    const mark = (list: number[], draw: (x: number) => void) => {
-      let last = -Infinity;
-      for (const seq of list) {
-        const x = this.x(axis.position(seq));
-        if (x - last < 3) continue;
-        last = x;
-        draw(x);
-      }
-    };
+    const { landmarks, search } = this.model;
+    const mark = (list: Seq[], draw: (x: number) => void) => this.mark(list, 3, draw);
     mark(landmarks.lists.commit, (x) => pen.circle(x, 18, 1.6, { fill: theme.commit, alpha: 0.8 }));
     mark(landmarks.lists.fault, (x) =>
       pen.poly([x, 3, x + 4, 3, x + 1, 7, x + 4, 7, x - 2, 13, x - 1, 8, x - 3, 8],
@@ -134,18 +134,8 @@ export class OverviewView {
       pen.line(x, 2, x, this.surface.height - 12, { stroke: theme.violation, width: 1.4 });
       cross(pen, x, 8, 4, theme.violation, 2.2);
     });
-  }
-
-  private drawMatches(pen: Pen, theme: Theme): void {
-    const { search, axis } = this.model;
-    if (!search.isOver) return;
-    let last = -Infinity;
-    for (const seq of search.found) {
-      const x = this.x(axis.position(seq));
-      if (x - last < 2) continue;
-      last = x;
-      pen.rect(x - 0.7, 14, 1.4, this.surface.height - 28, { fill: theme.accent });
-    }
+    this.mark(search.isOver ? search.found : [], 2, (x) =>
+      pen.rect(x - 0.7, 14, 1.4, this.surface.height - 28, { fill: theme.accent }));
   }
 
   // -- Dragging the window
@@ -172,16 +162,6 @@ export class OverviewView {
     const start = at - this.offset;
     if (this.grip === 'window') this.model.set({ from: start, to: start + to - from });
   }
-}
-
-// Returns the leaders by the start of their leadership.
-function leaderships(run: Run): { node: number; term: number; from: Seq; to: Seq }[] {
-  const found = run.servers.flatMap((node) => {
-    const { seqs, values } = run.history(node, 'role');
-    return Array.from(seqs).flatMap((from, i) => run.names.word('role', values[i]) === 'leader'
-      ? [{ node, from, to: seqs[i + 1] ?? run.last, term: run.value(node, 'term', from) }] : []);
-  });
-  return found.sort((a, b) => a.from - b.from);
 }
 
 function star(pen: Pen, x: number, y: number, r: number, color: string): void {

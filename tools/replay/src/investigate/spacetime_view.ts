@@ -1,6 +1,7 @@
 // The space-time diagram in two layers: a static picture of the window, and above it everything
 // that changes with the current event or the pointer.
 import { byId, Surface } from '../drawing/dom.js';
+import { awayFromLine } from '../drawing/frames.js';
 import { CanvasPen } from '../drawing/pen.js';
 import { RecordingPen } from '../drawing/recording_pen.js';
 import { scrollBar } from '../drawing/shapes.js';
@@ -240,18 +241,9 @@ export class SpaceTimeView {
     let distance = 9;
     for (const hit of this.hits) {
       const isPoint = hit.x === hit.x2 && hit.y === hit.y2;
-      const away = isPoint ? Math.hypot(hit.x - x, hit.y - y) - 3 : awayFromLine(hit, x, y) + 1;
+      const away = awayFromLine({ x, y }, hit, { x: hit.x2, y: hit.y2 }) + (isPoint ? -3 : 1);
       if (away < distance) [distance, best] = [away, hit.seq];
     }
     return best;
   }
-}
-
-function awayFromLine(hit: Hit, x: number, y: number): number {
-  const dx = hit.x2 - hit.x;
-  const dy = hit.y2 - hit.y;
-  const length = dx * dx + dy * dy;
-  const along = length === 0 ? 0 : ((x - hit.x) * dx + (y - hit.y) * dy) / length;
-  const share = Math.max(0, Math.min(1, along));
-  return Math.hypot(hit.x + share * dx - x, hit.y + share * dy - y);
 }

@@ -117,7 +117,7 @@ export class Script {
     return new Script([...this.lines.slice(0, end), newLine('')]);
   }
 
-  private without(line: number, end: number): Script {
+  without(line: number, end: number): Script {
     return new Script([...this.lines.slice(0, line - 1), ...this.lines.slice(end)]);
   }
 
@@ -160,8 +160,7 @@ export function release(script: Script, { id, code }: Step): Script {
   const operation = withoutOutcome(code);
   if (operation !== code) return script.replace(id, operation);
   const { line, end } = script.step(id)!;
-  const isOwn = (index: number) => index >= line - 1 && index < end;
-  return new Script(script.lines.filter((_, index) => !isOwn(index)));
+  return script.without(line, end);
 }
 
 // Returns the events at which the steps started, in order. The liveness phase has no line.

@@ -1,5 +1,5 @@
 // The frame around the two views of a run: the header, what its buttons do, and the URL.
-import { byId } from '../drawing/dom.js';
+import { byId, saveFile } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { Damage } from '../engine/damage.js';
 import type { Report } from '../engine/report.js';
@@ -12,7 +12,7 @@ import { Watch, type WatchHost } from '../watch/watch.js';
 import { type Address, hashAt, type ViewName, wordsOfScenario } from './address.js';
 import type { Appearance } from './appearance.js';
 import { Investigate } from './investigate.js';
-import { saveFile, sharePage } from './share.js';
+import { sharePage } from './share.js';
 import { TextEditor } from './text_editor.js';
 import { showToast, type ToastAction } from './toast.js';
 

@@ -1,14 +1,6 @@
 // Shares a run: as a link if the page is on a web server, and else as one file.
+import { saveFile } from '../drawing/dom.js';
 import { pageWith } from './own_html.js';
-
-export function saveFile(name: string, contents: string, type = 'text/plain'): void {
-  const url = URL.createObjectURL(new Blob([contents], { type }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
-}
 
 // `hash` contains the scenario, the seed, and the moment.
 export async function sharePage(

@@ -1,4 +1,5 @@
 // Finds out who led when, and stacks leaders that led at the same time.
+import { leaderships } from '../../engine/landmarks.js';
 import type { Run } from '../../engine/run.js';
 
 export interface Reign {
@@ -12,16 +13,8 @@ export interface Reign {
 // Returns the times during which a server believed that it led, by increasing start.
 function reignsOf(run: Run): Reign[] {
   const { time } = run.trace.events;
-  const leader = run.names.label('role', 'leader');
-  const reigns: Reign[] = [];
-  for (const node of run.servers) {
-    const { seqs, values } = run.history(node, 'role');
-    for (let i = 0; i < seqs.length; ++i) {
-      if (values[i] !== leader) continue;
-      const to = i + 1 < seqs.length ? time[seqs[i + 1]] : Infinity;
-      reigns.push({ node, from: time[seqs[i]], to, lane: 0, lanes: 1 });
-    }
-  }
+  const reigns = leaderships(run).map(({ node, from, to }) =>
+    ({ node, from: time[from], to: to === undefined ? Infinity : time[to], lane: 0, lanes: 1 }));
   return reigns.sort((a, b) => a.from - b.from || a.node - b.node);
 }
 
