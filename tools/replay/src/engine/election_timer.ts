@@ -1,4 +1,5 @@
 // Finds when a server starts an election if it hears nothing.
+import { oncePer } from './once.js';
 import { countUpTo } from './rows.js';
 import type { Run } from './run.js';
 import type { Seq } from './trace.js';
@@ -38,15 +39,8 @@ function lastReset(run: Run, node: number, seq: Seq): Seq {
   return 0;
 }
 
-const timeouts = new WeakMap<Run, number>();
-
 // Returns the scenario's longest election timeout in microseconds.
-function longestTimeout(run: Run): number {
-  let found = timeouts.get(run);
-  if (found === undefined) {
-    const match = /election\s+\S+?\.\.([\d.]+)(us|ms|s)\b/.exec(run.trace.header.scenario);
-    found = match ? Number(match[1]) * { us: 1, ms: 1e3, s: 1e6 }[match[2] as 'us']! : 300_000;
-    timeouts.set(run, found);
-  }
-  return found;
-}
+const longestTimeout = oncePer((run: Run): number => {
+  const match = /election\s+\S+?\.\.([\d.]+)(us|ms|s)\b/.exec(run.trace.header.scenario);
+  return match ? Number(match[1]) * { us: 1, ms: 1e3, s: 1e6 }[match[2] as 'us']! : 300_000;
+});

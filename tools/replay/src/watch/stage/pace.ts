@@ -1,21 +1,14 @@
 // Finds how long messages take in a run, which determines the speed at which they can be followed.
+import { oncePer } from '../../engine/once.js';
 import type { Run } from '../../engine/run.js';
 
 const sampled = 400; // The first messages suffice, and later steps don't change them.
 const usual = 17_000; // microseconds, for a run without messages
 
-const known = new WeakMap<Run, number>();
-
 // Returns how many simulated microseconds the median message takes.
-export function messageTime(run: Run): number {
-  let found = known.get(run);
-  if (found === undefined) known.set(run, (found = medianOf(run)));
-  return found;
-}
-
-function medianOf(run: Run): number {
+export const messageTime = oncePer((run: Run): number => {
   const { time, msg } = run.trace.events;
   const spans = [...run.kinds.of('deliver').subarray(0, sampled)]
     .map((seq) => time[seq] - time[msg[seq]]).sort((a, b) => a - b);
   return spans[spans.length >> 1] || usual;
-}
+});

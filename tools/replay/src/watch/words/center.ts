@@ -3,6 +3,7 @@
 import type { Configuration } from '../../engine/configurations.js';
 import { votesFor } from '../../engine/evidence.js';
 import { nameOf } from '../../engine/names.js';
+import { oncePer } from '../../engine/once.js';
 import type { Run } from '../../engine/run.js';
 import { countUpTo } from '../../engine/rows.js';
 import type { Center } from '../facts.js';
@@ -17,17 +18,15 @@ interface Plan {
   last?: { seq: number; stretch: Stretch | undefined; center: Center | undefined };
 }
 
-const plans = new WeakMap<Run, Plan>();
+const planOf = oncePer((run: Run): Plan => {
+  const stretches = planCenter(run);
+  return { stretches, starts: stretches.map(({ from }) => from) };
+});
 
 // Returns undefined during a partition, whose line crosses the center. Returns the same object
 // until something changes, so it may be called for each frame.
 export function centerAt({ run, seq, time }: Moment): Center | undefined {
-  let plan = plans.get(run);
-  if (!plan) {
-    const stretches = planCenter(run);
-    plan = { stretches, starts: stretches.map(({ from }) => from) };
-    plans.set(run, plan);
-  }
+  const plan = planOf(run);
   const latest = plan.stretches[countUpTo(plan.starts, time) - 1];
   const stretch = latest && time < latest.to ? latest : undefined;
   if (plan.last?.seq !== seq || plan.last.stretch !== stretch)

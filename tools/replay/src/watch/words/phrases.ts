@@ -75,7 +75,7 @@ export function effectOf(operation: Operation): string {
 
 // Returns what an operation does as a verb for the third person or the infinitive:
 // "writes city = Pune" or "write city = Pune".
-export function deedOf({ verb, key, args }: Command, person: 'writes' | 'write'): string {
+export function deedOf({ verb, key, args }: Operation, person: 'writes' | 'write'): string {
   const s = person === 'writes' ? 's' : '';
   const name = shown(key);
   const [first, second] = args.map(shown);
@@ -87,12 +87,6 @@ export function deedOf({ verb, key, args }: Command, person: 'writes' | 'write')
     case 'get': return `read${s} ${name}`;
     default: return `call${s} ${shown(verb)}`;
   }
-}
-
-export interface Command {
-  verb: string;
-  key: string;
-  args: string[];
 }
 
 // Returns "50 ms" or "1.5 s", without rounding.
