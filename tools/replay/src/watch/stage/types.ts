@@ -1,10 +1,8 @@
 // The geometry of the stage, and what may be highlighted on it.
+import type { Place } from '../../drawing/frames.js';
 import type { Center, Conflict } from '../facts.js';
 
-export interface Place {
-  x: number;
-  y: number;
-}
+export type { Place };
 
 export type StageStyle = 'wide' | 'phone' | 'embed' | 'thumbnail';
 
