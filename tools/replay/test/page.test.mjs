@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, tenRuns, view, whitewater } from './support.mjs';
+import { axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage, tenRuns, view, whitewater } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -161,7 +161,7 @@ test('the page shows runs with no event, one event, or unknown kinds of events',
   const header = (events) => JSON.stringify({
     format: 'whitewater-trace', version: 2, whitewater: '9.9', scenario_file: 'x', seed: 1, fingerprint: '0x0',
     verdict: 'passed', events: events.length, facts: 0, texts: 0, scenario: 'nodes 1',
-    schema: { ...schema, kinds: [...schema.kinds, { kind: 200, name: 'lease granted', a: 'until' }] },
+    schema: { ...schema, details: undefined, kinds: [...schema.kinds, { kind: 200, name: 'lease granted', a: 'until' }] },
   });
   for (const events of [[], ['{"seq":1,"t":5,"node":"n1","kind":"boot","incarnation":1}'],
     ['{"seq":1,"t":5,"node":"n1","kind":"boot","incarnation":1}', '{"seq":2,"t":7,"cause":1,"node":"n1","kind":"lease granted","until":7}']]) {
@@ -328,17 +328,14 @@ test('each layer can be hidden, and dragging in the overview moves the window', 
 });
 
 test('a trace opened in the empty page shows its own verdict', async () => {
-  const { page, close } = await open(chrome, new URL('../page.html', import.meta.url).pathname);
+  const { page, close } = await open(chrome, startPage('own_verdict'), { hash: null });
   await page.setInputFiles('#start input[type=file]', canonical('lost_write'));
   await page.waitForSelector('#page:not([hidden])');
   assert.equal(await page.textContent('#verdict-word'), 'safety: durability');
   assert.match(await page.textContent('#verdict-sentence'), /^n3 became leader of term 2 without entry 2 \(term 1\), a write/);
-  assert.match(await page.textContent('#now'), /violation of durability/, 'opens at the violation');
+  assert.match(await page.textContent('#now'), /n3 becomes leader of term 2/, 'opens at the finding');
   assert.match(await page.textContent('#run-name'), /planted bug: ack before fsync/);
-  assert.equal(await page.isVisible('#explain'), false);
-  await page.keyboard.press('y');
-  await settled(page);
-  assert.match(await page.textContent('#toast'), /whitewater view/);
+  assert.equal(await page.isVisible('#explain'), true);
   await close();
 });
 
