@@ -24,9 +24,9 @@ std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
 }
 
 void DetailList::insert(DetailKey key, std::uint64_t value) {
-    auto at = all_.end();
-    while (at != all_.begin() && (at - 1)->key > key) --at;
-    all_.insert(at, {.value = value, .key = key});
+    all_.push_back({.value = value, .key = key});
+    for (auto at = all_.end() - 1; at != all_.begin() && (at - 1)->key > key; --at)
+        std::iter_swap(at - 1, at);
 }
 
 }  // namespace whitewater::sim

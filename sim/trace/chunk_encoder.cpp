@@ -9,7 +9,7 @@ namespace whitewater::sim {
 
 namespace {
 
-// Writes a varint that nearly always has one byte. The shortcut makes a traced run 2% faster.
+// Writes a varint that nearly always has one byte. The shortcut makes a traced run 1% faster.
 void write_small(ColumnWriter& column, std::uint64_t value) {
     if (value < 0x80) return column.byte(static_cast<std::uint8_t>(value));
     column.varint(value);

@@ -22,7 +22,8 @@ function(whitewater_optimization_of group options)
     # linked, which makes runs 8% faster. SLP vectorization merges the stores of two fields into one
     # of 16 bytes, and a load that soon follows then has to wait.
     set(chosen -O2 -fno-tree-slp-vectorize -flto -ffat-lto-objects)
-  elseif(group MATCHES "^(sim|sim/base|raft.*|kv|kv/replica|kv/linearizability|scenarios/runner)$")
+  elseif(group MATCHES
+      "^(sim|sim/(base|trace)|raft.*|kv|kv/(replica|linearizability)|scenarios/runner)$")
     set(chosen -O2)
   else()
     set(chosen -O1)  # -Og would slow down runs, because the linker may take its inline functions
