@@ -19,7 +19,7 @@ std::string answer_text(const History& history, const Operation& operation) {
     return fmt::format("{} was acknowledged at {}", what, when);
 }
 
-std::string origin_text(const Operation& write, Origins* origins) {
+std::string origin_text(const Operation& write, NamedWrites* origins) {
     if (origins != nullptr) origins->push_back(write.id);
     return describe(write);
 }

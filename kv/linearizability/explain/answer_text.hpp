@@ -12,10 +12,10 @@ namespace whitewater::linearizability {
 std::string answer_text(const History& history, const Operation& operation);
 
 // The writes that a sentence names as the origin of a value.
-using Origins = std::vector<OperationId>;
+using NamedWrites = std::vector<OperationId>;
 
 // Returns describe(write), and adds the write to `origins` unless that is null.
-std::string origin_text(const Operation& write, Origins* origins);
+std::string origin_text(const Operation& write, NamedWrites* origins);
 
 // Returns "the get", "the cas", "the put", and so on.
 std::string noun_for(const Operation& operation);

@@ -19,7 +19,7 @@ constexpr std::size_t max_core = 60;
 
 class AppendedTexts {
   public:
-    AppendedTexts(const History& history, const Reduced& reduced, Origins* origins)
+    AppendedTexts(const History& history, const Reduced& reduced, NamedWrites* origins)
         : history_(history),
           origins_(origins),
           reduced_(reduced),
@@ -147,7 +147,7 @@ class AppendedTexts {
     }
 
     const History& history_;
-    Origins* origins_;
+    NamedWrites* origins_;
     const Reduced& reduced_;
     const Operation& culprit_;
     const std::string answer_;
@@ -158,7 +158,7 @@ class AppendedTexts {
 }  // namespace
 
 std::string repeated_append_sentence(const History& history, const Reduced& reduced,
-                                     Origins* origins) {
+                                     NamedWrites* origins) {
     const std::vector<OperationRef>& refs = reduced.turn.until_culprit.refs;
     const bool has_appends = std::any_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
         return history.operations()[ref.operation].request.kind == Kind::append;
@@ -167,7 +167,7 @@ std::string repeated_append_sentence(const History& history, const Reduced& redu
     return AppendedTexts(history, reduced, origins).repeated_append();
 }
 
-std::string append_sentence(const History& history, const Reduced& reduced, Origins* origins) {
+std::string append_sentence(const History& history, const Reduced& reduced, NamedWrites* origins) {
     if (reduced.core.size() > max_core) return {};
     const AppendedTexts appended(history, reduced, origins);
     std::string sentence = appended.after_two_texts();

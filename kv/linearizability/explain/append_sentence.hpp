@@ -15,11 +15,11 @@ namespace whitewater::linearizability {
 
 // Finds an append that would have to be in the culprit's text twice.
 std::string repeated_append_sentence(const History& history, const Reduced& reduced,
-                                     Origins* origins = nullptr);
+                                     NamedWrites* origins = nullptr);
 
 // Finds an append that would have to follow two different texts, or one that follows a text that
 // had been overwritten.
 std::string append_sentence(const History& history, const Reduced& reduced,
-                            Origins* origins = nullptr);
+                            NamedWrites* origins = nullptr);
 
 }  // namespace whitewater::linearizability

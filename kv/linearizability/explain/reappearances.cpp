@@ -23,7 +23,7 @@ constexpr std::size_t max_rounds = 10;
 // The evidence of the key's operations about one value, until the culprit returned.
 class Reappearances {
   public:
-    Reappearances(const History& history, const Reduced& reduced, Origins* origins)
+    Reappearances(const History& history, const Reduced& reduced, NamedWrites* origins)
         : history_(history),
           origins_(origins),
           culprit_(history.operations()[reduced.turn.culprit]),
@@ -243,7 +243,7 @@ class Reappearances {
     }
 
     const History& history_;
-    Origins* origins_;
+    NamedWrites* origins_;
     const Operation& culprit_;
     const Value value_;
     std::vector<const Operation*> all_;  // those on the key, called before the culprit returned
@@ -254,7 +254,8 @@ class Reappearances {
 
 }  // namespace
 
-std::string came_back_too_often(const History& history, const Reduced& reduced, Origins* origins) {
+std::string came_back_too_often(const History& history, const Reduced& reduced,
+                                NamedWrites* origins) {
     return Reappearances(history, reduced, origins).text();
 }
 

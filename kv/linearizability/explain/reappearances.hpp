@@ -16,6 +16,6 @@ namespace whitewater::linearizability {
 //
 // REQUIRES: the culprit shows the value that it saw.
 std::string came_back_too_often(const History& history, const Reduced& reduced,
-                                Origins* origins = nullptr);
+                                NamedWrites* origins = nullptr);
 
 }  // namespace whitewater::linearizability

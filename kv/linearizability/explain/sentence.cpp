@@ -279,7 +279,7 @@ class SentenceBuilder {
     Position ended_ = 0;  // when all operations that could bring value_ about had returned
     bool has_cas_to_itself_ = false;  // true if there is a cas from value_ to value_
     std::optional<std::uint32_t> contradicted_by_;
-    Origins origins_;
+    NamedWrites origins_;
 };
 
 }  // namespace
