@@ -152,7 +152,7 @@ std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
 void read_verdict(Trace& trace) {
     std::string_view text = trace.verdict;
     std::string verdict = take_part(text);
-    if (text.empty()) return;
+    if (text.find(": ") == std::string_view::npos) return;
     TraceFinding finding = finding_in(std::move(verdict), text);
     std::vector<TraceFinding>& all = trace.findings;
     const auto same = std::find_if(all.begin(), all.end(), [&finding](const TraceFinding& each) {
