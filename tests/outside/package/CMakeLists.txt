@@ -32,6 +32,9 @@ whitewater_slow(outside/fetched outside ${here}/try_recipe fetched)
 set_tests_properties(outside/program outside/recipe stored/headers stored/each_header
   outside/checker outside/everything outside/subdirectory outside/fetched_targets outside/fetched
   PROPERTIES FIXTURES_REQUIRED outside ENVIRONMENT "${compiler}")
+# These compile much, so a busy machine needs more than the usual time.
+set_tests_properties(stored/headers outside/everything outside/subdirectory outside/fetched_targets
+  PROPERTIES TIMEOUT 1500)
 
 if(PROJECT_BINARY_DIR STREQUAL ${PROJECT_SOURCE_DIR}/build/release AND TARGET whitewater-server)
   whitewater_script(outside/packages outside COMMAND ${here}/try_packages)
