@@ -40,6 +40,9 @@ void Effects::clear() {
     election_due = LocalTime::never();
     wants_snapshot = false;
     halted = false;
+    notes.clear();
+    has_left = false;
+    has_more = false;
 }
 
 }  // namespace whitewater::raft

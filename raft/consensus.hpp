@@ -129,6 +129,8 @@ struct Outgoing {
     bool is_cumulative = false;
     ByteRange bytes;
     std::optional<MessageContent> content{};  // nullopt: this Raft doesn't tell
+    ByteRange text{};            // in the words of another Raft; only if Settings::is_recorded
+    bool precedes_save = false;  // a blocking save of the same call comes after it
 };
 
 struct FileWrite {
@@ -211,6 +213,9 @@ struct Effects {
     std::optional<LocalTime> lease_end;  // until then, it answers reads without asking anybody
     bool wants_snapshot = false;         // step with Compact
     bool halted = false;                 // the disk has failed, and the server must stop
+    std::vector<ByteRange> notes{};      // lines of its own log; only if Settings::is_recorded
+    bool has_left = false;               // it has left the cluster, so it stops after the rest
+    bool has_more = false;               // then call Consensus::resume(), unless it has crashed
 
     void clear();
     ByteView view(ByteRange range) const {
@@ -242,6 +247,20 @@ struct ConsensusFailure {
     NodeId server{};         // the one that failed, if that is known
 };
 
+// Lets consensus look ahead in the state machine, which gets the commands only after a step.
+class StateMachine {
+  public:
+    virtual ~StateMachine() = default;
+
+    struct State {
+        Bytes bytes;
+        std::uint64_t hash = 0;
+    };
+    // Returns the state after `restore`, if there is one, and these entries. Changes nothing.
+    virtual State state_after(const std::optional<Restore>& restore,
+                              const std::vector<Committed>& entries) const = 0;
+};
+
 class Consensus {
   public:
     virtual ~Consensus() = default;
@@ -258,6 +277,12 @@ class Consensus {
 
     // Returns true if step() ignores a damaged Packet. Otherwise it must not get one.
     virtual bool verifies_packets() const { return false; }
+
+    // Goes on with a step whose effects don't fit the order of Effects. It clears `effects` first.
+    virtual void resume(Effects& effects) { effects.clear(); }
+
+    // Called before start(). `machine` outlives the steps.
+    virtual void attach(const StateMachine& /*machine*/) {}
 };
 
 }  // namespace whitewater::raft

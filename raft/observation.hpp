@@ -28,6 +28,7 @@ enum class ObservationKind : std::uint8_t {
     persisted,        // the write `token` and all earlier ones are durable
     vote_sent,        // a granted vote left the machine: term, peer = candidate
     ack_sent,         // an append acknowledgement left: term, peer = leader, entry.index = match
+                      //   For both, detail = 1 if Outgoing::precedes_save
     read_confirmed,   // a leader may serve reads at entry.index; term
     dropped,          // the server ignored a message: peer = sender, detail = DropReason
     unreported,       // nobody can observe this about the server: detail = Evidence

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <vector>
 
 #include "sim/base/ids.hpp"
 #include "sim/base/ratio.hpp"
@@ -94,6 +96,10 @@ struct Settings {
     std::uint64_t keep = 100;      // entries that stay in memory although a snapshot covers them
     std::uint64_t chunk = 65'536;  // the most bytes of a snapshot in one message
     Switch audit = Switch::off;    // see audit/audited_server.hpp
+    // Only for other Rafts: the values of the adapter's options in its order (none: the defaults),
+    // and whether a trace keeps what the server logs.
+    std::vector<std::string> options{};
+    bool is_recorded = false;
 };
 
 }  // namespace whitewater::raft

@@ -34,6 +34,7 @@ struct Violation {
     std::string id{};
     std::vector<EntryId> entries{};       // the main one first; a term of 0 is unknown
     std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
+    Gravity gravity{};
 };
 
 // Returns a violation that has its names and its sentence.

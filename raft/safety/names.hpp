@@ -16,6 +16,10 @@ namespace whitewater::raft {
 // Users rely on a property. A rule is how Raft keeps its properties.
 enum class CheckKind : std::uint8_t { property, rule };
 
+// Harm: a property is broken, or the cluster stops. Hazard: a rule is broken, and some continuation
+// of the run leads to harm. Advice: unusual or wasteful, but harmless.
+enum class Gravity : std::uint8_t { harm, hazard, advice };
+
 struct CheckRow {
     std::string_view name;   // in verdicts, IDs, and `must violate`
     std::string_view title;  // of a violation, as a headline

@@ -21,7 +21,8 @@ struct SentMessage {
     NodeId from;
     NodeId to;
     MessageKind kind{};
-    Term term;  // in which it was sent; 0: unknown, so it isn't checked
+    Term term;                   // in which it was sent; 0: unknown, so it isn't checked
+    bool precedes_save = false;  // see Outgoing
 };
 
 // Checks one cluster. It works with any implementation of Raft, beside a running cluster or on a

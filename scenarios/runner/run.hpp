@@ -41,6 +41,10 @@ struct RunOptions {
     std::function<bool()> is_interrupted;             // called from time to time
     std::function<void(Time, std::uint64_t)> report;  // progress: simulated time, events so far
     std::function<void(const kv::Cluster&)> watch;    // called after each event of the world
+
+    // The lightest kind of finding that fails the run. By default, that is advice for our own Raft,
+    // and a hazard for another one.
+    std::optional<raft::Gravity> fail_on{};
 };
 
 // Statistics of a run.
@@ -71,6 +75,7 @@ struct RunResult {
     RunFigures figures;
     // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.
     std::vector<Exemption> exemptions{};
+    std::vector<Finding> advice{};  // the first of each ID, unless it failed the run
 };
 
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/safety/names.hpp"
 #include "raft/types.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/time.hpp"
@@ -55,6 +56,7 @@ struct Finding {
     std::vector<sim::Seq> events{};
     std::vector<OperationId> operations{};
     std::string summary{};  // if not empty, the sentence without the details at its end
+    raft::Gravity gravity{};
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order
