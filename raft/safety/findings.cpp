@@ -1,6 +1,7 @@
 // Counts violations, keeps the first few of each check, and ignores those of skipped checks.
 #include "raft/safety/findings.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "raft/safety/old_signatures.hpp"
@@ -14,6 +15,7 @@ Violation violation_of(Check check, std::string_view variant, std::string senten
     violation.id = fmt::format("{}.{}", violation.property, variant);
     violation.signature = old_signature(violation.id);
     violation.sentence = std::move(sentence);
+    violation.gravity = check_row(check).gravity;
     return violation;
 }
 
@@ -31,10 +33,17 @@ void Findings::add(Check check, Violation violation) {
           violation.property, name_of(check));
     std::set<std::string> excuses = excuses_for(violation.id, violation.signature, known_);
     if (!excuses.empty()) return ignored_.merge(excuses);
+    violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
+    violation.gravity = std::max(violation.gravity, check_row(check).gravity);
+    if (!fails(violation.gravity)) {
+        const auto is_same = [&](const Violation& each) { return each.id == violation.id; };
+        if (!is_skipped(check) && std::none_of(advice_.begin(), advice_.end(), is_same))
+            advice_.push_back(std::move(violation));
+        return;
+    }
     const bool is_kept = has_room(check);
     count_only(check);
     if (!is_kept) return;
-    violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
     std::optional<std::size_t>& first = is_property(check) ? first_property_ : first_rule_;
     if (!first) first = kept_.size();
     kept_.push_back(std::move(violation));

@@ -34,7 +34,7 @@ struct Violation {
     std::string id{};
     std::vector<EntryId> entries{};       // the main one first; a term of 0 is unknown
     std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
-    Gravity gravity{};
+    Gravity gravity{};                    // that of its check, or lighter
 };
 
 // Returns a violation that has its names and its sentence.
@@ -58,13 +58,20 @@ class Findings {
     // Returns true if add() would keep another violation of this check.
     bool has_room(Check check) const { return count(check) < kept_per_check && !is_skipped(check); }
     // Counts the violation, sets its severity, and keeps it if there is room. Ignores it if the
-    // check is skipped.
+    // check is skipped. Its gravity becomes that of the check, unless it is lighter.
     // REQUIRES: violation.property == name_of(check).
     void add(Check check, Violation violation);
     // Counts a violation that won't be kept, which saves describing it.
     void count_only(Check check) {
         if (!is_skipped(check)) ++counts_[static_cast<std::size_t>(check)];
     }
+
+    // From now on, violations that are lighter than this go to advice() and nowhere else: they
+    // aren't counted, and take no room. At first, all fail.
+    void fail_on(Gravity lightest) { lightest_failure_ = lightest; }
+    bool fails(Gravity gravity) const { return gravity <= lightest_failure_; }
+    // Returns the first violation of each ID that was too light to fail.
+    const std::vector<Violation>& advice() const { return advice_; }
 
     // Ignores the violations that these words excuse (see excuses_for), from now on.
     void ignore(std::set<std::string> signatures) { known_ = std::move(signatures); }
@@ -99,7 +106,9 @@ class Findings {
 
     std::set<std::string> known_;
     std::set<std::string> ignored_;
+    Gravity lightest_failure_ = Gravity::advice;
     std::vector<Violation> kept_;
+    std::vector<Violation> advice_;
     std::array<std::uint64_t, check_count> counts_{};
     std::optional<std::size_t> first_property_;
     std::optional<std::size_t> first_rule_;

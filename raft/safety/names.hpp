@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -19,103 +20,6 @@ enum class CheckKind : std::uint8_t { property, rule };
 // Harm: a property is broken, or the cluster stops. Hazard: a rule is broken, and some continuation
 // of the run leads to harm. Advice: unusual or wasteful, but harmless.
 enum class Gravity : std::uint8_t { harm, hazard, advice };
-
-struct CheckRow {
-    std::string_view name;   // in verdicts, IDs, and `must violate`
-    std::string_view title;  // of a violation, as a headline
-    CheckKind kind{};
-    std::string_view section;  // of the dissertation; may be empty
-    std::string_view meaning;  // what must hold
-    // The evidence that it needs to compare anything and to never blame a correct server
-    EvidenceSet needs{};
-    EvidenceSet or_needs{};  // if not empty, this is enough, too
-};
-
-namespace check_table {
-
-using enum CheckKind;
-using enum Evidence;
-
-// Add new rows at the end, because the position of a row is part of the fingerprint.
-inline constexpr std::array rows = {
-    CheckRow{"election_safety", "Two leaders in one term", property, "§3.4",
-             "a term has at most one leader", EvidenceSet{roles}},
-    CheckRow{"leader_append_only", "A leader removes its own entries", property, "§3.5",
-             "a leader never overwrites or removes entries of its own log",
-             EvidenceSet{roles, log}},
-    CheckRow{"log_matching", "Two logs contradict each other", property, "§3.5",
-             "two logs that have an entry with the same index and term are identical up to it",
-             EvidenceSet{log}},
-    CheckRow{"leader_completeness", "A leader lacks a committed entry", property, "§3.6",
-             "every leader has all entries that were committed in earlier terms", committed_log},
-    CheckRow{"state_machine_safety", "The servers disagree about the data", property, "§3.6.3",
-             "all servers apply the same commands in the same order, and reach the same state",
-             EvidenceSet{states}, committed_log},
-    CheckRow{"durability", "An acknowledged write is lost", property, "",
-             "a write that was acknowledged to a client is never lost", committed_log},
-    CheckRow{"exactly_once", "A write takes effect twice", property, "§6.3",
-             "a command takes effect once, even if its client sends it again", EvidenceSet{states}},
-    CheckRow{"linearizability", "A client gets a wrong answer", property, "§6.3",
-             "each operation seems to take effect at one moment between its call and its answer"},
-    CheckRow{"persisted_before_sent", "A server promises what isn't on its disk", rule, "§3.8",
-             "the term, vote, or entries that a message promises are on disk before it is sent",
-             EvidenceSet{log, disk, votes_sent, acks_sent}},
-    CheckRow{"quorum_recount", "A decision without a majority", rule, "§3.4, §3.5",
-             "Whitewater counts again: a majority really voted for each new leader, and really "
-             "acknowledged each entry that a leader commits. Only what was on disk counts",
-             EvidenceSet{roles, log, commits, disk, votes_sent, acks_sent, configurations}},
-    CheckRow{"counts_votes_sent", "A candidate counts a vote that it didn't get", rule, "§3.4",
-             "a candidate counts only votes that were sent to it in its term, and no pre-votes",
-             EvidenceSet{roles, votes_sent, votes_received}},
-    CheckRow{"match_is_acknowledged", "A leader counts a copy that nobody confirmed", rule, "§3.5",
-             "a leader's match index for a follower is no higher than what that follower "
-             "acknowledged in this term",
-             EvidenceSet{roles, acks_sent, matches}},
-    CheckRow{"commits_own_term_only", "An old entry is committed too early", rule, "§3.6.2",
-             "a leader commits by counting replicas only for entries of its own term",
-             committed_log},
-    CheckRow{"leader_commits_first", "A follower commits before any leader", rule, "§3.5",
-             "no follower commits an entry before a leader has", committed_log},
-    CheckRow{"commit_within_log", "A server commits an entry that it lacks", rule, "§3.5",
-             "a server commits only entries that are in its log", EvidenceSet{log, commits}},
-    CheckRow{"apply_within_commit", "An entry is applied before it is committed", rule,
-             "Figure 3.1", "a server applies only entries that it has committed",
-             EvidenceSet{commits, states}},
-    CheckRow{"acknowledged_before_durable", "A write is acknowledged before it is safe", rule,
-             "§3.8", "a majority has a write on disk before its client gets the answer",
-             EvidenceSet{log, disk, configurations}},
-    CheckRow{"contiguous_log", "A log has a gap", rule, "§3.5", "a log has no gaps",
-             EvidenceSet{log}},
-    CheckRow{"removes_only_conflicts", "A follower removes entries that it should keep", rule,
-             "§3.5", "a follower removes only entries that conflict with the leader's",
-             EvidenceSet{roles, log}},
-    CheckRow{"keeps_committed", "A server removes committed entries", rule, "§3.6",
-             "a server never removes an entry that it knows to be committed",
-             EvidenceSet{log, commits}},
-    CheckRow{"durable_state_recovered", "A server forgets what was on its disk", rule, "§3.8",
-             "a restarted server finds the vote and the entries that were on its disk",
-             EvidenceSet{log, disk, recovery}},
-    CheckRow{"monotonic_term", "A server goes back to an earlier term", rule, "§3.3",
-             "a server's term never decreases, not even below the saved one after a restart"},
-    CheckRow{"monotonic_commit", "A server forgets that entries are committed", rule, "Figure 3.1",
-             "a commit index never decreases while the server runs", EvidenceSet{commits}},
-    CheckRow{"monotonic_match", "A leader forgets what a follower has", rule, "Figure 3.1",
-             "a match index never decreases until the next election", EvidenceSet{roles, matches}},
-    CheckRow{"vote_once_per_term", "A server votes twice in one term", rule, "§3.4",
-             "a server votes for at most one candidate per term", EvidenceSet{votes}},
-    CheckRow{"overlapping_quorums", "Too many voters change in one step", rule, "§4.1",
-             "each majority of a configuration shares a server with each majority of the next one",
-             EvidenceSet{log}},
-    CheckRow{"one_change_at_a_time", "The members change again too early", rule, "§4.1",
-             "a configuration is committed before the next change begins", committed_log},
-    CheckRow{"latest_configuration", "A server uses the wrong configuration", rule, "§4.1",
-             "a server uses the latest configuration in its log", EvidenceSet{log, configurations}},
-    CheckRow{"exclusive_lease", "A server leads while another has a lease", rule, "§6.4.1",
-             "while one server has a lease, no other has one or commits an entry",
-             EvidenceSet{roles}},
-};
-
-}  // namespace check_table
 
 // The position of a row. A check needs no enumerator, because check_named() works at compile time.
 enum class Check : std::uint8_t {
@@ -150,6 +54,159 @@ enum class Check : std::uint8_t {
     exclusive_lease,
 };
 
+// A set of harms: properties that break, and a cluster that stops.
+class Harms {
+  public:
+    constexpr Harms() = default;
+    constexpr Harms(std::initializer_list<Check> properties) {
+        for (const Check each : properties) bits_ |= bit_of(each);
+    }
+    static constexpr Harms liveness() {
+        Harms harms;
+        harms.bits_ = liveness_bit;
+        return harms;
+    }
+
+    constexpr bool contains(Check property) const { return (bits_ & bit_of(property)) != 0; }
+    constexpr bool has_liveness() const { return (bits_ & liveness_bit) != 0; }
+    constexpr bool is_empty() const { return bits_ == 0; }
+
+    friend constexpr Harms operator|(Harms a, Harms b) {
+        a.bits_ |= b.bits_;
+        return a;
+    }
+    friend constexpr bool operator==(Harms, Harms) = default;
+
+  private:
+    static constexpr std::uint64_t liveness_bit = std::uint64_t{1} << 63U;
+    static constexpr std::uint64_t bit_of(Check check) {
+        return std::uint64_t{1} << static_cast<std::uint64_t>(check);
+    }
+
+    std::uint64_t bits_ = 0;
+};
+
+struct CheckRow {
+    std::string_view name;   // in verdicts, IDs, and `must violate`
+    std::string_view title;  // of a violation, as a headline
+    CheckKind kind{};
+    std::string_view section;  // of the dissertation; may be empty
+    std::string_view meaning;  // what must hold
+    // The evidence that it needs to compare anything and to never blame a correct server
+    EvidenceSet needs{};
+    EvidenceSet or_needs{};  // if not empty, this is enough, too
+    Gravity gravity{};       // of its worst violation; a variant or a situation may be lighter
+    Harms leads_to{};        // directly; see harms_of()
+};
+
+namespace check_table {
+
+using enum Check;
+using enum CheckKind;
+using enum Evidence;
+using enum Gravity;
+
+// Add new rows at the end, because the position of a row is part of the fingerprint.
+inline constexpr std::array rows = {
+    CheckRow{"election_safety", "Two leaders in one term", property, "§3.4",
+             "a term has at most one leader", EvidenceSet{roles}, EvidenceSet{}, harm,
+             Harms{leader_append_only, log_matching, leader_completeness}},
+    CheckRow{"leader_append_only", "A leader removes its own entries", property, "§3.5",
+             "a leader never overwrites or removes entries of its own log", EvidenceSet{roles, log},
+             EvidenceSet{}, harm, Harms{log_matching, leader_completeness}},
+    CheckRow{"log_matching", "Two logs contradict each other", property, "§3.5",
+             "two logs that have an entry with the same index and term are identical up to it",
+             EvidenceSet{log}, EvidenceSet{}, harm,
+             Harms{state_machine_safety, leader_completeness}},
+    CheckRow{"leader_completeness", "A leader lacks a committed entry", property, "§3.6",
+             "every leader has all entries that were committed in earlier terms", committed_log,
+             EvidenceSet{}, harm, Harms{state_machine_safety, durability}},
+    CheckRow{"state_machine_safety", "The servers disagree about the data", property, "§3.6.3",
+             "all servers apply the same commands in the same order, and reach the same state",
+             EvidenceSet{states}, committed_log, harm,
+             Harms{durability, exactly_once} | Harms::liveness()},
+    CheckRow{"durability", "An acknowledged write is lost", property, "",
+             "a write that was acknowledged to a client is never lost", committed_log,
+             EvidenceSet{}, harm, Harms{state_machine_safety, linearizability}},
+    CheckRow{"exactly_once", "A write takes effect twice", property, "§6.3",
+             "a command takes effect once, even if its client sends it again", EvidenceSet{states},
+             EvidenceSet{}, harm, Harms{linearizability}},
+    CheckRow{"linearizability", "A client gets a wrong answer", property, "§6.3",
+             "each operation seems to take effect at one moment between its call and its answer",
+             EvidenceSet{}, EvidenceSet{}, harm},
+    CheckRow{"persisted_before_sent", "A server promises what isn't on its disk", rule, "§3.8",
+             "the term, vote, or entries that a message promises are on disk before it is sent",
+             EvidenceSet{log, disk, votes_sent, acks_sent}, EvidenceSet{}, hazard,
+             Harms{election_safety, leader_completeness}},
+    CheckRow{"quorum_recount", "A decision without a majority", rule, "§3.4, §3.5",
+             "Whitewater counts again: a majority really voted for each new leader, and really "
+             "acknowledged each entry that a leader commits. Only what was on disk counts",
+             EvidenceSet{roles, log, commits, disk, votes_sent, acks_sent, configurations},
+             EvidenceSet{}, hazard, Harms{election_safety, leader_completeness}},
+    CheckRow{"counts_votes_sent", "A candidate counts a vote that it didn't get", rule, "§3.4",
+             "a candidate counts only votes that were sent to it in its term, and no pre-votes",
+             EvidenceSet{roles, votes_sent, votes_received}, EvidenceSet{}, hazard,
+             Harms{election_safety}},
+    CheckRow{"match_is_acknowledged", "A leader counts a copy that nobody confirmed", rule, "§3.5",
+             "a leader's match index for a follower is no higher than what that follower "
+             "acknowledged in this term",
+             EvidenceSet{roles, acks_sent, matches}, EvidenceSet{}, hazard,
+             Harms{leader_completeness}},
+    CheckRow{"commits_own_term_only", "An old entry is committed too early", rule, "§3.6.2",
+             "a leader commits by counting replicas only for entries of its own term",
+             committed_log, EvidenceSet{}, hazard, Harms{leader_completeness}},
+    CheckRow{"leader_commits_first", "A follower commits before any leader", rule, "§3.5",
+             "no follower commits an entry before a leader has", committed_log, EvidenceSet{},
+             hazard, Harms{state_machine_safety}},
+    CheckRow{"commit_within_log", "A server commits an entry that it lacks", rule, "§3.5",
+             "a server commits only entries that are in its log", EvidenceSet{log, commits},
+             EvidenceSet{}, advice},
+    CheckRow{"apply_within_commit", "An entry is applied before it is committed", rule,
+             "Figure 3.1", "a server applies only entries that it has committed",
+             EvidenceSet{commits, states}, EvidenceSet{}, advice},
+    CheckRow{"acknowledged_before_durable", "A write is acknowledged before it is safe", rule,
+             "§3.8", "a majority has a write on disk before its client gets the answer",
+             EvidenceSet{log, disk, configurations}, EvidenceSet{}, hazard, Harms{durability}},
+    CheckRow{"contiguous_log", "A log has a gap", rule, "§3.5", "a log has no gaps",
+             EvidenceSet{log}, EvidenceSet{}, hazard, Harms{log_matching}},
+    CheckRow{"removes_only_conflicts", "A follower removes entries that it should keep", rule,
+             "§3.5", "a follower removes only entries that conflict with the leader's",
+             EvidenceSet{roles, log}, EvidenceSet{}, hazard, Harms{leader_completeness}},
+    CheckRow{"keeps_committed", "A server removes committed entries", rule, "§3.6",
+             "a server never removes an entry that it knows to be committed",
+             EvidenceSet{log, commits}, EvidenceSet{}, hazard, Harms{leader_completeness}},
+    CheckRow{"durable_state_recovered", "A server forgets what was on its disk", rule, "§3.8",
+             "a restarted server finds the vote and the entries that were on its disk",
+             EvidenceSet{log, disk, recovery}, EvidenceSet{}, hazard,
+             Harms{election_safety, leader_completeness}},
+    CheckRow{"monotonic_term", "A server goes back to an earlier term", rule, "§3.3",
+             "a server's term never decreases, not even below the saved one after a restart",
+             EvidenceSet{}, EvidenceSet{}, hazard, Harms{election_safety}},
+    CheckRow{"monotonic_commit", "A server forgets that entries are committed", rule, "Figure 3.1",
+             "a commit index never decreases while the server runs", EvidenceSet{commits},
+             EvidenceSet{}, advice},
+    CheckRow{"monotonic_match", "A leader forgets what a follower has", rule, "Figure 3.1",
+             "a match index never decreases until the next election", EvidenceSet{roles, matches},
+             EvidenceSet{}, advice},
+    CheckRow{"vote_once_per_term", "A server votes twice in one term", rule, "§3.4",
+             "a server votes for at most one candidate per term", EvidenceSet{votes}, EvidenceSet{},
+             hazard, Harms{election_safety}},
+    CheckRow{"overlapping_quorums", "Too many voters change in one step", rule, "§4.1",
+             "each majority of a configuration shares a server with each majority of the next one",
+             EvidenceSet{log}, EvidenceSet{}, hazard, Harms{election_safety}},
+    CheckRow{"one_change_at_a_time", "The members change again too early", rule, "§4.1",
+             "a configuration is committed before the next change begins", committed_log,
+             EvidenceSet{}, hazard, Harms{election_safety}},
+    CheckRow{"latest_configuration", "A server uses the wrong configuration", rule, "§4.1",
+             "a server uses the latest configuration in its log", EvidenceSet{log, configurations},
+             EvidenceSet{}, hazard, Harms{election_safety}},
+    CheckRow{"exclusive_lease", "A server leads while another has a lease", rule, "§6.4.1",
+             "while one server has a lease, no other has one or commits an entry",
+             EvidenceSet{roles}, EvidenceSet{}, hazard, Harms{linearizability}},
+};
+
+}  // namespace check_table
+
 inline constexpr std::size_t check_count = check_table::rows.size();
 inline constexpr Check first_rule_check = Check::persisted_before_sent;
 
@@ -161,6 +218,24 @@ constexpr std::string_view name_of(Check check) {
 }
 constexpr bool is_property(Check check) {
     return check_row(check).kind == CheckKind::property;
+}
+
+// Returns every harm that can follow from a violation of this check, also through other harms.
+constexpr Harms harms_of(Check check) {
+    Harms harms = check_row(check).leads_to;
+    for (Harms before; harms != before;) {
+        before = harms;
+        for (std::size_t i = 0; i < check_count; ++i)
+            if (harms.contains(static_cast<Check>(i)))
+                harms = harms | check_table::rows[i].leads_to;
+    }
+    return harms;
+}
+
+// Returns "harm", "hazard", or "advice".
+constexpr std::string_view name_of(Gravity gravity) {
+    constexpr std::array<std::string_view, 3> names = {"harm", "hazard", "advice"};
+    return names[static_cast<std::size_t>(gravity)];
 }
 
 // Returns nullopt if no check has that name.

@@ -97,6 +97,42 @@ TEST(Findings, KeepTheFirstFewOfEachCheckAndCountAll) {
     EXPECT_EQ(findings.all().back().event, 100U);
 }
 
+TEST(CheckNames, GiveEachHazardAHarmAndAdviceNone) {
+    for (std::size_t i = 0; i < check_count; ++i) {
+        const auto check = static_cast<Check>(i);
+        const CheckRow& row = check_row(check);
+        EXPECT_EQ(row.gravity == Gravity::harm, is_property(check)) << row.name;
+        if (is_property(check)) continue;
+        EXPECT_EQ(harms_of(check).is_empty(), row.gravity == Gravity::advice) << row.name;
+    }
+    EXPECT_TRUE(harms_of(Check::vote_once_per_term).contains(Check::durability));
+    EXPECT_TRUE(harms_of(Check::vote_once_per_term).has_liveness());
+    EXPECT_EQ(harms_of(Check::exclusive_lease), Harms{Check::linearizability});
+}
+
+TEST(Findings, FailOnAdviceAtFirst) {
+    Findings findings;
+    findings.add(Check::monotonic_match, violation_of(Check::monotonic_match));
+    EXPECT_EQ(findings.first_rule()->gravity, Gravity::advice);
+    EXPECT_TRUE(findings.advice().empty());
+}
+
+TEST(Findings, KeepWhatIsTooLightApartAndOnceForEachId) {
+    Findings findings;
+    findings.fail_on(Gravity::hazard);
+    for (const char* variant : {"a", "a", "b", "a", "b", "a"}) {
+        Violation light = raft::violation_of(Check::quorum_recount, variant, "");
+        light.gravity = Gravity::advice;
+        findings.add(Check::quorum_recount, light);
+    }
+    EXPECT_TRUE(findings.is_empty());
+    EXPECT_EQ(findings.verdict(), nullptr);
+    ASSERT_EQ(findings.advice().size(), 2U);
+    EXPECT_EQ(findings.advice()[1].id, "quorum_recount.b");
+    findings.add(Check::quorum_recount, violation_of(Check::quorum_recount));
+    EXPECT_EQ(findings.first_rule()->gravity, Gravity::hazard);
+}
+
 TEST(Findings, RejectAViolationWithTheNameOfAnotherCheck) {
     Findings findings;
     EXPECT_THROW(findings.add(Check::log_matching, violation_of(Check::durability)), CheckFailure);
