@@ -3,12 +3,92 @@
 
 #include <fmt/format.h>
 
+#include <bit>
+#include <set>
+#include <span>
+#include <sstream>
+
 namespace whitewater::raft::guest {
 
 namespace {
 
 bool is_same(const ww_member& a, const ww_member& b) {
     return a.id == b.id && a.voter == b.voter;
+}
+
+std::vector<Option> options_of(const ww_raft& raft) {
+    std::vector<Option> options;
+    for (const ww_option& given : std::span(raft.options, raft.option_count)) {
+        options.push_back({given.name == nullptr ? "" : given.name, {}});
+        std::istringstream values(given.values == nullptr ? "" : given.values);
+        for (std::string value; values >> value;) options.back().values.push_back(value);
+    }
+    return options;
+}
+
+bool is_word(const std::string& text) {
+    return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-' || c == '_' || c == '.';
+    });
+}
+
+std::string problem_with_options(const ww_raft& raft) {
+    constexpr const char* alphabet = "must consist of letters, digits, '-', '_', and '.'";
+    if (raft.options == nullptr && raft.option_count > 0) return "ww_raft.options is NULL";
+    std::set<std::string> names;
+    for (const Option& option : options_of(raft)) {
+        const std::string& name = option.name;
+        if (!is_word(name)) return fmt::format("the name of the option '{}' {}", name, alphabet);
+        if (!names.insert(name).second) return fmt::format("two options are called '{}'", name);
+        if (option.values.empty()) return fmt::format("the option '{}' has no values", name);
+        std::set<std::string> values;
+        for (const std::string& value : option.values) {
+            if (!is_word(value))
+                return fmt::format("the value '{}' of the option '{}' {}", value, name, alphabet);
+            if (!values.insert(value).second)
+                return fmt::format("the option '{}' has the value '{}' twice", name, value);
+        }
+    }
+    return {};
+}
+
+// Returns null if a Raft can be safe with these sizes.
+const char* problem_with_sizes(const ww_quorum& quorum) {
+    if (std::min(quorum.to_elect, quorum.to_commit) == 0 ||
+        std::max(quorum.to_elect, quorum.to_commit) > quorum.voters)
+        return "each size must be between 1 and the number of voters";
+    const std::uint32_t others = quorum.voters - quorum.to_elect;
+    if (quorum.to_elect <= others) return "two candidates could win the same term";
+    if (quorum.to_commit <= others) return "a leader could be elected without a committed entry";
+    return nullptr;
+}
+
+std::string problem_with_quorums(const ww_raft& raft) {
+    if (raft.quorums == nullptr && raft.quorum_count > 0) return "ww_raft.quorums is NULL";
+    std::set<std::uint32_t> sizes;
+    for (const ww_quorum& quorum : std::span(raft.quorums, raft.quorum_count)) {
+        if (const char* problem = problem_with_sizes(quorum))
+            return fmt::format("{} voters cannot elect with {} and commit with {}: {}",
+                               quorum.voters, quorum.to_elect, quorum.to_commit, problem);
+        if (!sizes.insert(quorum.voters).second)
+            return fmt::format("the quorums of {} voters are declared twice", quorum.voters);
+    }
+    return {};
+}
+
+std::string problem_with_switches(const ww_raft& raft) {
+    constexpr std::pair<const char*, std::uint64_t> switches[] = {
+        {"PRE_VOTE", WW_SUPPORTS_PRE_VOTE | WW_ALWAYS_PRE_VOTE | WW_NEVER_PRE_VOTE},
+        {"CHECK_QUORUM",
+         WW_SUPPORTS_CHECK_QUORUM | WW_ALWAYS_CHECK_QUORUM | WW_NEVER_CHECK_QUORUM}};
+    for (const auto& [name, flags] : switches)
+        if (std::popcount(raft.supports & flags) > 1)
+            return fmt::format(
+                "declare only one of WW_SUPPORTS_{0} (it can be switched), WW_ALWAYS_{0}, and "
+                "WW_NEVER_{0}",
+                name);
+    return {};
 }
 
 }  // namespace
@@ -27,7 +107,13 @@ std::string Adapter::problem_with(const ww_raft* given) {
     if (given->start == nullptr || given->step == nullptr || given->status == nullptr ||
         given->crash == nullptr)
         return "ww_raft needs the functions start, step, status, and crash";
+    for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_options})
+        if (std::string problem = check(complete(*given)); !problem.empty()) return problem;
     return {};
+}
+
+std::vector<Option> Adapter::options() const {
+    return options_of(raft_);
 }
 
 std::optional<ww_entry> Adapter::first_entry(const std::vector<ww_member>& members) {

@@ -31,6 +31,12 @@ inline ByteView view_of(const ww_bytes& bytes) {
     return {static_cast<const std::uint8_t*>(bytes.data), bytes.size};
 }
 
+// A switch that an adapter declares.
+struct Option {
+    std::string name;
+    std::vector<std::string> values;  // the first one is the default
+};
+
 class Adapter {
   public:
     // Returns what is wrong with it; empty if it can be used.
@@ -44,6 +50,7 @@ class Adapter {
     std::string version() const { return raft_.version == nullptr ? "" : raft_.version; }
     bool supports(std::uint64_t feature) const { return (raft_.supports & feature) != 0; }
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
+    std::vector<Option> options() const;
 
     // Returns the entry that every disk holds before the first start; nullopt if there is none. The
     // adapter is asked only once for a cluster, so that all its servers get the same bytes.

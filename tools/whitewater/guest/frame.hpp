@@ -9,7 +9,8 @@
 
 namespace whitewater::tools {
 
-// The version of the protocol, which both sides name in their hello.
+// The version of the protocol, which both sides name in their hello. New fields and frames don't
+// change it, because a program may insist on it. They come with a new WW_HEADER_VERSION.
 inline constexpr std::uint64_t pipe_version = 1;
 
 // Builds one frame after another in the same buffer.

@@ -1,10 +1,15 @@
 // The functions of whitewater.h, as frames.
 #include "tools/whitewater/guest/pipe.hpp"
 
+#include <fmt/format.h>
+
 #include <memory>
 #include <optional>
+#include <span>
+#include <string_view>
 
 #include "raft/consensus.hpp"
+#include "raft/guest/adapter.hpp"
 #include "tools/whitewater/guest/pipe_server.hpp"
 #include "tools/whitewater/guest/program.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -30,6 +35,22 @@ void write_members(const ww_member* members, std::uint32_t count) {
         running->out().number(members[i].id);
         running->out().number(members[i].voter);
     }
+}
+
+void write_version_2(const ww_start& start) {
+    FrameWriter& out = running->out();
+    out.number(start.batch);
+    out.number(start.inflight);
+    out.number(start.chunk);
+    out.number(start.key_count);
+    for (const ww_key& key : std::span(start.keys, start.key_count)) {
+        out.bytes(key.key.data, key.key.size);
+        out.bytes(key.value.data, key.value.size);
+    }
+    out.number(start.option_count);
+    for (const std::string_view value : std::span(start.options, start.option_count))
+        out.bytes(value.data(), value.size());
+    out.number(start.is_recorded);
 }
 
 // The bytes stay valid until the next call.
@@ -75,6 +96,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->keep);
     out.number(from->lease_reads);
     out.number(from->drift_bound_ppm);
+    write_version_2(*from);
     out.end();
     execute_answer(*running, *server);
     return server.release();
@@ -132,12 +154,14 @@ Result<const ww_raft*> open_pipe(const std::string& command) {
         return about("--raft-command", failure.sentence);
     }
     running->stop();
-    raft = running->described();
+    raft = running->described().raft();
     raft.start = start;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
-    if (running->has_first_entry()) raft.bootstrap_entry = first_entry;
+    if (running->described().has_first_entry()) raft.bootstrap_entry = first_entry;
+    if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
+        return about("--raft-command", fmt::format("'{}': {}", command, problem));
     return static_cast<const ww_raft*>(&raft);
 }
 

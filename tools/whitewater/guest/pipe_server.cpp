@@ -39,7 +39,16 @@ void save(Program& program, FrameReader& frame, ww_harness& harness) {
     save.snapshot.term = frame.number();
     save.snapshot.state = as_c(frame.bytes());
     save.snapshot.metadata = as_c(frame.bytes());
+    std::vector<ww_key> keys;
+    for (std::uint64_t left = frame.count(); left > 0; --left) {
+        const ww_bytes key = as_c(frame.bytes());
+        keys.push_back({key, as_c(frame.bytes())});
+    }
+    save.keeps_log = frame.short_number();
+    save.compact_index = frame.number();
     program.expect_end(frame);
+    save.keys = keys.data();
+    save.key_count = keys.size();
     save.entries = entries.data();
     save.entry_count = entries.size();
     harness.save(&harness, &save);
@@ -55,11 +64,28 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.term = frame.number();
     message.index = frame.number();
     message.after_save = frame.number();
+    const std::string text(as_text(frame.bytes()));
+    if (!text.empty()) message.text = text.c_str();
+    message.last_term = frame.number();
+    message.prev_index = frame.number();
+    message.prev_term = frame.number();
+    message.commit_index = frame.number();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }
 
-void done(Program& program, FrameReader& frame, PipeServer& server) {
+// The program waits for the state, so it gets an answer even if the harness has none.
+void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness) {
+    const std::uint64_t index = frame.number();
+    program.expect_end(frame);
+    const ww_bytes state = harness.state(&harness, index);
+    program.out().begin('Q');
+    program.out().bytes(state.data, state.size);
+    program.out().end();
+    program.send();
+}
+
+void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     ww_status& status = server.status;
     status.role = frame.short_number();
     status.leader = frame.short_number();
@@ -79,6 +105,7 @@ void done(Program& program, FrameReader& frame, PipeServer& server) {
         server.members.push_back({id, frame.short_number()});
     }
     status.lease_end_us = frame.number();
+    status.members_index = frame.number();
     program.expect_end(frame);
     const std::size_t members =
         server.members.empty() ? server.initial_members : server.members.size();
@@ -128,8 +155,21 @@ void execute_answer(Program& program, PipeServer& server) {
                 harness.restore(&harness, index, as_c(frame.bytes()));
                 break;
             }
+            case 'P':
+                read_status(program, frame, server);
+                harness.report(&harness);
+                break;
+            case 'Q':
+                answer_with_state(program, frame, harness);
+                break;
+            case 'N':
+                harness.log(&harness, std::string(as_text(frame.bytes())).c_str());
+                break;
+            case 'G':
+                harness.leave(&harness);
+                break;
             case 'D':
-                return done(program, frame, server);
+                return read_status(program, frame, server);
             default:
                 program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
         }

@@ -21,6 +21,7 @@ void Program::hello() {
     out_.clear();
     out_.begin('H');
     out_.number(pipe_version);
+    out_.number(WW_HEADER_VERSION);
     FrameReader frame = ask('H');
     // The version comes first, because another one may have other fields.
     const std::uint64_t spoken = frame.is_at_end() ? pipe_version : frame.number();
@@ -29,17 +30,9 @@ void Program::hello() {
             fmt::format("speaks version {} of the pipe protocol, but this Whitewater knows only "
                         "version {}",
                         spoken, pipe_version));
-    described_.struct_size = sizeof described_;
-    described_.header_version = WW_HEADER_VERSION;
-    name_ = as_text(frame.bytes());
-    version_ = as_text(frame.bytes());
-    described_.supports = frame.number();
-    described_.needs = frame.number();
-    described_.min_election_timeout_ms = frame.short_number();
-    has_first_entry_ = frame.number() != 0;
-    expect_end(frame);
-    described_.name = name_.c_str();
-    described_.version = version_.c_str();
+    if (described_) return;
+    // A later version may have more fields, and is refused for its number.
+    if (described_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
 }
 
 void Program::send() {

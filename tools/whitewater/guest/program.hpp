@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "raft/guest/whitewater.h"
 #include "tools/whitewater/guest/child.hpp"
 #include "tools/whitewater/guest/frame.hpp"
+#include "tools/whitewater/guest/hello.hpp"
 
 namespace whitewater::tools {
 
@@ -23,9 +23,8 @@ class Program {
     void ensure_started();
     // Ends the program.
     void stop() { child_.reset(); }
-    // Returns what the program said about itself. Valid as long as this object.
-    const ww_raft& described() const { return described_; }
-    bool has_first_entry() const { return has_first_entry_; }
+    // Returns what the program said about itself at its first start.
+    const Hello& described() const { return *described_; }
 
     // The frames for the program. They leave with the next ask() or send().
     FrameWriter& out() { return out_; }
@@ -48,10 +47,7 @@ class Program {
     std::optional<Child> child_;
     pid_t started_by_ = 0;
     FrameWriter out_;
-    std::string name_;
-    std::string version_;
-    ww_raft described_{};
-    bool has_first_entry_ = false;
+    std::optional<Hello> described_;
 };
 
 }  // namespace whitewater::tools
