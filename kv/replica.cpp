@@ -29,7 +29,9 @@ Replica::Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consens
       consensus_(std::move(consensus)),
       listener_(listener),
       settings_(settings),
-      store_(settings.session_expiry) {}
+      store_(settings.session_expiry) {
+    consensus_->attach(*this);
+}
 
 Replica::~Replica() {
     listener_.on_stopped(machine_.id());
@@ -69,9 +71,19 @@ void Replica::step(const raft::Input& input) {
     execute_effects();
 }
 
+void Replica::execute_effects() {
+    execute_portion();
+    while (effects_.has_more && !machine_.is_dying()) {
+        consensus_->resume(effects_);
+        execute_portion();
+    }
+    if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying()) take_snapshot();
+}
+
 // Executes the effects in the order that Effects prescribes. After a failed write, the disk lacks
 // what consensus has in memory, so the server halts.
-void Replica::execute_effects() {
+void Replica::execute_portion() {
+    if (!effects_.notes.empty() || !notes_.empty()) record_notes();
     for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
@@ -95,7 +107,28 @@ void Replica::execute_effects() {
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();
     machine_.set_timer(effects_.deadline);
-    if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying()) take_snapshot();
+    if (effects_.has_left) machine_.halt();
+}
+
+void Replica::record_notes() {
+    for (const raft::ByteRange line : effects_.notes) {
+        if (!notes_.empty() && notes_.back() != '\n') notes_ += '\n';
+        notes_ += as_text(effects_.view(line));
+    }
+    if (notes_.empty() || machine_.remark(notes_)) notes_.clear();
+}
+
+Replica::State Replica::state_after(const std::optional<raft::Restore>& restore,
+                                    const std::vector<raft::Committed>& entries) const {
+    Store store = store_in(restore ? restore->state : ByteView(store_.snapshot()), settings_);
+    for (const raft::Committed& each : entries) {
+        const std::optional<Command> command = decode_command(each.command);
+        if (each.kind == raft::EntryKind::command && command)
+            store.apply(*command, each.entry.index.value, each.entry.term.value);
+    }
+    State state{store.snapshot(), store.hash()};
+    listener_.on_snapshot(state.bytes.size());
+    return state;
 }
 
 void Replica::take_snapshot() {
@@ -146,14 +179,20 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
         promise.peer = message.to;
         promise.term = message.promise.term;
         promise.entry.index = message.promise.match;
+        promise.detail = message.precedes_save ? 1 : 0;
         listener_.on_observation(promise);
     }
+    const std::string_view words = as_text(bytes.last(message.text_size));
     if (machine_.is_tracing()) {
         fill_details(message, content_);
         label.content = &content_;
+        if (!words.empty()) label.words = &words;
     }
-    const sim::Seq sent = machine_.send(message.to, label, bytes);
-    if (sent != 0) listener_.on_sent({machine_.id(), message.to, message.kind, message.term}, sent);
+    const sim::Seq sent =
+        machine_.send(message.to, label, bytes.first(bytes.size() - words.size()));
+    if (sent != 0)
+        listener_.on_sent(
+            {machine_.id(), message.to, message.kind, message.term, message.precedes_save}, sent);
 }
 
 raft::Observation Replica::observation(raft::ObservationKind kind) const {

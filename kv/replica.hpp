@@ -51,7 +51,7 @@ struct ReplicaSettings {
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only
 // once the write that it names is durable.
-class Replica : public sim::Process {
+class Replica : public sim::Process, private raft::StateMachine {
   public:
     // `machine` and `listener` must outlive the replica.
     Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consensus,
@@ -99,7 +99,11 @@ class Replica : public sim::Process {
         raft::Index at;            // serve the read once this index is applied
     };
 
+    State state_after(const std::optional<raft::Restore>& restore,
+                      const std::vector<raft::Committed>& entries) const override;
     void execute_effects();
+    void execute_portion();
+    void record_notes();
     void restore(const raft::Restore& snapshot);
     void transmit();
     void transmit_one(const raft::Outgoing& message, ByteView bytes);
@@ -137,6 +141,7 @@ class Replica : public sim::Process {
     std::vector<Reading> confirmed_;  // answered with an index that may not be applied yet
     std::uint64_t reads_asked_ = 0;
     Bytes scratch_;
+    std::string notes_;  // lines that consensus has logged, and no event has taken yet
 };
 
 }  // namespace whitewater::kv

@@ -104,6 +104,7 @@ enum class Refusal : std::uint8_t {
     before_joining,  // the candidate's log ends before the voter joined the cluster
     log_too_short,   // the follower's log ends before the entry that precedes the new ones
     conflict,        // it has an entry of another term there
+    untold,          // another Raft gives no reason
 };
 
 // The fields of a message beyond its term and index. Only traces read it.
@@ -129,7 +130,8 @@ struct Outgoing {
     bool is_cumulative = false;
     ByteRange bytes;
     std::optional<MessageContent> content{};  // nullopt: this Raft doesn't tell
-    ByteRange text{};            // in the words of another Raft; only if Settings::is_recorded
+    std::uint32_t text_size =
+        0;  // that many bytes at the end aren't sent, but describe it in traces
     bool precedes_save = false;  // a blocking save of the same call comes after it
 };
 

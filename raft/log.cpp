@@ -74,6 +74,10 @@ Log::Page& Log::page_with_room_for(std::size_t size) {
 EntryId Log::append(const Entry& entry) {
     CHECK(entry.term >= last().term, "an entry of term {} after one of term {}", entry.term.value,
           last().term.value);
+    return append_unchecked(entry);
+}
+
+EntryId Log::append_unchecked(const Entry& entry) {
     Page& page = page_with_room_for(encoded_size(entry));
     const std::size_t begin = page.size();
     encode(entry, page);
@@ -103,7 +107,7 @@ void Log::compact_up_to(Index last) {
     base_ = rest.base_;
     base_hash_ = rest.base_hash_;
     if (compacted_ < size()) return;
-    while (rest.last_ != last_) rest.append(at(next(rest.last_.index)));
+    while (rest.last_ != last_) rest.append_unchecked(at(next(rest.last_.index)));
     *this = std::move(rest);
 }
 

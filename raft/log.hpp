@@ -77,6 +77,8 @@ class Log {
 
     // Appends an entry and returns its ID. REQUIRES: entry.term >= last().term.
     EntryId append(const Entry& entry);
+    // Also takes an entry of a lower term. Searches by term then have no meaning.
+    EntryId append_unchecked(const Entry& entry);
 
     // Removes the entry at `first` and all later ones. REQUIRES: base().index < first <=
     // last().index.

@@ -61,6 +61,7 @@ class SimulatedMachine final : public Machine {
     Seq record(Record record, std::string_view text) override;
     bool is_tracing() const override;
     bool is_dying() const override;
+    bool remark(std::string_view lines) override;
 
   private:
     World& world_;

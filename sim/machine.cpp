@@ -54,6 +54,7 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
                              .a = label.index,
                              .b = bytes.size()});
     if (label.content != nullptr) recorder.annotate(label.content->view());
+    if (label.words != nullptr) recorder.remark(from, *label.words);
     const Fate& fate = network.send(from, to, label, now);
     if (fate.outcome == Fate::Outcome::dropped) {
         record_drop(from, to, label, {sent, fate.cause});
@@ -192,6 +193,10 @@ Seq SimulatedMachine::record(Record record, std::string_view text) {
 
 bool SimulatedMachine::is_tracing() const {
     return world_.recorder().is_tracing();
+}
+
+bool SimulatedMachine::remark(std::string_view lines) {
+    return world_.recorder().remark(id_, lines);
 }
 
 bool SimulatedMachine::is_dying() const {

@@ -26,7 +26,8 @@ struct MessageLabel {
     // True if the sender gives each retry its own term or index. Otherwise the network counts how
     // often a key was used.
     bool is_numbered = false;
-    const DetailList* content = nullptr;  // for the trace; valid during Machine::send()
+    const DetailList* content = nullptr;      // for the trace; valid during Machine::send()
+    const std::string_view* words = nullptr;  // likewise
 };
 
 // A running program. A crash destroys the object, and a restart constructs a new one that can only
@@ -93,6 +94,9 @@ class Machine {
     // Returns true if the process crashed during the current call ("crash n1 before write #3").
     // Its remaining actions in this call have no effect.
     virtual bool is_dying() const = 0;
+
+    // Adds lines of the program's own log to its last event. Returns false if that has no room.
+    virtual bool remark(std::string_view /*lines*/) { return true; }
 };
 
 }  // namespace whitewater::sim

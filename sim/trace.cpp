@@ -40,7 +40,7 @@ Seq Recorder::record(Record&& record, Details details, std::string_view words) {
             mix(mix(fingerprint_ + static_cast<std::uint8_t>(detail.key)) ^ detail.value);
     if (sink_ == nullptr) return last_;
     used_labels_.emplace(record.kind, record.label);
-    sink_->on_record(record, words);
+    pass_on(record, words);
     annotate(details);
     return last_;
 }

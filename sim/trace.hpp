@@ -81,6 +81,8 @@ class Sink {
     // Follows on_record() if the event has details, and precedes its facts.
     virtual void on_details(Details /*of_last_record*/) {}
     virtual void on_fact(const Fact& fact) = 0;
+    // Gives a text to the last event, which had none.
+    virtual void on_remark(Seq /*last*/, std::string_view /*text*/) {}
 };
 
 struct Schema;
@@ -98,7 +100,7 @@ class Recorder {
     Seq record(Record&& record, std::string_view text = {}) {
         record.seq = ++last_;
         fold(record, text);
-        if (sink_ != nullptr) sink_->on_record(record, text);
+        if (sink_ != nullptr) pass_on(record, text);
         return last_;
     }
 
@@ -121,8 +123,16 @@ class Recorder {
         record.seq = ++last_;
         fold(record, {});
         record.a = static_cast<std::uint64_t>(line);
-        if (sink_ != nullptr) sink_->on_record(record, text);
+        if (sink_ != nullptr) pass_on(record, text);
         return last_;
+    }
+
+    // Makes a program's own words the text of the last event. They stay out of the fingerprint.
+    // Returns false if that event has a text already, or happened on another machine.
+    bool remark(NodeId node, std::string_view words) {
+        if (std::exchange(without_text_, nobody) != node || sink_ == nullptr) return false;
+        sink_->on_remark(last_, words);
+        return true;
     }
 
     // Records a state change if there is a sink. Facts follow from the events, so they aren't part
@@ -144,8 +154,13 @@ class Recorder {
 
   private:
     void fold(const Record& record, std::string_view text);
+    void pass_on(const Record& record, std::string_view text) {
+        without_text_ = text.empty() ? record.node : nobody;
+        sink_->on_record(record, text);
+    }
 
     Sink* sink_ = nullptr;
+    NodeId without_text_;  // the node of the last event, if that has no text
     Seq last_ = 0;
     std::uint64_t fingerprint_ = 0;
     std::array<bool, 256> used_keys_{};
@@ -265,6 +280,7 @@ class Collector : public Sink {
     void on_record(const Record& record, std::string_view text) override;
     void on_details(Details details) override;
     void on_fact(const Fact& fact) override;
+    void on_remark(Seq last, std::string_view text) override { trace_.add_text(last, text); }
 
   private:
     Trace& trace_;

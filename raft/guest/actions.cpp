@@ -1,11 +1,11 @@
-// The functions that an adapter calls: saving, sending, applying, and answering.
+// The functions that an adapter calls. They record its actions.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
 #include "raft/guest/guest.hpp"
-#include "raft/guest/sealed_state.hpp"
+#include "sim/base/check.hpp"
 #include "sim/base/check_failure.hpp"
 
 namespace whitewater::raft::guest {
@@ -24,14 +24,53 @@ constexpr MessageKind message_kinds[] = {
     MessageKind::install_snapshot,
     MessageKind::install_snapshot_reply,
     MessageKind::timeout_now,
+    MessageKind::other,
 };
+
+bool is_reply(MessageKind kind) {
+    return kind == MessageKind::request_vote_reply || kind == MessageKind::pre_vote_reply ||
+           kind == MessageKind::append_entries_reply;
+}
+
+// Returns what traces show of the message; nullopt if the adapter tells nothing.
+std::optional<MessageContent> content_of(const ww_message& message) {
+    const MessageContent content{message.accepted == WW_ACCEPTED ? Refusal::none : Refusal::untold,
+                                 {message.last_term},
+                                 {{message.prev_term}, {message.prev_index}},
+                                 {message.commit_index}};
+    const MessageKind kind = message_kinds[message.kind];
+    if (kind == MessageKind::install_snapshot || kind == MessageKind::install_snapshot_reply)
+        return std::nullopt;
+    const bool is_told = is_reply(kind)
+                             ? message.accepted != WW_NOT_TOLD
+                             : (message.last_term | message.prev_index | message.commit_index) != 0;
+    return is_told ? std::optional(content) : std::nullopt;
+}
+
+// A granted vote and an acknowledgement are promises.
+Promise promise_of(const ww_message& message) {
+    if (message.accepted != WW_ACCEPTED || message.term == 0) return {};
+    if (message.kind == WW_REQUEST_VOTE_REPLY) return {Promise::Kind::vote, {message.term}, {}};
+    if (message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY)
+        return {Promise::Kind::ack, {message.term}, {message.index}};
+    return {};
+}
+
+Envelope::Claim claim_of(const ww_message& message, const Promise& promise) {
+    if (promise.kind == Promise::Kind::ack) return Envelope::Claim::acknowledgement;
+    const bool may_promise =
+        message.kind == WW_OTHER_MESSAGE || message.kind == WW_REQUEST_VOTE_REPLY ||
+        message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY;
+    const bool is_told = promise.kind == Promise::Kind::vote || message.accepted == WW_REJECTED;
+    return may_promise && !is_told ? Envelope::Claim::unknown : Envelope::Claim::nothing;
+}
 
 }  // namespace
 
 // -- The C functions ------------------------------------------------------------------------------
 
 // Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
-// the call returns. After a failure, the rest of the call has no effect.
+// the call returns. After a failure or leave(), the rest of the call has no effect.
 template <class Act>
 void Guest::perform(ww_harness* harness, const char* function, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
@@ -39,7 +78,7 @@ void Guest::perform(ww_harness* harness, const char* function, Act act) {
     if (!ours.is_in_call)
         return guest.fail("adapter", "outside_of_call",
                           fmt::format("{}() was called outside of start() and step()", function));
-    if (guest.failure_) return;
+    if (guest.failure_ || guest.call_.leaves) return;
     try {
         act(guest);
     } catch (const ConsensusFailure& failure) {
@@ -68,7 +107,9 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     fail = [](ww_harness* h, const char* reason) {
         Guest::perform(h, "fail", [&](Guest& g) {
-            g.fail("failure", "reported", reason == nullptr ? "it gave no reason" : reason);
+            const std::string why = reason == nullptr ? "it gave no reason" : reason;
+            g.fail("failure", "reported", why);
+            g.failure_->relation = why;
         });
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
@@ -81,6 +122,26 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes state) {
         Guest::perform(h, "restore", [&](Guest& g) { g.restore({index}, view_of(state)); });
     };
+    report = [](ww_harness* h) {
+        Guest::perform(h, "report", [](Guest& g) {
+            if (g.server_ != nullptr) g.report();
+        });
+    };
+    state = [](ww_harness* h, std::uint64_t index) {
+        ByteView found;
+        Guest::perform(h, "state", [&](Guest& g) { found = g.state_at({index}); });
+        return bytes_of(found);
+    };
+    log = [](ww_harness* h, const char* line) {
+        Guest& g = static_cast<Harness*>(h)->owner;
+        if (line != nullptr && g.harness_->is_in_call) g.note(line);
+    };
+    leave = [](ww_harness* h) {
+        Guest::perform(h, "leave", [](Guest& g) {
+            g.note("it leaves the cluster");
+            g.call_.leaves = true;
+        });
+    };
 }
 
 // -- Actions --------------------------------------------------------------------------------------
@@ -92,25 +153,26 @@ void Guest::fail(std::string name, std::string variant, std::string sentence) {
                                 "", std::move(variant), settings_.self};
 }
 
-// The state includes the commands that were still to be applied.
-void Guest::restore(Index index, ByteView state) {
-    results_.asked.clear();
-    results_.applied.clear();
-    effects_->applied.clear();
-    effects_->restore.reset();
-    restored_ = SealedState::open(state, index).contents;
-    results_.restore = Restore{restored_.last(), restored_.state()};
-    applied_ = offered_ = index;
-}
-
-void Guest::save(const ww_save& save) {
+void Guest::save(ww_save save) {
     if (save.id != 0 && save.id <= last_save_)
         return fail("adapter", "save_id",
                     fmt::format("save() got the ID {} after {}", save.id, last_save_));
+    CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
+          save.term, save.voted_for);
+    CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
+    if (save.first_index == 0) save.entry_count = 0;
+    if (save.snapshot.index != 0 || save.compact_index != 0) find_entries();
     last_save_ = std::max(last_save_, save.id);
-    const Token token = disk_.save(save, *effects_, written_);
-    saves_.push_back({token, save.id});
-    if (save.id == 0 || adapter_.needs(WW_NEEDS_BLOCKING_WRITES)) busy_until_ = token;
+    const std::size_t first_change = call_.changes.size();
+    Call::Saving saving{disk_.change(save, call_.bytes, call_.changes),
+                        save.id == 0 || adapter_.needs(WW_NEEDS_BLOCKING_WRITES),
+                        {first_change, call_.changes.size() - 1}};
+    saves_.push_back({saving.write.token, save.id, disk_.log().last().index});
+    if (saving.blocks && !adapter_.needs(WW_NEEDS_SAVES_FIRST))
+        for (Call::Action& earlier : call_.actions)
+            if (auto* sending = std::get_if<Call::Sending>(&earlier))
+                sending->message.precedes_save = true;
+    call_.actions.emplace_back(std::move(saving));
 }
 
 void Guest::send(const ww_message& message) {
@@ -120,107 +182,62 @@ void Guest::send(const ww_message& message) {
         return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));
-    Outgoing outgoing = described(message);
-    const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
-    const auto begin = static_cast<std::uint32_t>(effects_->bytes.size());
-    Envelope{settings_.incarnation, ++sent_[to.value], is_vote ? outgoing.term : Term{},
-             outgoing.kind}
-        .write(effects_->bytes);
-    outgoing.bytes = {begin, append(view_of(message.data), effects_->bytes).end};
-    messages_.push_back({outgoing, message.after_save});
-}
-
-// Returns what the message says about itself. A granted vote and an acknowledgement are promises.
-Outgoing Guest::described(const ww_message& message) {
-    Outgoing outgoing;
-    outgoing.to = {message.to};
+    awaited_ = std::max(awaited_, message.after_save);
+    auto& sending = std::get<Call::Sending>(call_.actions.emplace_back(Call::Sending{}));
+    sending.after_save = message.after_save;
+    Outgoing& outgoing = sending.message;
+    outgoing.to = to;
     outgoing.kind = message_kinds[message.kind];
     outgoing.term = {message.term};
     outgoing.index = {message.index};
-    const bool may_be_vote =
-        message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_OTHER_MESSAGE;
-    const bool may_be_ack =
-        message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_OTHER_MESSAGE;
-    const bool is_told = message.accepted != WW_NOT_TOLD && message.term != 0;
-    if (may_be_vote && !is_told) observer_.missing(Evidence::votes_sent);
-    if (may_be_ack && !is_told) observer_.missing(Evidence::acks_sent);
-    if (!is_told || message.accepted != WW_ACCEPTED) return outgoing;
-    if (message.kind == WW_REQUEST_VOTE_REPLY)
-        outgoing.promise = {Promise::Kind::vote, outgoing.term, {}};
-    if (message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY)
-        outgoing.promise = {Promise::Kind::ack, outgoing.term, outgoing.index};
-    return outgoing;
-}
-
-void Guest::apply(std::uint64_t index, ByteView command) {
-    results_.asked.push_back({index, append(command, results_.commands)});
-}
-
-// Saves take effect first, so an adapter may apply an entry before it saves it.
-void Guest::apply_commands() {
-    for (const CommandToApply& asked : results_.asked)
-        if (!failure_) apply_command(asked);
-    results_.asked.clear();
-}
-
-// The adapter needn't know the index. Then this is the next command in the log.
-void Guest::apply_command(const CommandToApply& asked) {
-    const Log& log = disk_.log();
-    apply_others_up_to(asked.index == 0 ? log.last().index : previous({asked.index}));
-    const Index expected = next(applied_);
-    const Index at = asked.index == 0 ? expected : Index{asked.index};
-    if (at != expected)
-        return fail("impossible state", "out_of_order",
-                    fmt::format("it applied the command at index {}, but the next one is at index "
-                                "{}",
-                                at.value, expected.value));
-    if (at > log.last().index)
-        return fail("impossible state", "beyond_log",
-                    fmt::format("it applied a command at index {}, but its log ends at {}",
-                                at.value, log.last().index.value));
-    if (at <= log.base().index)
-        return fail("impossible state", "not_restored",
-                    "it applied a command without restoring its snapshot");
-    const Entry entry = log.at(at);
-    const ByteView saved = Disk::data_of(entry);
-    const ByteView command =
-        ByteView(results_.commands)
-            .subspan(asked.command.begin, asked.command.end - asked.command.begin);
-    if (!std::equal(saved.begin(), saved.end(), command.begin(), command.end()))
-        return fail(
-            "impossible state", "other_command",
-            fmt::format("it applied {} bytes at index {}, which are not the {} bytes of the "
-                        "entry that it saved there",
-                        command.size(), at.value, saved.size()));
-    results_.applied.push_back({{entry.term, at}, entry.kind, asked.command});
-    applied_ = at;
-}
-
-// Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
-void Guest::apply_others_up_to(Index end) {
-    const Log& log = disk_.log();
-    if (applied_ < log.base().index) return;
-    for (Index i = next(applied_); i <= std::min(end, log.last().index); i = next(i)) {
-        const EntryKind kind = log.at(i).kind;
-        if (kind == EntryKind::command) return;
-        results_.applied.push_back({log.id_at(i), kind, {}});
-        applied_ = i;
+    outgoing.promise = promise_of(message);
+    const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
+    const Envelope envelope{settings_.incarnation, ++sent_[to.value],
+                            is_vote ? outgoing.term : Term{}, outgoing.kind,
+                            claim_of(message, outgoing.promise)};
+    if (envelope.claim == Envelope::Claim::unknown) {
+        if (message.kind == WW_REQUEST_VOTE_REPLY) observer_.missing(Evidence::votes_sent);
+        if (message.kind == WW_APPEND_ENTRIES_REPLY) observer_.missing(Evidence::acks_sent);
     }
+    const auto begin = static_cast<std::uint32_t>(call_.bytes.size());
+    envelope.write(call_.bytes);
+    outgoing.bytes = {begin, append(view_of(message.data), call_.bytes).end};
+    if (!settings_.is_recorded) return;
+    outgoing.content = content_of(message);
+    if (message.text == nullptr) return;
+    const ByteRange text = append(as_bytes(message.text), call_.bytes);
+    outgoing.text_size = text.end - text.begin;
+    outgoing.bytes.end = text.end;
+}
+
+void Guest::report() {
+    ww_status status{};
+    status.struct_size = sizeof status;
+    adapter_.functions().status(server_, &status);
+    const Index committed{std::max(status.commit_index, status.applied_index)};
+    // Within a call, the log may still have entries that a later save replaces.
+    if (!harness_->is_in_call && committed > reporter_.bootstrapped()) apply_others(committed);
+    call_.report(status, members_.size());
+}
+
+void Guest::note(std::string_view line) {
+    if (settings_.is_recorded) effects_->notes.push_back(append(as_bytes(line), effects_->bytes));
 }
 
 // Odd numbers are reads, and even ones are proposals.
 void Guest::refuse(std::uint64_t id, NodeId leader) {
     if (id % 2 == 1)
-        results_.reads.push_back({{id / 2}, ReadAnswer::Answer::not_leader, {}, leader});
+        call_.actions.emplace_back(
+            ReadAnswer{{id / 2}, ReadAnswer::Answer::not_leader, {}, leader});
     else
-        results_.refused.push_back({{id / 2}, leader});
+        call_.actions.emplace_back(Refused{{id / 2}, leader});
 }
 
 void Guest::serve_read(std::uint64_t id, Index index) {
     if (id % 2 == 0)
         return fail("adapter", "not_a_read",
                     fmt::format("serve_read() got {}, which is not a read", id));
-    results_.reads.push_back({{id / 2}, ReadAnswer::Answer::at_index, index, nobody});
+    call_.actions.emplace_back(ReadAnswer{{id / 2}, ReadAnswer::Answer::at_index, index, nobody});
 }
 
 }  // namespace whitewater::raft::guest

@@ -1,4 +1,4 @@
-// The disk of a foreign Raft: what its server saved, and how much of that is durable.
+// The disk of a foreign Raft: what its server saved, and the log that the checkers see in that.
 #pragma once
 
 #include <optional>
@@ -6,38 +6,47 @@
 
 #include "raft/configuration_log.hpp"
 #include "raft/consensus.hpp"
+#include "raft/guest/disk_contents.hpp"
+#include "raft/guest/disk_files.hpp"
 #include "raft/guest/whitewater.h"
 #include "raft/log.hpp"
 #include "raft/output.hpp"
-#include "raft/storage/storage.hpp"
 
 namespace whitewater::raft::guest {
 
-// Keeps the log in the same files as our own Raft, so that crashes, torn writes, and syncs work in
-// the same way. Each entry's data follows the adapter's tag.
+// Stores whatever it is given. For the checkers, the log is the snapshot and the entries that
+// continue it, because no correct Raft can use others after a restart.
 class Disk {
   public:
     // Reads what survived. Returns the reason if the files are corrupt.
     std::optional<Corruption> recover(const DiskImage& image, Effects& effects);
 
-    // Writes the entry that every disk holds before the first start.
+    // Writes the entry that every disk holds before the first start, unless this one has been used.
     void write_first_entry(const ww_entry& entry, Effects& effects);
 
-    // Executes a save, and adds what it changed to `seen`. Returns its token.
-    // Throws ConsensusFailure if no log can look like this.
+    // Applies a save to the contents, adds what it changed to `seen`, and encodes it into `room`.
+    // The last observation is `persisting`. Throws ConsensusFailure if its snapshot is none.
+    DiskFiles::Write change(const ww_save& save, Bytes& room, std::vector<Observation>& seen);
+    // Begins to write a change. REQUIRES: all earlier ones have begun.
+    void write(const DiskFiles::Write& write, ByteView room, Effects& effects) {
+        files_.write(write, room, effects);
+    }
+    // Does both, and returns the token.
     Token save(const ww_save& save, Effects& effects, std::vector<Observation>& seen);
 
     // Records that a sync has ended.
-    void synced(const Synced& sync, Effects& effects);
-    Token durable() const { return storage_.durable(); }
+    void synced(const Synced& sync, Effects& effects) { files_.synced(sync, effects); }
+    Token durable() const { return files_.durable(); }
 
+    const DiskContents& contents() const { return contents_; }
+    const Snapshot& snapshot() const { return contents_.snapshot(); }
+    HardState hard_state() const { return contents_.hard_state(); }
+    // Each entry's data follows the adapter's tag.
     const Log& log() const { return log_; }
-    const Snapshot& snapshot() const { return snapshot_; }
     // Returns the last configuration entry up to `index`; 0^0 if there is none.
     EntryId configured_at(Index index) const { return configurations_.at(index).id; }
     // Frees the entries that are both applied and in the snapshot.
     void compact(Index applied);
-    HardState hard_state() const { return hard_state_; }
 
     // Returns the entry as the adapter saved it. Its data is valid until the log changes.
     ww_entry entry_at(Index index) const;
@@ -47,24 +56,16 @@ class Disk {
   private:
     static constexpr std::size_t tag_size = 4;
 
+    void load_snapshot();
+    void follow_entries(Index from, std::vector<Observation>& seen);
     Entry encoded(const ww_entry& entry);
-    void save_snapshot(const ww_snapshot& given, std::vector<Observation>& seen);
-    void note_entry(EntryId id);
-    Index first_new(const ww_save& save);
-    void truncate_from(Index first, std::vector<Observation>& seen);
-    void append(const ww_entry& entry, std::vector<Observation>& seen);
     Observation& observe(ObservationKind kind, EntryId entry, std::vector<Observation>& seen) const;
-    Token persist(Index first, Effects& effects);
 
-    Storage storage_;
+    DiskContents contents_;
+    DiskFiles files_;
     Log log_;
-    Snapshot snapshot_;
-    bool is_snapshot_new_ = false;
     ConfigurationLog configurations_{ConfigurationEntry{}};  // only their IDs are known
-    HardState hard_state_;
-    Token last_;
-    Bytes tagged_;    // the latest result of encoded()
-    Bytes gathered_;  // the entries of one write, if they are in several pages of the log
+    Bytes tagged_;                                           // the latest result of encoded()
 };
 
 }  // namespace whitewater::raft::guest

@@ -17,6 +17,9 @@ struct Envelope {
     std::uint64_t number = 0;       // from 1 in each incarnation
     Term vote;                      // the term of the vote that the message grants; 0: none
     MessageKind kind{};
+    // Apart from a vote. `unknown`: the adapter doesn't say whether it is a vote or acknowledgement.
+    enum class Claim : std::uint8_t { nothing, acknowledgement, unknown };
+    Claim claim{};
 
     static constexpr std::size_t size = 32;
 
@@ -26,7 +29,8 @@ struct Envelope {
         store_le(incarnation, out.data() + begin);
         store_le(number, out.data() + begin + 8);
         store_le(vote.value, out.data() + begin + 16);
-        store_le(static_cast<std::uint64_t>(kind), out.data() + begin + 24);
+        out[begin + 24] = static_cast<std::uint8_t>(kind);
+        out[begin + 25] = static_cast<std::uint8_t>(claim);
     }
 
     // Returns nullopt if the packet is too short.
@@ -35,7 +39,8 @@ struct Envelope {
         return Envelope{load_le64(packet.data()),
                         load_le64(packet.data() + 8),
                         {load_le64(packet.data() + 16)},
-                        static_cast<MessageKind>(load_le64(packet.data() + 24))};
+                        static_cast<MessageKind>(packet[24]),
+static_cast<Claim>(packet[25])};
     }
 };
 

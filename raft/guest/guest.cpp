@@ -59,30 +59,25 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
         return;
     }
     if (const auto first = adapter_.first_entry(members_)) {
-        bootstrapped_ = {1};
-        if (disk_.log().last().index == Index{}) disk_.write_first_entry(*first, effects);
+        reporter_.set_bootstrapped({1});
+        disk_.write_first_entry(*first, effects);
     }
     observer_.recovered(disk_.hard_state(), disk_.log());
     observer_.missing(Evidence::recovery);
     boot();
-    conclude(now);
+    conclude();
 }
 
 void Guest::boot() {
-    // The server may save during the call, and that moves the log. So it reads a copy.
-    Bytes data;
-    std::vector<ww_entry> entries;
-    const Snapshot snapshot = disk_.snapshot();
-    const EntryId base = snapshot.last();
-    for (Index i = next(base.index); i <= disk_.log().last().index; i = next(i)) {
-        entries.push_back(disk_.entry_at(i));
-        append(view_of(entries.back().data), data);
-    }
-    const std::uint8_t* next_data = data.data();
-    for (ww_entry& entry : entries) {
-        entry.data.data = next_data;
-        next_data += entry.data.size;
-    }
+    const DiskContents found = disk_.contents();  // a copy, because it may save during the call
+    const ListedSave saved = found.as_one_save();
+    std::vector<std::string> values = settings_.options;
+    if (values.empty())
+        for (const Option& option : adapter_.options()) values.push_back(option.values.front());
+    std::vector<const char*> options;
+    options.reserve(values.size());
+    for (const std::string& value : values) options.push_back(value.c_str());
+
     ww_start from{};
     from.struct_size = sizeof from;
     from.id = settings_.self.value;
@@ -100,25 +95,30 @@ void Guest::boot() {
     from.election_timeout_min_ms = in_milliseconds(settings_.election_min);
     from.election_timeout_max_ms = in_milliseconds(settings_.election_max);
     from.heartbeat_interval_ms = in_milliseconds(settings_.heartbeat);
-    from.term = disk_.hard_state().term.value;
-    from.voted_for = disk_.hard_state().vote.value;
     from.keep = settings_.keep;
     from.lease_reads = settings_.reads == ReadMode::lease ? 1 : 0;
     from.drift_bound_ppm = static_cast<std::uint32_t>(settings_.drift_bound.ppm);
-    if (base.index > Index{}) {
-        from.snapshot = {base.index.value, base.term.value, bytes_of(snapshot.state()),
-                         bytes_of(snapshot.metadata())};
-        restore(base.index, snapshot.state());
-    }
-    from.first_index = next(base.index).value;
-    from.entries = entries.data();
-    from.entry_count = entries.size();
+    from.batch = settings_.batch;
+    from.inflight = settings_.inflight;
+    from.chunk = settings_.chunk;
+    from.options = options.data();
+    from.option_count = static_cast<std::uint32_t>(options.size());
+    from.is_recorded = settings_.is_recorded ? 1 : 0;
+    from.term = saved.fields.term;
+    from.voted_for = saved.fields.voted_for;
+    from.snapshot = saved.fields.snapshot;
+    from.first_index = saved.fields.first_index;
+    from.entries = saved.entries.data();
+    from.entry_count = saved.entries.size();
+    from.keys = saved.keys.data();
+    from.key_count = saved.keys.size();
+
     const ServerCall call(settings_.self, "start");
-    harness_->is_in_call = true;
+    begin_call();
+    if (from.snapshot.index != 0) restore({from.snapshot.index}, view_of(from.snapshot.state));
     server_ = adapter_.functions().start(harness_.get(), &from);
-    harness_->is_in_call = false;
     if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
-    report();
+    end_call();
 }
 
 // -- Events ---------------------------------------------------------------------------------------
@@ -148,12 +148,21 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                    },
                },
                input);
-    conclude(now);
+    conclude();
+}
+
+void Guest::resume(Effects& effects) {
+    effects.clear();
+    effects_ = &effects;
+    if (failure_) throw ConsensusFailure(*failure_);
+    go_on();
+    conclude();
 }
 
 // If the machine's clock was set back, the server's clock stands still and then goes on. Programs
 // that read the monotonic clock notice as little of such a change.
 void Guest::set_clock(LocalTime now) {
+    machine_now_ = now;
     clock_offset_ = std::max(clock_offset_, now_us_ - now.us);
     now_us_ = now.us + clock_offset_;
 }
@@ -162,7 +171,8 @@ void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
     if (envelope->vote != Term{}) observer_.got_vote(packet.from, envelope->vote);
-    accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind});
+    accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,
+                 envelope->claim});
 }
 
 void Guest::accept(const Compact& state) {
@@ -195,10 +205,38 @@ void Guest::deliver(const Event& event) {
     out.data = {event.data.data(), event.data.size()};
     const ServerCall call(settings_.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
-    harness_->is_in_call = true;
+    begin_call();
+    if (event.kind == WW_MESSAGE) call_.message = event.message;
+    observer_.got_event(event.peer, event.claim);
     adapter_.functions().step(server_, &out);
+    end_call();
+}
+
+void Guest::begin_call() {
+    call_.clear();
+    played_ = 0;
+    reporter_.begin_call();
+    harness_->is_in_call = true;
+}
+
+// A failure ends the run, but the lines that the server has logged still belong in the trace.
+void Guest::end_call() {
     harness_->is_in_call = false;
+    require_entries();
+    if (awaited_ > last_save_)
+        fail("adapter", "unknown_save",
+             fmt::format("a message waits for save {}, which doesn't exist", awaited_));
+    if (failure_ && effects_->notes.empty()) throw ConsensusFailure(*failure_);
+    if (failure_) return;
     report();
+    const ww_status& status = call_.statuses[call_.status_count - 1].fields;
+    tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
+    lease_end_us_ = std::min(lease_end_us_, static_cast<std::int64_t>(status.lease_end_us));
+    if (adapter_.needs(WW_NEEDS_SAVES_FIRST))
+        std::stable_partition(call_.actions.begin(), call_.actions.end(), [](const auto& action) {
+            return std::holds_alternative<Call::Saving>(action);
+        });
+    play();
 }
 
 // Returns the word for Activity::call. IDs contain it, so it never changes.
@@ -230,46 +268,43 @@ void Guest::synced(const Synced& sync) {
     }
     disk_.synced(sync, *effects_);
     if (disk_.durable() <= durable_) return;
-    const bool was_busy = is_busy();
     durable_ = disk_.durable();
-    observer_.persisted(durable_);
-    while (!saves_.empty() && saves_.front().token <= durable_) {
+    Index last = disk_.log().base().index;
+    for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
         if (saves_.front().id != 0) saved_ = saves_.front().id;
-        saves_.pop_front();
+        last = saves_.front().last;
     }
-    if (is_busy()) return;
-    if (was_busy) reveal(status());
-    catch_up();
+    reporter_.persisted(durable_, last);
+    go_on();
 }
 
-// Delivers what had to wait, until the server is busy again.
-void Guest::catch_up() {
-    while (!is_busy()) {
-        if (saved_ != 0) {
-            deliver({WW_SAVED, {}, std::exchange(saved_, 0)});
-        } else if (!waiting_.empty()) {
-            Waiting next = std::move(waiting_.front());
-            waiting_.pop_front();
-            next.event.data = next.data;
-            deliver(next.event);
-        } else {
-            return;
-        }
-    }
+// Plays more of the call, or delivers one event that had to wait. So the state machine has all
+// commands of one call before the next begins.
+void Guest::go_on() {
+    if (is_blocked()) return;
+    if (call_.leaves || played_ < call_.actions.size()) return play();
+    if (saved_ != 0) return deliver({WW_SAVED, {}, std::exchange(saved_, 0)});
+    if (waiting_.empty()) return;
+    Waiting next = std::move(waiting_.front());
+    waiting_.pop_front();
+    next.event.data = next.data;
+    deliver(next.event);
 }
 
-void Guest::conclude(LocalTime now) {
+void Guest::conclude() {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
+    const bool has_work = is_busy() || saved_ != 0 || !waiting_.empty();
+    effects_->has_more = failure_ || (has_work && !is_blocked() && !effects_->has_left);
     const std::uint64_t every = settings_.snapshot_every;
     const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||
                         (offered_ < wanted_ && wanted_ <= applied_);
-    effects_->wants_snapshot = is_due && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
+    effects_->wants_snapshot = is_due && !has_work && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
     effects_->lease_end.reset();
     if (lease_end_us_ != 0) effects_->lease_end = LocalTime{lease_end_us_ - clock_offset_};
-    if (tick_us_ == 0 || is_busy()) return;
+    if (tick_us_ == 0 || is_blocked()) return;
     const std::int64_t wait = std::max<std::int64_t>(0, tick_us_ - now_us_);
-    effects_->deadline = now + microseconds(wait);
+    effects_->deadline = machine_now_ + microseconds(wait);
 }
 
 }  // namespace whitewater::raft::guest

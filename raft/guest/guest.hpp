@@ -12,10 +12,12 @@
 
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
+#include "raft/guest/call.hpp"
 #include "raft/guest/disk.hpp"
 #include "raft/guest/envelope.hpp"
 #include "raft/guest/harness.hpp"
 #include "raft/guest/observer.hpp"
+#include "raft/guest/reporter.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -26,11 +28,15 @@ inline ByteRange append(ByteView data, Bytes& out) {
     return {begin, static_cast<std::uint32_t>(out.size())};
 }
 
+inline ByteView part_of(ByteView bytes, ByteRange range) {
+    return bytes.subspan(range.begin, range.end - range.begin);
+}
+
 // One server. Passes events to the adapter, and turns its actions into effects.
 //
-// A blocking save takes no time for the adapter, but the disk needs some. Until it is durable,
-// the server is busy: its messages, its new role, and what it applied stay hidden, and its next
-// events wait. So after a crash in the meantime, nobody knows more than the disk does.
+// It records the actions of a call, and then plays them in their order. A blocking save takes no
+// time for the adapter, but the disk needs some. Until it is durable, the later actions and the
+// next events wait, so a crash in the meantime prevents them.
 class Guest final : public Consensus {
   public:
     // `adapter` must outlive the guest.
@@ -38,9 +44,12 @@ class Guest final : public Consensus {
     ~Guest() override;
     Guest(const Guest&) = delete;
 
-    // Both throw ConsensusFailure if the server gives up or does something impossible.
+    // These throw ConsensusFailure if the server gives up or does something impossible.
     void start(LocalTime now, const DiskImage& disk, Effects& effects) override;
     void step(LocalTime now, const Input& input, Effects& effects) override;
+    void resume(Effects& effects) override;
+
+    void attach(const StateMachine& machine) override { state_machine_ = &machine; }
 
     // Not used: Effects::applied says what to apply.
     Committed committed(Index index) const override;
@@ -54,6 +63,7 @@ class Guest final : public Consensus {
         std::uint64_t id = 0;
         NodeId peer = nobody;
         MessageKind message = MessageKind::other;  // if it is a message
+        Envelope::Claim claim{};
     };
     // An event that came while the server was busy, with its data.
     struct Waiting {
@@ -63,23 +73,12 @@ class Guest final : public Consensus {
     struct Save {
         Token token;
         std::uint64_t id = 0;  // 0: the adapter doesn't want to know when it is durable
+        Index last;            // of the log
     };
-    struct Message {
-        Outgoing outgoing;
-        std::uint64_t after_save = 0;
-    };
-    struct CommandToApply {
-        std::uint64_t index = 0;  // 0: the next one
-        ByteRange command;
-    };
-    // The results of a call, besides saves and messages.
-    struct Results {
-        std::vector<CommandToApply> asked;  // not checked against the log yet
-        std::vector<Refused> refused;
-        std::vector<Applied> applied;
-        std::vector<ReadAnswer> reads;
-        Bytes commands;                  // the applied ones
-        std::optional<Restore> restore;  // points into restored_
+    // The reason why an applied command is not the next one in the log.
+    struct Mismatch {
+        const char* variant = "";
+        std::string sentence;
     };
 
     // -- guest.cpp: events
@@ -91,33 +90,47 @@ class Guest final : public Consensus {
     void accept(const ChangeMembers& request);
     void deliver(const Event& event);
     static std::string_view word_for(const Event& event);
+    void begin_call();
+    void end_call();
     void synced(const Synced& sync);
-    void catch_up();
-    void conclude(LocalTime now);
-    bool is_busy() const { return busy_until_ > durable_; }
+    void go_on();
+    void conclude();
+    bool is_blocked() const { return blocked_until_ > durable_; }
+    bool is_busy() const { return is_blocked() || played_ < call_.actions.size(); }
 
-    // -- actions.cpp: what the adapter asks for during a call
+    // -- actions.cpp: records what the adapter asks for during a call
     template <class Act>
     static void perform(ww_harness* harness, const char* function, Act act);
-    void save(const ww_save& save);
+    void save(ww_save save);
     void send(const ww_message& message);
-    Outgoing described(const ww_message& message);
-    void apply(std::uint64_t index, ByteView command);
-    void apply_commands();
-    void apply_command(const CommandToApply& asked);
-    void apply_others_up_to(Index end);
     void refuse(std::uint64_t id, NodeId leader);
     void serve_read(std::uint64_t id, Index index);
-    void restore(Index index, ByteView state);
+    void report();
+    void note(std::string_view line);
     void fail(std::string name, std::string variant, std::string sentence);
 
-    // -- report.cpp: what becomes visible after a call
-    ww_status status();
-    void report();
-    void reveal(const ww_status& status);
-    void report_members(const ww_status& status);
-    void place_commands();
-    void release_messages();
+    // -- applying.cpp: what it applies
+    void apply(std::uint64_t index, ByteView command);
+    std::optional<Mismatch> find_entries();
+    void require_entries();
+    std::optional<Mismatch> find_entry(Call::Applying& applying);
+    Index skip_others(Index end) const;
+    Call::Part apply_others_up_to(Index end);
+    void apply_others(Index end);
+    void restore(Index index, ByteView state);
+    ByteView state_at(Index index);
+
+    // -- playback.cpp: lets the actions take effect
+    void play();
+    void play(const Call::Saving& saving);
+    void play(const Call::Sending& sending);
+    void play(const Call::Restoring& restoring);
+    void play(const Call::Applying& applying);
+    void play(const Refused& refused);
+    void play(const ReadAnswer& answer);
+    void play(const Call::Reporting& reporting);
+    void place_commands(Call::Part changes);
+    ByteRange copy_out(ByteRange range);
 
     Adapter& adapter_;
     Settings settings_;
@@ -126,30 +139,35 @@ class Guest final : public Consensus {
     std::vector<ww_member> members_;
     Disk disk_;
     Observer observer_;
+    Call call_;
+    std::size_t played_ = 0;  // the count of its actions that have taken effect
+    Reporter reporter_{adapter_, call_, disk_, observer_};
+    const StateMachine* state_machine_ = nullptr;
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // messages to each server
     std::optional<OrderedLinks> links_;                // if the adapter needs them
     std::optional<ConsensusFailure> failure_;
 
+    LocalTime machine_now_;
     std::int64_t clock_offset_ = 0;  // added to the machine's clock, so that it never goes back
     std::int64_t now_us_ = 0;
     std::int64_t lease_end_us_ = 0;
     std::int64_t tick_us_ = 0;  // when the server wants WW_TICK; 0: never
 
     Token durable_;
-    Token busy_until_;             // the last blocking save
+    Token blocked_until_;             // the last blocking save
     std::deque<Save> saves_;       // that are not durable yet
     std::uint64_t last_save_ = 0;  // the last ID of a save
+    std::uint64_t awaited_ = 0;  // the highest ID that a message waits for
     std::uint64_t saved_ = 0;      // the ID to report with WW_SAVED; 0: none
     std::deque<Waiting> waiting_;
 
-    std::vector<Observation> written_;  // what changed on disk during the call
-    std::vector<Message> messages_;     // that were sent during the call
-    Results results_;
-    Index applied_;
+    std::vector<std::size_t> unplaced_;  // the call's Applying actions that have no entry yet
+    Index applied_;                      // including the actions that haven't taken effect
+    Index last_command_;
     Snapshot restored_;
-    Index offered_;       // the last index of WW_SNAPSHOT_TAKEN
-    Index wanted_;        // the last index of take_snapshot()
-    Index bootstrapped_;  // the last entry that was there before the first start
+    Snapshot asked_state_;  // the latest result of state()
+    Index offered_;         // the last index of WW_SNAPSHOT_TAKEN
+    Index wanted_;          // the last index of take_snapshot()
     Effects* effects_ = nullptr;
 };
 

@@ -91,7 +91,7 @@ void Observer::term(Term term) {
     if (term == term_) return;
     term_ = term;
     leader_ = nobody;
-    votes_ = {};
+    votes_ = unknown_from_ = acknowledged_by_ = {};
     observe(ObservationKind::term_changed);
 }
 
@@ -108,6 +108,19 @@ void Observer::role(const ww_status& status) {
     observe(ObservationKind::role_changed).peer = leader;
 }
 
+void Observer::step_down() {
+    if (role_ != Role::leader) return;
+    match_.fill({});
+    role_ = Role::follower;
+    observe(ObservationKind::role_changed);
+}
+
+void Observer::got_event(NodeId from, Envelope::Claim claim) {
+    is_event_unknown_ = claim == Envelope::Claim::unknown;
+    if (is_event_unknown_) unknown_from_.insert(from);
+    if (claim == Envelope::Claim::acknowledgement) acknowledged_by_.insert(from);
+}
+
 void Observer::got_vote(NodeId voter, Term term) {
     if (term > arrived_votes_of_) arrived_votes_ = {};
     if (term < arrived_votes_of_) return;
@@ -119,13 +132,17 @@ void Observer::got_vote(NodeId voter, Term term) {
 // never shows them. It has counted its own vote and those that arrived.
 void Observer::count_remaining_votes() {
     count_vote(self_);
-    if (arrived_votes_of_ != term_) return;
-    for (const NodeId voter : arrived_votes_) count_vote(voter);
+    if (arrived_votes_of_ == term_)
+        for (const NodeId voter : arrived_votes_) count_vote(voter);
+    if (!unknown_from_.is_empty() && !configuration_.is_met_by(votes_))
+        missing(Evidence::votes_sent);
 }
 
 void Observer::count_vote(NodeId voter) {
     if (votes_.contains(voter)) return;
     votes_.insert(voter);
+    const bool has_arrived = arrived_votes_of_ == term_ && arrived_votes_.contains(voter);
+    if (!has_arrived && unknown_from_.contains(voter)) missing(Evidence::votes_sent);
     observe(ObservationKind::vote_received).peer = voter;
 }
 
@@ -143,15 +160,20 @@ void Observer::persisted(Token token) {
     observe(ObservationKind::persisted).token = token;
 }
 
+void Observer::commit(Index index, const Log& log, Index bootstrapped) {
+    const Index commit = std::max(index, loaded_);
+    if (commit == commit_ || (commit <= bootstrapped && commit_ <= bootstrapped)) return;
+    const bool is_unknown = acknowledged_by_.is_empty() && !unknown_from_.is_empty();
+    if (role_ == Role::leader && (is_unknown || is_event_unknown_)) missing(Evidence::acks_sent);
+    commit_ = commit;
+    const bool is_in_log = commit >= log.base().index && commit <= log.last().index;
+    Observation& advanced = observe(ObservationKind::commit_advanced);
+    advanced.entry = is_in_log ? log.id_at(commit) : EntryId{{}, commit};
+    advanced.hash = is_in_log ? log.hash_at(commit) : 0;
+}
+
 void Observer::knowledge(const ww_status& status, const Log& log, Index bootstrapped) {
-    const Index commit = std::max(Index{status.commit_index}, loaded_);
-    if (commit != commit_ && (commit > bootstrapped || commit_ > bootstrapped)) {
-        commit_ = commit;
-        const bool is_in_log = commit >= log.base().index && commit <= log.last().index;
-        Observation& advanced = observe(ObservationKind::commit_advanced);
-        advanced.entry = is_in_log ? log.id_at(commit) : EntryId{{}, commit};
-        advanced.hash = is_in_log ? log.hash_at(commit) : 0;
-    }
+    commit({status.commit_index}, log, bootstrapped);
     members(status);
     if (role_ == Role::leader) matches(status);
     if (role_ == Role::candidate) votes(status);
@@ -163,6 +185,9 @@ void Observer::matches(const ww_status& status) {
         const NodeId peer = members_[i];
         const Index match{status.match_index[i]};
         if (peer == self_ || !is_node(peer) || match == match_[peer.value]) continue;
+        const bool is_unknown = (unknown_from_ - acknowledged_by_).contains(peer);
+        if (match > match_[peer.value] && (is_unknown || is_event_unknown_))
+            missing(Evidence::acks_sent);
         match_[peer.value] = match;
         Observation& advanced = observe(ObservationKind::match_advanced);
         advanced.peer = peer;
@@ -176,6 +201,11 @@ void Observer::votes(const ww_status& status) {
         const NodeId voter = members_[i];
         if (is_node(voter) && status.votes_received[i] != 0) count_vote(voter);
     }
+}
+
+bool Observer::uses_members_of(const ww_status& status) const {
+    if (status.members == nullptr) return configuration_ == first_;
+    return configuration_ == configuration_of({status.members, status.member_count});
 }
 
 void Observer::configuration(const ww_status& status, EntryId entry) {

@@ -5,6 +5,7 @@
 #include <bitset>
 #include <vector>
 
+#include "raft/guest/envelope.hpp"
 #include "raft/guest/whitewater.h"
 #include "raft/log.hpp"
 #include "raft/observation.hpp"
@@ -16,9 +17,7 @@ namespace whitewater::raft::guest {
 std::vector<ww_member> members_of(const Configuration& configuration);
 Configuration configuration_of(std::span<const ww_member> members);
 
-// Compares each ww_status with the one before. A caller reports in this order: who the server is,
-// what it wrote, and what it knows. In another order, a leader that steps down and then truncates
-// its log would look like a leader that removes its own entries.
+// Compares each ww_status with the one before. The Reporter decides in which order.
 class Observer {
   public:
     Observer(NodeId self, const Configuration& first);
@@ -29,9 +28,13 @@ class Observer {
     // Remembers that a vote for this server arrived.
     void got_vote(NodeId voter, Term term);
 
+    // Remembers what the event that the server gets now may promise.
+    void got_event(NodeId from, Envelope::Claim claim);
+
     // Reports a new term or role.
     void term(Term term);
     void role(const ww_status& status);
+    void step_down();
 
     // Reports a change that the disk noticed.
     void wrote(Observation observation);
@@ -40,6 +43,8 @@ class Observer {
     // Reports the commit index, the match indexes, and the votes. Ignores the commit index up to
     // `bootstrapped`, because those entries were committed before the run.
     void knowledge(const ww_status& status, const Log& log, Index bootstrapped);
+    // Reports only the commit index.
+    void commit(Index index, const Log& log, Index bootstrapped);
 
     // Reports a new configuration, which is from `entry`.
     void configuration(const ww_status& status, EntryId entry);
@@ -49,7 +54,12 @@ class Observer {
     // Reports that nobody can observe this.
     void missing(Evidence evidence);
 
+    // These return what it has reported last.
     Role role() const { return role_; }
+    Term term() const { return term_; }
+    Index commit() const { return commit_; }
+    EntryId configured() const { return configured_; }
+    bool uses_members_of(const ww_status& status) const;
 
     // Moves the observations since the last call to the end of `out`.
     void take(std::vector<Observation>& out);
@@ -76,6 +86,11 @@ class Observer {
     NodeSet votes_;                             // that this candidate has counted
     NodeSet arrived_votes_;                     // in the term `arrived_votes_of_`
     Term arrived_votes_of_;
+    // A message of an unknown kind makes evidence missing only if it may have had the effect of a
+    // vote or an acknowledgement. These are the senders of both kinds in this term.
+    NodeSet unknown_from_;
+    NodeSet acknowledged_by_;
+    bool is_event_unknown_ = false;
     std::bitset<evidence_count> missing_;
     std::vector<Observation> seen_;
 };

@@ -56,6 +56,7 @@ class Run {
         settings.consensus = options.consensus;
         settings.can_replace = options.raft.empty();
         settings.known = options.known;
+        settings.raft.is_recorded = options.trace != nullptr;
         settings.trace = options.recording;
         if (settings.trace == nullptr && options.trace != nullptr) settings.trace = &collector;
         return settings;

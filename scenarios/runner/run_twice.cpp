@@ -17,12 +17,14 @@ const char* kind_name(const sim::Trace& trace, sim::Kind kind) {
     return "?";
 }
 
+// The log of another Raft may hold addresses or real times, and isn't part of the run.
 std::string event_text(const sim::Trace& trace, const sim::Record& record) {
+    const bool is_logged = !trace.raft.empty() && is_node(record.node);
     return fmt::format(
         "time {} cause {} node {} kind {} label {} peer {} msg {} term {} op {:x} a {} b {} '{}'",
         to_text(record.time), record.cause, name_of(record.node), kind_name(trace, record.kind),
         record.label, name_of(record.peer), record.msg, record.term, record.op.value, record.a,
-        record.b, printable(trace.text_of(record.seq)));
+        record.b, is_logged ? "" : printable(trace.text_of(record.seq)));
 }
 
 }  // namespace

@@ -36,6 +36,7 @@ class BinaryRecording : public Sink {
     void on_record(const Record& record, std::string_view text) override;
     void on_details(Details details) override { chunk_.details(details); }
     void on_fact(const Fact& fact) override;
+    void on_remark(Seq last, std::string_view text) override { on_text(last, text); }
     // Adds the text of the last event, which may be empty: a trace can distinguish an empty text
     // from none. REQUIRES: on_record() got no text for this event; called at most once per event.
     void on_text(Seq seq, std::string_view text) { chunk_.text(seq, text); }

@@ -155,6 +155,20 @@ std::string EventFormatter::describe(const Record& record) const {
     return phrase == nullptr ? by_schema(record) : expand(phrase->words, record).text;
 }
 
+std::vector<std::string> EventFormatter::remarks(const Record& record) const {
+    const Phrase* const phrase = phrase_of(record);
+    if (trace_.raft.empty() || !is_node(record.node) || phrase == nullptr ||
+        phrase->words.find("{text}") != std::string_view::npos)
+        return {};
+    std::vector<std::string> lines;
+    for (std::string_view rest = trace_.text_of(record.seq); !rest.empty();) {
+        const std::string_view line = rest.substr(0, rest.find('\n'));
+        lines.push_back(printable(line));
+        rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    }
+    return lines;
+}
+
 std::string EventFormatter::describe_at_node(const Record& record) const {
     std::string text = describe(record);
     const std::string node = name_of(record.node) + " ";

@@ -48,6 +48,8 @@ class EventFormatter {
     bool is_notable(const sim::Record& record) const;
     // Returns a description such as "n2 <- n1 append_entries" or "n1 becomes leader in term 2".
     std::string describe(const sim::Record& record) const;
+    // Returns the lines that another Raft logged during the event, or its words for a message.
+    std::vector<std::string> remarks(const sim::Record& record) const;
     // Returns the description without the node: "<- n1 append_entries".
     std::string describe_at_node(const sim::Record& record) const;
     // Returns a description such as "n2 role: candidate -> leader".

@@ -105,6 +105,8 @@ class Show {
         line(fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
                          columns_.cells(record.node), formatter_.describe(record)),
              words_column());
+        for (const std::string& remark : formatter_.remarks(record))
+            line(std::string(words_column() + 1, ' ') + "> " + remark, words_column() + 3);
     }
 
     // The column where the description of an event begins.

@@ -1,0 +1,47 @@
+// Keeps the statuses of a call until their turn has come.
+#include "raft/guest/call.hpp"
+
+namespace whitewater::raft::guest {
+
+namespace {
+
+template <class Item>
+const Item* copy_of(const Item* given, std::size_t count, std::vector<Item>& room) {
+    if (given == nullptr) return nullptr;
+    room.reserve(1);  // so that an empty list doesn't look unknown
+    room.assign(given, given + count);
+    return room.data();
+}
+
+}  // namespace
+
+void Call::report(const ww_status& status, std::size_t first_members) {
+    if (status_count == statuses.size()) statuses.emplace_back();
+    Status& kept = statuses[status_count];
+    const std::size_t count = status.members == nullptr ? first_members : status.member_count;
+    const bool leads = status.role == WW_LEADER;
+    const bool stands = status.role == WW_CANDIDATE;
+    kept.fields = status;
+    kept.fields.members = copy_of(status.members, count, kept.members);
+    kept.fields.match_index = leads ? copy_of(status.match_index, count, kept.matches) : nullptr;
+    kept.fields.votes_received =
+        stands ? copy_of(status.votes_received, count, kept.votes) : nullptr;
+    actions.emplace_back(Reporting{status_count++});
+}
+
+const ww_status& Call::status_from(std::size_t action) const {
+    if (status_count == 1) return statuses.front().fields;
+    while (!std::holds_alternative<Reporting>(actions[action])) ++action;
+    return statuses[std::get<Reporting>(actions[action]).status].fields;
+}
+
+void Call::clear() {
+    message = MessageKind::request;
+    actions.clear();
+    bytes.clear();
+    changes.clear();
+    applied.clear();
+    status_count = 0;
+}
+
+}  // namespace whitewater::raft::guest

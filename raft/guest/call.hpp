@@ -1,0 +1,73 @@
+// The actions of one call of an adapter, in the order in which it made them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <variant>
+#include <vector>
+
+#include "raft/consensus.hpp"
+#include "raft/guest/disk_files.hpp"
+#include "raft/guest/whitewater.h"
+
+namespace whitewater::raft::guest {
+
+// The byte ranges refer to Call::bytes.
+struct Call {
+    // A part of one of the lists below.
+    struct Part {
+        std::size_t begin = 0;
+        std::size_t end = 0;
+    };
+
+    struct Saving {
+        DiskFiles::Write write;
+        bool blocks = false;
+        Part changes;  // the observation at its end is the `persisting`
+    };
+    struct Sending {
+        Outgoing message;
+        std::uint64_t after_save = 0;
+    };
+    struct Restoring {
+        Snapshot state;
+    };
+    // Applies a command or none, and the entries without a command before it.
+    struct Applying {
+        std::uint64_t index = 0;  // as the adapter gave it
+        ByteRange command;
+        Part entries;
+    };
+    struct Reporting {
+        std::size_t status = 0;
+    };
+    using Action =
+        std::variant<Saving, Sending, Restoring, Applying, Refused, ReadAnswer, Reporting>;
+
+    // A status with copies of its lists. Moving it keeps them in place.
+    struct Status {
+        ww_status fields{};
+        std::vector<std::uint64_t> matches;
+        std::vector<std::uint8_t> votes;
+        std::vector<ww_member> members;
+    };
+
+    // Adds the action that reports this status. `first_members` is the count of the initial ones.
+    void report(const ww_status& status, std::size_t first_members);
+    // Returns the first status from that action on. REQUIRES: there is one.
+    const ww_status& status_from(std::size_t action) const;
+    // Forgets the call, but keeps its memory.
+    void clear();
+
+    MessageKind message = MessageKind::request;  // that caused it; `request`: none did
+    std::vector<Action> actions;
+    Bytes bytes;
+    std::vector<Observation> changes;  // of the disk
+    std::vector<Applied> applied;
+    std::vector<Status> statuses;  // only the first `status_count` belong to this call
+    std::size_t status_count = 0;
+    bool leaves = false;
+};
+
+}  // namespace whitewater::raft::guest

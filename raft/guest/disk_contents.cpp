@@ -1,0 +1,85 @@
+// How a save changes what the disk holds.
+#include "raft/guest/disk_contents.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "raft/guest/adapter.hpp"
+
+namespace whitewater::raft::guest {
+
+void DiskContents::apply(const ww_save& save) {
+    if (save.snapshot.index != 0) save_snapshot(save);
+    hard_state_ = {{save.term}, {save.voted_for}};
+    compact({save.compact_index});
+    if (save.first_index != 0) replace_entries(save);
+    for (const ww_key& each : std::span(save.keys, save.key_count)) {
+        const std::string key(as_text(view_of(each.key)));
+        if (each.value.size == 0)
+            keys_.erase(key);
+        else
+            keys_[key] = as_text(view_of(each.value));
+    }
+}
+
+void DiskContents::save_snapshot(const ww_save& save) {
+    const EntryId last{{save.snapshot.term}, {save.snapshot.index}};
+    const ByteView state = view_of(save.snapshot.state);
+    state_ = SealedState::open(state, last.index);
+    snapshot_ = Snapshot(last, state_.contents.log_hash(), state, view_of(save.snapshot.metadata));
+    if (save.keeps_log != 0) return;
+    if (continues_snapshot()) return compact(last.index);
+    entries_.clear();
+    first_ = next(last.index);
+}
+
+void DiskContents::compact(Index up_to) {
+    for (; first_ <= up_to && !entries_.empty(); first_ = next(first_)) entries_.pop_front();
+    first_ = std::max(first_, next(up_to));
+}
+
+// Entries that were compacted stay so. After a gap, the log begins anew.
+void DiskContents::replace_entries(const ww_save& save) {
+    Index index{save.first_index};
+    if (index > next(last()) && save.entry_count > 0) compact(previous(index));
+    while (!entries_.empty() && last() >= index) entries_.pop_back();
+    if (save.entry_count == 0 && index < first_)
+        first_ = std::max(index, std::min(first_, next(snapshot_.last().index)));
+    for (const ww_entry& entry : std::span(save.entries, save.entry_count)) {
+        const ByteView data = view_of(entry.data);
+        if (index > snapshot_.last().index) first_ = std::min(first_, index);
+        if (index >= first_)
+            entries_.push_back({entry.term, entry.kind, entry.tag, {data.begin(), data.end()}});
+        index = next(index);
+    }
+}
+
+ww_entry DiskContents::at(Index index) const {
+    const StoredEntry& entry = entries_[static_cast<std::size_t>(index.value - first_.value)];
+    return {entry.term, entry.kind, entry.tag, bytes_of(entry.data)};
+}
+
+bool DiskContents::continues_snapshot() const {
+    const EntryId end = snapshot_.last();
+    if (first_ > end.index) return first_ == next(end.index);
+    return end.index <= last() && at(end.index).term == end.term.value;
+}
+
+ListedSave DiskContents::as_one_save() const {
+    ListedSave all;
+    all.fields.term = hard_state_.term.value;
+    all.fields.voted_for = hard_state_.vote.value;
+    all.fields.keeps_log = 1;
+    all.fields.compact_index = previous(first_).value;
+    all.fields.first_index = first_.value;
+    if (const EntryId end = snapshot_.last(); end.index != Index{})
+        all.fields.snapshot = {end.index.value, end.term.value, bytes_of(snapshot_.state()),
+                               bytes_of(snapshot_.metadata())};
+    for (Index index = first_; index <= last(); index = next(index))
+        all.entries.push_back(at(index));
+    for (const auto& [key, value] : keys_)
+        all.keys.push_back({bytes_of(as_bytes(key)), bytes_of(as_bytes(value))});
+    return all;
+}
+
+}  // namespace whitewater::raft::guest

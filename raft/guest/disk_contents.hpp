@@ -1,0 +1,55 @@
+// Everything that a foreign Raft has saved, exactly as it saved it.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <string>
+
+#include "raft/guest/save_record.hpp"
+#include "raft/guest/sealed_state.hpp"
+#include "raft/output.hpp"
+
+namespace whitewater::raft::guest {
+
+// Judges nothing: terms may fall, and the log may contradict the snapshot or begin far behind it.
+class DiskContents {
+  public:
+    // Throws ConsensusFailure if a snapshot holds no state for its index.
+    void apply(const ww_save& save);
+
+    // Returns one save that puts all of this on an empty disk. It is valid until the next apply().
+    ListedSave as_one_save() const;
+
+    HardState hard_state() const { return hard_state_; }
+    const Snapshot& snapshot() const { return snapshot_; }
+    // Returns the state in the snapshot. REQUIRES: there is one.
+    const SealedState& state() const { return state_; }
+
+    Index first() const { return first_; }
+    Index last() const { return {first_.value + entries_.size() - 1}; }
+    // REQUIRES: first() <= index <= last().
+    ww_entry at(Index index) const;
+    // Returns true if the log has the last entry of the snapshot, or begins right after it.
+    bool continues_snapshot() const;
+
+  private:
+    struct StoredEntry {
+        std::uint64_t term = 0;
+        std::uint32_t kind = 0;
+        std::uint32_t tag = 0;
+        Bytes data;
+    };
+
+    void save_snapshot(const ww_save& save);
+    void compact(Index up_to);
+    void replace_entries(const ww_save& save);
+
+    HardState hard_state_;
+    std::map<std::string, std::string> keys_;
+    Snapshot snapshot_;
+    SealedState state_;
+    Index first_{1};
+    std::deque<StoredEntry> entries_;
+};
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,56 @@
+// Keeps the saves of a foreign Raft in the files of a simulated disk.
+#pragma once
+
+#include <optional>
+
+#include "raft/guest/disk_contents.hpp"
+#include "raft/storage/storage.hpp"
+
+namespace whitewater::raft::guest {
+
+// Uses the storage of our own Raft, so that crashes, torn writes, and syncs work in the same way.
+// That storage refuses or repairs what no correct Raft writes. So it gets each save as one opaque
+// entry, and from time to time all contents as one snapshot.
+class DiskFiles {
+  public:
+    // A save that is encoded, but not written yet.
+    struct Write {
+        Token token;
+        HardState hard_state;
+        bool fits_meta = false;  // it has only a term and a vote
+        ByteRange record;
+        Snapshot checkpoint;  // if it has bytes, it takes the place of all records
+    };
+
+    // Puts what survived into `contents`. Returns the reason if the files are corrupt.
+    std::optional<Corruption> recover(const DiskImage& image, DiskContents& contents,
+                                      Effects& effects);
+    // Returns true if nothing was ever written.
+    bool is_blank() const { return records_ == Index{}; }
+
+    // Encodes a save into `room`. `contents` must already have it.
+    Write prepare(const ww_save& save, const DiskContents& contents, Bytes& room);
+    // REQUIRES: writes come in the order in which they were prepared.
+    void write(const Write& write, ByteView room, Effects& effects);
+
+    void synced(const Synced& sync, Effects& effects) {
+        storage_.synced(sync.file, sync.token, effects);
+    }
+    Token durable() const { return storage_.durable(); }
+
+  private:
+    bool replay(ByteView record, DiskContents& contents);
+    void encode_record(const ww_save& save, Bytes& out) const;
+
+    Storage storage_;
+    Index records_;
+    Token prepared_;
+    Token last_record_;
+    HardState hard_state_;
+    // The storage takes the higher of the hard states in its two files. So once a term or a vote
+    // was taken back, only the records count.
+    bool has_gone_back_ = false;
+    Bytes scratch_;
+};
+
+}  // namespace whitewater::raft::guest

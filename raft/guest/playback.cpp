@@ -1,0 +1,99 @@
+// Lets the actions of a call take effect, one after another.
+#include <algorithm>
+#include <utility>
+
+#include "raft/guest/guest.hpp"
+
+namespace whitewater::raft::guest {
+
+namespace {
+
+// Returns the place of an action in the order of Effects. A status fits anywhere.
+int place_of(const Call::Action& action, int previous) {
+    return std::holds_alternative<Call::Reporting>(action) ? previous
+                                                           : static_cast<int>(action.index());
+}
+
+}  // namespace
+
+// Stops at a blocking save, and at an action that Effects would put before an earlier one.
+void Guest::play() {
+    int place = 0;
+    for (; played_ < call_.actions.size() && !is_blocked(); ++played_) {
+        const Call::Action& action = call_.actions[played_];
+        const int needed = place_of(action, place);
+        const bool is_second_restore =
+            effects_->restore && std::holds_alternative<Call::Restoring>(action);
+        if (needed < place || is_second_restore) return;
+        place = needed;
+        std::visit([this](const auto& each) { play(each); }, action);
+    }
+    if (is_busy()) return;
+    disk_.compact(applied_);
+    effects_->has_left = call_.leaves;
+}
+
+void Guest::play(const Call::Saving& saving) {
+    reporter_.saves(played_, saving);
+    disk_.write(saving.write, call_.bytes, *effects_);
+    if (saving.blocks) blocked_until_ = saving.write.token;
+    if (observer_.role() == Role::leader || call_.status_from(played_).role == WW_LEADER)
+        place_commands(saving.changes);
+}
+
+// Reports the client's commands that a leader appended.
+void Guest::place_commands(Call::Part changes) {
+    const Log& log = disk_.log();
+    for (std::size_t i = changes.begin; i < changes.end; ++i) {
+        const Observation& change = call_.changes[i];
+        const bool is_command = change.kind == ObservationKind::appended &&
+                                change.detail == static_cast<std::uint8_t>(EntryKind::command);
+        if (!is_command || change.entry.index <= log.base().index || !log.matches(change.entry))
+            continue;
+        const ByteView command = Disk::data_of(log.at(change.entry.index));
+        effects_->placed.push_back({change.entry, append(command, effects_->bytes)});
+    }
+}
+
+void Guest::play(const Call::Sending& sending) {
+    Outgoing& message = effects_->messages.emplace_back(sending.message);
+    for (const Save& save : saves_)
+        if (save.id != 0 && save.id <= sending.after_save) message.after = save.token;
+    message.bytes = copy_out(message.bytes);
+    reporter_.sends(played_, message);
+}
+
+void Guest::play(const Call::Restoring& restoring) {
+    const Snapshot& state = restoring.state;
+    reporter_.relies_on(played_, state.last().index);
+    restored_ = state;
+    effects_->restore = Restore{restored_.last(), restored_.state()};
+}
+
+void Guest::play(const Call::Applying& applying) {
+    for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
+        Applied& entry = effects_->applied.emplace_back(call_.applied[i]);
+        reporter_.relies_on(played_, entry.entry.index);
+        entry.command = copy_out(entry.command);
+    }
+}
+
+void Guest::play(const Refused& refused) {
+    effects_->refused.push_back(refused);
+}
+
+void Guest::play(const ReadAnswer& answer) {
+    effects_->reads.push_back(answer);
+}
+
+void Guest::play(const Call::Reporting& reporting) {
+    const ww_status& status = call_.statuses[reporting.status].fields;
+    reporter_.reports(status);
+    lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
+}
+
+ByteRange Guest::copy_out(ByteRange range) {
+    return append(part_of(call_.bytes, range), effects_->bytes);
+}
+
+}  // namespace whitewater::raft::guest
