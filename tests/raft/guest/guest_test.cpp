@@ -87,14 +87,16 @@ TEST_F(GuestTest, HidesARoleUntilItsBlockingSaveIsDurable) {
     note_syncs();
     EXPECT_FALSE(observed(ObservationKind::role_changed));
     EXPECT_TRUE(observed(ObservationKind::voted));
-    ASSERT_EQ(effects_.messages.size(), 1U);
-    EXPECT_GT(effects_.messages[0].after, effects_.durable);
+    EXPECT_TRUE(effects_.messages.empty());
 
     script_.step = nullptr;
     step(packet_from(3));  // has to wait
     EXPECT_EQ(script_.calls.size(), 2U);
     end_sync();
     EXPECT_TRUE(observed(ObservationKind::role_changed));
+    EXPECT_EQ(effects_.messages.size(), 1U);
+    ASSERT_TRUE(effects_.has_more);
+    guest_->resume(effects_);
     EXPECT_EQ(script_.calls.size(), 3U);
 }
 
@@ -139,8 +141,8 @@ TEST_F(GuestTest, NamesWhatAnAdapterDoesWrong) {
     EXPECT_EQ(starts_with(failure(wait_for_nothing), adapter), adapter);
     const auto fail = [](ww_harness& h) { h.fail(&h, "no memory"); };
     EXPECT_EQ(failure(fail), "failure: n1: no memory");
-    const auto leave_a_gap = [](ww_harness& h) { Script::append(h, 1, 5, 1, "x"); };
-    EXPECT_EQ(starts_with(failure(leave_a_gap), "impossible log: "), "impossible log: ");
+    const auto vote_for_a_client = [](ww_harness& h) { Script::save(h, 1, 1, 99); };
+    EXPECT_EQ(starts_with(failure(vote_for_a_client), adapter), adapter);
     const auto apply_nothing = [](ww_harness& h) { h.apply(&h, 1, {"x", 1}); };
     EXPECT_EQ(starts_with(failure(apply_nothing), "impossible state: "), "impossible state: ");
 }

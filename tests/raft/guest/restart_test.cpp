@@ -38,7 +38,7 @@ TEST(GuestRestart, KeepsItsEntriesWhileTheServerSaves) {
     EXPECT_EQ(read, std::string(100'000, 'b'));
 }
 
-TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
+TEST(GuestRestart, CanLeaveAGapInAStepAndInTheLivenessPhase) {
     Script script;
     script.start = [](ww_harness& harness, const ww_start& from) {
         if (from.incarnation == 2) Script::append(harness, 0, 50, 1, "a gap");
@@ -46,10 +46,23 @@ TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
     const RunResult in_step =
         run_scripted(script, "liveness off\nwait 1s\ncrash n1\nrestart n1\nwait 1s\n");
     ASSERT_FALSE(in_step.findings.empty());
-    EXPECT_EQ(in_step.findings.front().name, "impossible log");
+    EXPECT_EQ(in_step.findings.front().name, "contiguous_log");
     const RunResult in_phase = run_scripted(script, "wait 1s\ncrash n1\nwait 1s\n");
     ASSERT_FALSE(in_phase.findings.empty());
-    EXPECT_EQ(in_phase.findings.front().name, "impossible log");
+    EXPECT_EQ(in_phase.findings.front().name, "contiguous_log");
+}
+
+TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
+    Script script;
+    script.start = [](ww_harness& harness, const ww_start& from) {
+        if (from.incarnation == 2) harness.fail(&harness, "no");
+    };
+    for (const char* steps : {"liveness off\nwait 1s\ncrash n1\nrestart n1\nwait 1s\n",
+                              "wait 1s\ncrash n1\nwait 1s\n"}) {
+        const RunResult result = run_scripted(script, steps);
+        ASSERT_FALSE(result.findings.empty());
+        EXPECT_EQ(result.findings.front().name, "failure");
+    }
 }
 
 }  // namespace
