@@ -115,9 +115,11 @@ void Cluster::on_observation(const raft::Observation& said) {
     }
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
+        last_elected_ = world_.now();
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
     }
+    if (said.role == raft::Role::pre_candidate) has_seen_pre_vote_ = true;
     if (Membership::cares_about(said.kind) && membership_.follow(said, view)) members_changed();
     safety_.observe(said, world_.now(), event);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
@@ -136,6 +138,7 @@ void Cluster::report_new_violations() {
 }
 
 void Cluster::on_sent(const raft::SentMessage& message, sim::Seq sent) {
+    if (message.kind == raft::MessageKind::pre_vote) has_seen_pre_vote_ = true;
     safety_.sent(message, world_.now(), sent);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
 }

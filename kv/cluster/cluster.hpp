@@ -123,9 +123,17 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool has_committed(NodeId node, std::string_view value) const;
     // Returns null while the node is down.
     const Store* store(NodeId node) const;
+    // Returns true if the leader has appended nothing, an election timeout after it won. It can't
+    // commit anything then (§3.6.2), or remove what a follower has beyond the end of its log.
+    bool has_idle_leader() const;
+    // Returns the running members that the leader has to bring up to date.
+    NodeSet converging_members() const;
     // Returns true if there is one leader, and all running members have the same term, log, and
-    // state and have committed and applied everything.
+    // state and have applied everything. An idle leader only has to pass on its log, and what it
+    // has applied.
     bool is_converged() const;
+    // Returns true if some server has asked for pre-votes.
+    bool has_seen_pre_vote() const { return has_seen_pre_vote_; }
 
     // -- The record of the run --------------------------------------------------------------------
     const OperationTracker& operations() const { return operations_; }
@@ -172,6 +180,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
     std::map<NodeId, Lease> leases_;
     raft::Term last_led_;  // the highest term that had a leader
+    Time last_elected_;
+    bool has_seen_pre_vote_ = false;
     sim::Actor* notified_ = nullptr;
     std::vector<Replica*> replicas_;  // by NodeId; null while down
     std::vector<Client*> client_of_;  // by NodeId

@@ -49,16 +49,31 @@ const Store* Cluster::store(NodeId node) const {
     return replica == nullptr ? nullptr : &replica->store();
 }
 
+bool Cluster::has_idle_leader() const {
+    const std::optional<NodeId> leading = leader(servers_);
+    if (!leading || world_.now() < last_elected_ + settings_.raft.election_min) return false;
+    return view(*leading).last == view(*leading).inherited();
+}
+
+NodeSet Cluster::converging_members() const {
+    if (!has_idle_leader()) return running_members();
+    return running_members() & membership_.used_by(*leader(servers_)).members();
+}
+
 bool Cluster::is_converged() const {
-    const std::optional<NodeId> leading = leader(configuration().voters());
-    if (!leading || membership_.is_changing()) return false;
+    const bool is_idle = has_idle_leader();
+    const std::optional<NodeId> leading = leader(is_idle ? servers_ : configuration().voters());
+    if (!leading || (membership_.is_changing() && !is_idle)) return false;
     const ServerView& model = view(*leading);
-    for (const NodeId id : running_members()) {
-        const ServerView& other = view(id);
-        const bool agrees = other.term == model.term && other.last == model.last &&
-                            other.committed == other.last && other.applied == other.last &&
-                            other.hash == model.hash;
-        if (!agrees || (id != *leading && is_leader(id))) return false;
+    const auto has_caught_up = [&](const ServerView& other) {
+        if (is_idle)
+            return other.term_at(model.last) == model.term_at(model.last) &&
+                   other.applied >= model.applied;
+        return other.last == model.last && other.applied == other.last && other.hash == model.hash;
+    };
+    for (const NodeId id : converging_members()) {
+        if (view(id).term != model.term || !has_caught_up(view(id))) return false;
+        if (id != *leading && is_leader(id)) return false;
     }
     return true;
 }

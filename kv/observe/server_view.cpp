@@ -50,6 +50,7 @@ void ServerView::follow(const Observation& said, const raft::TermRuns& applied_l
             durable = said.entry.index;
             break;
         case ObservationKind::role_changed:
+            if (role != raft::Role::leader) inherited_ = last;
             role = said.role;
             term = said.term;
             leader = said.role == raft::Role::leader ? said.node : said.peer;

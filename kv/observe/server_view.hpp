@@ -37,6 +37,8 @@ class ServerView : public ServerState {
     // Returns the term of the log entry at `index`, even if a snapshot has replaced it; 0 if there
     // is none.
     raft::Term term_at(raft::Index index) const { return log_.term_at(index); }
+    // Returns the index at which its log ended when it became leader.
+    raft::Index inherited() const { return inherited_; }
 
   private:
     struct Write {  // a write to disk that is not durable yet
@@ -48,6 +50,7 @@ class ServerView : public ServerState {
     void load_snapshot(const raft::Observation& said, const raft::TermRuns& applied_log);
 
     raft::TermRuns log_;
+    raft::Index inherited_;
     std::vector<Write> writes_;  // by increasing token
 };
 

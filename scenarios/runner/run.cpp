@@ -104,9 +104,12 @@ class Run {
     // After the steps, the cluster must recover.
     void check_liveness() {
         steps_.stop_everything();
+        const bool is_strict =
+            options_.fail_on ? *options_.fail_on == raft::Gravity::advice : options_.raft.empty();
         std::optional<LivenessPhase> phase;
         cluster_.note_failures([&] {
-            phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed);
+            phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed,
+                          is_strict ? Patience::usual : Patience::generous);
         });
         if (!phase) return;
         await_recovery(*phase);
@@ -121,7 +124,7 @@ class Run {
                 return;
             }
             advance(phase.deadline());
-            if (!has_failed()) phase.stop_removed_servers();
+            if (!has_failed()) cluster_.note_failures([&phase] { phase.tend(); });
         }
         if (has_failed()) return;
         result_.figures.recovery = phase.recovery();

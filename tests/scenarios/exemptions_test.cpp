@@ -79,25 +79,24 @@ TEST(Exemptions, SayWhenTheCoreIsEverybody) {
     EXPECT_TRUE(ids.starts_with("recovery.late_configuration not_checked.")) << ids;
 }
 
-TEST(Exemptions, NameOpenRequests) {
+TEST(Exemptions, NameRequestsThatWereGivenUp) {
     const std::string steps = "nodes 3\nspares 1\nelect n1\nadd n4\n";
-    EXPECT_EQ(exemptions_of(steps), "recovery.open_requests");
+    EXPECT_EQ(exemptions_of(steps), "");
     EXPECT_NE(exemption_ids(play("liveness core\n" + steps)).find("recovery.requests_given_up"),
               std::string::npos);
 }
 
-TEST(Exemptions, NameEachExtensionOfTheTimeLimit) {
-    EXPECT_EQ(exemptions_of("nodes 3\nelect n1\nslow n1 -> n2 by 5s\nwait 100ms\n"),
-              "recovery.delays");
-    EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\nelect n1\nc1 put x 1 -> ok\nsnapshot n1\n"),
-              "recovery.large_snapshot");
-    EXPECT_EQ(exemptions_of("raft pre-vote off\n" + open_promotion), "recovery.old_configuration");
-}
-
-TEST(Exemptions, SayIfOnlyOneClientWrites) {
-    EXPECT_EQ(exemptions_of("nodes 3\nclients 2\nraft session-expiry 3\nwait 1s\n"),
-              "recovery.one_writer");
-    EXPECT_EQ(exemptions_of("nodes 3\nclients 1\nraft session-expiry 1\nwait 1s\n"), "");
+TEST(Exemptions, NameTheExtensionsOfTheTimeLimitIfTheyWereNeeded) {
+    const std::string slow = "elect n1\nslow n1 -> n2 by 15s\nwait 100ms\n";
+    EXPECT_EQ(exemptions_of("nodes 3\n" + slow), "recovery.delays");
+    EXPECT_EQ(exemptions_of("nodes 3\nspares 1\n" + slow + "add n4\n"),
+              "recovery.delays recovery.open_requests");
+    EXPECT_EQ(exemptions_of("nodes 3\nclients 2\nraft session-expiry 3\n" + slow),
+              "recovery.delays recovery.turns");
+    const std::string snapshot = "elect n1\nc1 put x 1 -> ok\nsnapshot n1\n";
+    EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\n" + snapshot + slow),
+              "recovery.delays recovery.large_snapshot");
+    EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\n" + snapshot), "");
 }
 
 TEST(Exemptions, NameARemovedServerThatWasStopped) {

@@ -7,7 +7,6 @@
 
 #include "raft/configuration.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -17,16 +16,6 @@
 namespace whitewater::scenarios {
 
 namespace {
-
-// A client loses a whole attempt whenever it asks a server that stays down, or a message is lost.
-Duration time_to_recover(const Setup& setup) {
-    return std::max(recovery_bound(setup), std::min(setup.attempt, setup.timeout) * 40);
-}
-
-// A server may need two snapshots, and each chunk takes a round trip, or a heartbeat if it is lost.
-Duration time_per_chunk(const Setup& setup) {
-    return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
-}
 
 // If a change takes effect only when it is applied, removed servers are needed until then.
 bool applies_changes_late(const kv::Cluster& cluster) {
@@ -56,21 +45,27 @@ NodeSet voters_with_old_configurations(const kv::Cluster& cluster) {
     return behind;
 }
 
-constexpr const char* usual_limit = "the usual time limit of recovery";
-
 }  // namespace
 
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
-                             std::uint64_t seed)
+                             std::uint64_t seed, Patience patience)
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
       began_(cluster.world().now()),
-      chunk_(setup.raft.chunk),
-      time_per_chunk_(time_per_chunk(setup)) {
-    set_deadline(setup);
+      limit_(setup, cluster, patience),
+      clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8)) {
+    // Without PreVote, a voter with an old configuration raises its term, and some candidates don't
+    // hear of it. They get its vote only if they time out twice before it does, which is rare.
+    if (const NodeSet behind = voters_with_old_configurations(cluster_);
+        !has_pre_vote_ && !behind.is_empty())
+        limit_.extend(
+            "old_configuration", 4,
+            fmt::format("PreVote is off and the configuration of {} is old", list_of(behind)));
     prepare(setup, seed);
-    start_writes(seed);
+    clients_.start();
+    limit_.extend("open_requests", administrator.open_requests(), "requests were still open");
+    limit_.extend("turns", clients_.turns() - 1, "sessions expire so soon that clients take turns");
 }
 
 void LivenessPhase::allow(const char* variant, std::string what, std::string reason) {
@@ -83,35 +78,8 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
         all.push_back({"recovery.removed_server",
                        fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
                        "without PreVote, a removed server can disrupt every leader"});
-    if (deadline() > deadline_)
-        all.push_back({"recovery.large_snapshot", usual_limit,
-                       fmt::format("a snapshot has several chunks, which adds {}",
-                                   to_text(deadline() - deadline_))});
+    for (Exemption& extension : limit_.exemptions()) all.push_back(std::move(extension));
     return all;
-}
-
-void LivenessPhase::set_deadline(const Setup& setup) {
-    Duration limit = time_to_recover(setup);
-    // Without PreVote, a voter with an old configuration raises its term, and some candidates don't
-    // hear of it. They get its vote only if they time out twice before it does, which is rare.
-    if (const NodeSet behind = voters_with_old_configurations(cluster_);
-        !has_pre_vote_ && !behind.is_empty()) {
-        limit = limit * 5;
-        allow("old_configuration", usual_limit,
-              fmt::format("PreVote is off and the configuration of {} is old, which makes it five "
-                          "times as long",
-                          list_of(behind)));
-    }
-    const auto requests = static_cast<std::int64_t>(administrator_.open_requests());
-    if (requests > 0)
-        allow("open_requests", usual_limit,
-              fmt::format("requests were still open, which adds {}", to_text(limit * requests)));
-    const Time start = cluster_.world().delays_end();
-    if (start > began_)
-        allow("delays", usual_limit,
-              fmt::format("a fault still delayed messages or syncs, which adds {}",
-                          to_text(start - began_)));
-    deadline_ = start + limit * (1 + requests);
 }
 
 // Returns the servers that keep running with `liveness core`, and crashes the others.
@@ -143,11 +111,6 @@ NodeSet LivenessPhase::choose_core(std::uint64_t seed) {
     return core;
 }
 
-Time LivenessPhase::deadline() const {
-    return deadline_ +
-           time_per_chunk_ * static_cast<std::int64_t>(cluster_.largest_snapshot() / chunk_);
-}
-
 void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     sim::World& world = cluster_.world();
     // "closing" is the phase's old name. It is part of the fingerprint of almost every run.
@@ -166,19 +129,28 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
     world.set_cause(0);
 }
 
+// A leader that appends nothing by itself can't commit or change anything until a client writes.
+void LivenessPhase::tend() {
+    stop_removed_servers();
+    if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
+}
+
 // §4.2.3. Without PreVote, they can raise the term whenever there is no leader, and so prevent one.
-// They can also depose each leader before it has committed their removal.
+// They can also depose each leader before it has committed their removal. Another Raft may lack
+// PreVote whatever the scenario says.
 void LivenessPhase::stop_removed_servers() {
-    if (has_pre_vote_) return;
+    const bool has_pre_vote = has_pre_vote_ && cluster_.has_seen_pre_vote();
+    const NodeSet down = required_ - cluster_.up();
+    if (has_pre_vote && down.is_empty()) return;
     const NodeSet needed = needed_servers(cluster_);
     const std::optional<NodeSet> led = servers_of_the_leader(cluster_);
     const NodeSet wanted = led.value_or(NodeSet{}) | administrator_.newcomers();
+    stopped_ = stopped_ | (down - needed - wanted);
     for (const NodeId id : cluster_.servers() - wanted) {
-        if (cluster_.view(id).role != raft::Role::candidate) continue;
+        if (has_pre_vote || cluster_.view(id).role != raft::Role::candidate) continue;
         const NodeSet rest = cluster_.up() - NodeSet::of(id);
         const bool is_dispensable = led && cluster_.membership().is_met_by(rest);
         if (needed.contains(id) && !is_dispensable) continue;
-        required_.erase(id);
         stopped_.insert(id);
         ever_stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
@@ -193,56 +165,32 @@ void LivenessPhase::restart_stopped(NodeSet wanted) {
     stopped_ = stopped_ - wanted;
 }
 
-void LivenessPhase::start_writes(std::uint64_t seed) {
-    std::vector<std::uint32_t> ordinals;
-    for (const NodeId id : cluster_.clients()) ordinals.push_back(id.value - client(0).value);
-    if (ordinals.empty()) ordinals.push_back(cluster_.add_probe_client());
-    // With a short expiry, clients that write at the same time end each other's sessions.
-    const std::uint64_t expiry = cluster_.settings().session_expiry;
-    if (expiry > 0 && expiry < ordinals.size() * 2 && ordinals.size() > 1) {
-        ordinals.resize(1);
-        allow("one_writer", "a write by each client after recovery",
-              "sessions expire so soon that clients would end each other's");
-    }
-    for (const std::uint32_t ordinal : ordinals) {
-        ++open_writes_;
-        write(ordinal, Key(seed).with("closing write").with(ordinal), 1);
-    }
-}
-
-// If the write fails, the client tries again until the deadline.
-void LivenessPhase::write(std::uint32_t ordinal, Key key, std::uint64_t attempt) {
-    kv::Task task;
-    task.op = OperationId{key.with(attempt).bits() | 1};
-    task.request = kv::Request::put("closing", fmt::format("closing{}.{}", ordinal, attempt));
-    task.done = [this, ordinal, key, attempt](const kv::OperationResult& result) {
-        if (result.ending == kv::OperationResult::Ending::answered)
-            --open_writes_;
-        else
-            write(ordinal, key, attempt + 1);
-    };
-    cluster_.submit(ordinal, std::move(task));
+NodeSet LivenessPhase::missing_members() const {
+    return (required_ & cluster_.configuration().members()) - stopped_ - cluster_.up();
 }
 
 bool LivenessPhase::is_over() const {
-    return open_writes_ == 0 && administrator_.open_requests() == 0 && cluster_.is_converged() &&
-           (required_ - cluster_.up()).is_empty();
+    return clients_.are_done() && administrator_.open_requests() == 0 &&
+           !cluster_.has_idle_leader() && cluster_.is_converged() && missing_members().is_empty();
 }
 
 bool LivenessPhase::is_excused() const {
-    return cluster_.leader_count() == 0 && (required_ - cluster_.up()).is_empty() &&
+    return cluster_.leader_count() == 0 && missing_members().is_empty() &&
            !void_reason(cluster_).empty();
 }
 
 // Returns the variant of the finding, and a clause that describes it.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
-    if (const NodeSet down = required_ - cluster_.up(); !down.is_empty())
+    if (const NodeSet down = missing_members(); !down.is_empty())
         return {"refused_files",
                 list_of(down) + " refused to start, although no fault had destroyed synced data"};
     const std::string by = "by " + to_text(deadline());
     if (cluster_.leader_count() == 0)
         return {"no_leader", by + " the cluster had not elected a leader"};
-    if (open_writes_ > 0) return {"no_service", by + " the cluster had not served every client"};
+    if (!clients_.lack_only_reads())
+        return {"no_service", by + " the cluster had not served every client"};
+    if (!clients_.are_done())
+        return {"no_reads", by + " the cluster had served writes, but not the reads after them"};
     if (const Step* request = administrator_.unfinished())
         return {"open_request", fmt::format("{}, '{}' had not taken effect", by, request->text)};
     return {"no_convergence",
@@ -254,7 +202,7 @@ Finding LivenessPhase::failure() const {
     Finding finding = make_finding(Verdict::liveness, fmt::format("recovery.{}", variant),
                                    fmt::format("all faults were healed at {}, but {}: {}",
                                                to_text(began_), problem, describe(cluster_)));
-    for (const NodeId id : required_ - cluster_.up()) finding.servers.push_back(id);
+    for (const NodeId id : missing_members()) finding.servers.push_back(id);
     finding.at = cluster_.world().now();
     finding.event = cluster_.world().recorder().last();
     return finding;

@@ -42,16 +42,17 @@ std::string describe_leaders(const kv::Cluster& cluster) {
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return describe_leaders(cluster);
     if (cluster.is_converged()) return "all running nodes agree";
-    if (cluster.membership().is_changing() || !cluster.leader(cluster.configuration().voters()))
-        return "a membership change is not complete";
+    const bool is_changing =
+        cluster.membership().is_changing() || !cluster.leader(cluster.configuration().voters());
+    if (is_changing && !cluster.has_idle_leader()) return "a membership change is not complete";
     const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
     const auto differs = [&](auto value_of) {
-        for (const NodeId id : cluster.running_members())
+        for (const NodeId id : cluster.converging_members())
             if (value_of(cluster.view(id)) != value_of(model)) return true;
         return false;
     };
     const auto compared = [&cluster](const char* format, auto value_of) {
-        return describe_each(cluster.running_members(), [&](NodeId id) {
+        return describe_each(cluster.converging_members(), [&](NodeId id) {
             return NodePredicate::has(
                 fmt::format(fmt::runtime(format), value_of(cluster.view(id))));
         });

@@ -1,0 +1,77 @@
+// Submits the writes and reads of the liveness phase, and repeats those that fail.
+#include "scenarios/runner/checks/recovery_clients.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace whitewater::scenarios {
+
+RecoveryClients::RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout)
+    : cluster_(cluster), seed_(seed), read_timeout_(read_timeout) {}
+
+void RecoveryClients::start() {
+    for (const NodeId id : cluster_.clients()) workers_.push_back({id.value - client(0).value});
+    if (workers_.empty()) workers_.push_back({cluster_.add_probe_client()});
+    // With a short expiry, clients that write at the same time end each other's sessions.
+    const std::uint64_t expiry = cluster_.settings().session_expiry;
+    takes_turns_ = expiry > 0 && expiry < workers_.size() * 2;
+    if (takes_turns_) return write(workers_.front());
+    for (Worker& worker : workers_) write(worker);
+}
+
+void RecoveryClients::write_again() {
+    write(workers_.front());
+}
+
+bool RecoveryClients::are_done() const {
+    return std::all_of(workers_.begin(), workers_.end(),
+                       [](const Worker& worker) { return worker.is_done; });
+}
+
+bool RecoveryClients::lack_only_reads() const {
+    return std::all_of(workers_.begin(), workers_.end(), [](const Worker& worker) {
+        return worker.has_written || worker.attempt == 0;
+    });
+}
+
+void RecoveryClients::write(Worker& worker) {
+    if (std::exchange(worker.is_done, false)) worker.has_written = false;
+    ++worker.attempt;
+    kv::Task task;
+    task.op = operation_id(worker, "closing write");
+    task.request =
+        kv::Request::put("closing", fmt::format("closing{}.{}", worker.ordinal, worker.attempt));
+    task.done = [this, &worker](const kv::OperationResult& result) {
+        if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
+        worker.has_written = true;
+        read(worker);
+    };
+    cluster_.submit(worker.ordinal, std::move(task));
+}
+
+void RecoveryClients::read(Worker& worker) {
+    kv::Task task;
+    task.op = operation_id(worker, "closing read");
+    task.request = kv::Request::get("closing");
+    task.timeout = read_timeout_;
+    task.done = [this, &worker](const kv::OperationResult& result) {
+        if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
+        finish(worker);
+    };
+    cluster_.submit(worker.ordinal, std::move(task));
+}
+
+void RecoveryClients::finish(Worker& worker) {
+    worker.is_done = true;
+    const auto next = std::find_if(workers_.begin(), workers_.end(),
+                                   [](const Worker& other) { return other.attempt == 0; });
+    if (next != workers_.end()) write(*next);
+}
+
+OperationId RecoveryClients::operation_id(const Worker& worker, const char* name) const {
+    return {Key(seed_).with(name).with(worker.ordinal).with(worker.attempt).bits() | 1};
+}
+
+}  // namespace whitewater::scenarios

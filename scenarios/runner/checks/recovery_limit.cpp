@@ -1,0 +1,70 @@
+// Computes the time limit of the liveness phase.
+#include "scenarios/runner/checks/recovery_limit.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/cluster_settings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// A client loses a whole attempt whenever it asks a server that stays down, or a message is lost.
+Duration time_to_recover(const Setup& setup) {
+    return std::max(recovery_bound(setup), std::min(setup.attempt, setup.timeout) * 40);
+}
+
+// A server may need two snapshots, and each chunk takes a round trip, or a heartbeat if it is lost.
+Duration time_per_chunk(const Setup& setup) {
+    return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
+}
+
+Exemption extension(const char* variant, Duration time, const std::string& reason) {
+    return {std::string("recovery.") + variant, "the usual time limit of recovery",
+            fmt::format("{}, which adds {}", reason, to_text(time))};
+}
+
+}  // namespace
+
+// A server that doubles its pause after each failure may now wait for as long as the failures have
+// lasted, and one that triples it twice as long.
+RecoveryLimit::RecoveryLimit(const Setup& setup, const kv::Cluster& cluster, Patience patience)
+    : cluster_(cluster),
+      began_(cluster.world().now()),
+      usual_(time_to_recover(setup)),
+      chunk_(setup.raft.chunk),
+      time_per_chunk_(time_per_chunk(setup)) {
+    add("delays", cluster.world().delays_end() - began_, "a fault still delayed messages or syncs");
+    if (patience == Patience::generous)
+        add("backoff", usual_ * 4 + (began_ - Time{}) * 2, "another Raft may back off");
+}
+
+void RecoveryLimit::extend(const char* variant, std::size_t count, const std::string& reason) {
+    add(variant, usual_ * static_cast<std::int64_t>(count), reason);
+}
+
+void RecoveryLimit::add(const char* variant, Duration time, const std::string& reason) {
+    if (time == Duration{}) return;
+    added_ = added_ + time;
+    extensions_.push_back(extension(variant, time, reason));
+}
+
+Duration RecoveryLimit::time_for_snapshots() const {
+    return time_per_chunk_ * static_cast<std::int64_t>(cluster_.largest_snapshot() / chunk_);
+}
+
+Time RecoveryLimit::deadline() const {
+    return began_ + usual_ + added_ + time_for_snapshots();
+}
+
+std::vector<Exemption> RecoveryLimit::exemptions() const {
+    if (cluster_.world().now() <= began_ + usual_) return {};
+    std::vector<Exemption> all = extensions_;
+    if (const Duration time = time_for_snapshots(); time > Duration{})
+        all.push_back(extension("large_snapshot", time, "a snapshot has several chunks"));
+    return all;
+}
+
+}  // namespace whitewater::scenarios
