@@ -1,4 +1,4 @@
-// Saves entries and snapshots, and reads them back after a crash.
+// Saves the package's state, entries, and snapshots, and loads them after a crash.
 package main
 
 import (
@@ -6,78 +6,80 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-const command, noop, configuration = uint64(0), uint64(1), uint64(2) // the kinds of entries
+// disk is the package's Storage: a copy in memory of what Whitewater keeps.
+type disk struct {
+	*raft.MemoryStorage
+	state    raftpb.HardState
+	initial  raftpb.ConfState // the members of the snapshot or the first ones, which need no entry
+	keep     uint64
+	lastSave uint64
+}
 
-// recover reads the fields of a boot frame from the term to the snapshot. The package needs its
-// commit index to know its members. Each change but the last must have been committed.
-func (s *server) recover(f *frame) {
-	state := raftpb.HardState{Term: f.number(), Vote: f.number()}
-	first := f.number()
-	state.Commit = first - 1
-	changed := state.Commit
-	entries := make([]raftpb.Entry, f.number())
-	for i := range entries {
-		entries[i] = raftpb.Entry{Index: first + uint64(i), Term: f.number()}
-		if f.number() == configuration {
-			entries[i].Type = raftpb.EntryConfChangeV2
-			state.Commit, changed = changed, entries[i].Index
+func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
+	return d.state, d.initial, nil
+}
+
+// load restores the commit index, too, because the package finds its members by applying entries.
+func load(b boot) disk {
+	commit := b.keys["commit"]
+	d := disk{MemoryStorage: raft.NewMemoryStorage(), initial: b.members, keep: b.keep,
+		state: raftpb.HardState{Term: b.term, Vote: b.votedFor, Commit: commit.number()}}
+	if !raft.IsEmptySnap(b.snapshot) {
+		check(d.ApplySnapshot(b.snapshot))
+		d.initial = b.snapshot.Metadata.ConfState
+	}
+	check(d.Append(b.entries))
+	return d
+}
+
+// save blocks unless only the commit index is new, which a crash may lose.
+func (d *disk) save(ready raft.Ready) {
+	if !raft.IsEmptyHardState(ready.HardState) {
+		d.state = ready.HardState
+	}
+	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
+	if hasSnapshot {
+		check(d.ApplySnapshot(ready.Snapshot))
+	}
+	check(d.Append(ready.Entries))
+	if ready.MustSync || hasSnapshot {
+		d.write(0, ready.Entries, ready.Snapshot)
+	} else if !raft.IsEmptyHardState(ready.HardState) {
+		d.lastSave++
+		d.write(d.lastSave, nil, raftpb.Snapshot{})
+	}
+}
+
+// compact saves a snapshot, unless there is a later one.
+func (d *disk) compact(index uint64, state []byte, members raftpb.ConfState) {
+	if snapshot, err := d.CreateSnapshot(index, &members, state); err == nil {
+		d.write(0, nil, snapshot)
+		if index > d.keep {
+			d.Compact(index - d.keep) // an error only says that those entries are gone
 		}
-		f.number() // the tag
-		entries[i].Data = f.bytes()
-	}
-	f.number() // the index and the term are in the metadata, too
-	f.number()
-	snapshot := raftpb.Snapshot{Data: f.bytes()}
-	snapshot.Metadata.Unmarshal(f.bytes())
-	if !raft.IsEmptySnap(snapshot) {
-		s.storage.ApplySnapshot(snapshot)
-		s.storage.members = snapshot.Metadata.ConfState
-	}
-	s.members = s.storage.members
-	s.storage.Append(entries)
-	s.storage.SetHardState(state)
-}
-
-func (s *server) save(ready raft.Ready) {
-	if snapshot := ready.Snapshot; !raft.IsEmptySnap(snapshot) {
-		s.storage.ApplySnapshot(snapshot)
-		s.members = snapshot.Metadata.ConfState
-		writeFrame('L', snapshot.Metadata.Index, snapshot.Data)
-	}
-	s.storage.Append(ready.Entries)
-	s.write(ready.Entries, ready.Snapshot)
-}
-
-// compact skips a state that is older than the members or the last snapshot.
-func (s *server) compact(index uint64, state []byte) {
-	if index < s.changed {
-		return
-	}
-	if snapshot, err := s.storage.CreateSnapshot(index, &s.members, state); err == nil {
-		s.write(nil, snapshot)
-		if index > s.keep {
-			s.storage.Compact(index - s.keep)
-		}
 	}
 }
 
-// write blocks until everything is on disk.
-func (s *server) write(entries []raftpb.Entry, snapshot raftpb.Snapshot) {
-	state, first := s.BasicStatus().HardState, uint64(0)
-	if len(entries) > 0 {
-		first = entries[0].Index
-	}
-	fields := []interface{}{state.Vote, state.Term, uint64(0), first, uint64(len(entries))}
+// write blocks if `id` is 0.
+func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot) {
+	var first uint64
+	var saved list
 	for _, entry := range entries {
-		kind := command
-		if entry.Type == raftpb.EntryConfChangeV2 {
-			kind = configuration
-		} else if len(entry.Data) == 0 {
-			kind = noop
-		}
-		fields = append(fields, entry.Term, kind, uint64(0), entry.Data)
+		first = entries[0].Index
+		saved = append(saved, fields{entry.Term, kindOf(entry), 0, entry.Data})
 	}
-	metadata, _ := snapshot.Metadata.Marshal()
-	writeFrame('S', append(fields, snapshot.Metadata.Index, snapshot.Metadata.Term, snapshot.Data,
-		metadata)...)
+	metadata, err := snapshot.Metadata.Marshal()
+	check(err)
+	writeFrame('S', d.state.Vote, d.state.Term, id, first, saved,
+		snapshot.Metadata.Index, snapshot.Metadata.Term, snapshot.Data, metadata,
+		list{{"commit", encode(d.state.Commit)}})
+}
+
+func kindOf(entry raftpb.Entry) int {
+	if entry.Type == raftpb.EntryConfChangeV2 {
+		return configurationEntry
+	} else if len(entry.Data) == 0 {
+		return noopEntry
+	}
+	return commandEntry
 }

@@ -1,205 +1,175 @@
 // Connects etcd's raft to Whitewater, over the pipe that tools/docs/adapters.md describes.
 //
-// handleReady is the loop that the documentation of package raft asks for: save, send, apply.
-// Every save blocks, as in the package's example, so the program needs no goroutines.
+// This file passes the events to the package. handleReady is the loop that its documentation asks
+// for: save, send, apply. A save blocks if it must, so the program needs no goroutines.
 package main
 
 import (
-	"encoding/binary"
+	"bytes"
 	"io"
 	"log"
 	"math/rand"
-	"sync"
-	"unsafe"
 
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// The package draws election timeouts from a private source, which it seeds from the clock. This is
-// a pointer to it, which works with Go 1.19 and etcd 3.4. Later versions draw from crypto/rand,
-// whose Reader can be replaced.
-//
-//go:linkname globalRand go.etcd.io/etcd/raft.globalRand
-var globalRand unsafe.Pointer
-
-// drawFrom makes the package draw from `source`, so that a run can be repeated.
-func drawFrom(source *rand.Rand) {
-	(*struct {
-		mutex sync.Mutex
-		rand  *rand.Rand
-	})(globalRand).rand = source
-}
-
-const tickInterval = 10000 // microseconds; the scenario's timeouts are multiples of it
-
-// storage starts with the initial members or those of its snapshot, so they need no entry.
-type storage struct {
-	*raft.MemoryStorage
-	members raftpb.ConfState
-}
-
-func (s storage) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
-	state, _, err := s.MemoryStorage.InitialState()
-	return state, s.members, err
-}
+const ticksPerHeartbeat = 5
 
 type server struct {
 	*raft.RawNode
-	storage  storage
-	random   *rand.Rand
-	number   uint64 // differs for each start, unlike the ID
-	nextTick uint64
-	keep     uint64
-	members  raftpb.ConfState // as applied
-	changed  uint64           // the index from which they are
+	disk
+	random                 *rand.Rand
+	nextTick, tickInterval uint64 // in microseconds
+	life                   []byte // ends the context of each read, which must be unique
+	isRecorded             bool
+	applied                uint64
+	members                raftpb.ConfState // as applied
+	membersIndex           uint64           // of their entry; 0 if they are from a snapshot
 }
 
-// start reads the fields of a boot frame in their order.
-func start(number uint64, f *frame) *server {
-	id := f.number()
-	f.number() // the incarnation
-	s := &server{number: number, random: rand.New(rand.NewSource(int64(f.number())))}
-	s.nextTick = f.number() + tickInterval
-	s.storage.MemoryStorage = raft.NewMemoryStorage()
-	s.storage.members = f.members()
-	config := raft.Config{ID: id, Storage: &s.storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
-		DisableProposalForwarding: true} // clients look for the leader themselves
-	config.PreVote, config.CheckQuorum = f.number() != 0, f.number() != 0
-	config.ElectionTick = int(f.number() * 1000 / tickInterval)
-	f.number() // the longest election timeout; the package uses twice the shortest
-	config.HeartbeatTick = int(f.number() * 1000 / tickInterval)
-	s.recover(f)
-	s.keep = f.number()
-	drawFrom(s.random)
-	node, err := raft.NewRawNode(&config)
-	if err != nil {
-		panic(err)
+func hello() {
+	const supports = 1023 - 256 // everything but leases
+	const needs = 4             // the package forbids using an ID twice
+	const obeys = 1 + 2 + 8     // batch, inflight, and keep
+	options := list{{"forwarding", "off on"}}
+	writeFrame('H', 1, "etcd raft", version, supports, needs, 0, 0, 2, obeys, 0, options)
+}
+
+func start(b boot) *server {
+	s := &server{disk: load(b), random: rand.New(rand.NewSource(int64(b.seed))),
+		tickInterval: b.heartbeatInterval * 1000 / ticksPerHeartbeat,
+		life:         encode(b.id, b.incarnation), isRecorded: b.isRecorded}
+	s.nextTick, s.applied, s.members = b.now+s.tickInterval, b.snapshot.Metadata.Index, s.initial
+	var logs io.Writer = io.Discard
+	if b.isRecorded {
+		logs = trace{}
 	}
+	drawFrom(s.random)
+	node, err := raft.NewRawNode(&raft.Config{
+		ID: b.id, Storage: &s.disk, PreVote: b.preVote, CheckQuorum: b.checkQuorum,
+		// The longest election timeout is always twice the shortest.
+		ElectionTick:  int((b.electionTimeout*1000 + s.tickInterval - 1) / s.tickInterval),
+		HeartbeatTick: ticksPerHeartbeat,
+		// The package limits a batch in bytes, and each entry has at least 6.
+		MaxSizePerMsg:             6 * b.batch,
+		MaxCommittedSizePerReady:  1 << 20,
+		MaxInflightMsgs:           int(b.inflight),
+		DisableProposalForwarding: b.options[0] == "off",
+		Logger:                    &raft.DefaultLogger{Logger: log.New(logs, "", 0)}})
+	check(err)
 	s.RawNode = node
 	return s
 }
 
-func (s *server) handle(f *frame) {
+func (s *server) handle(e event) {
 	drawFrom(s.random)
-	kind, peer, now, id, data := f.number(), f.number(), f.number(), f.number(), f.bytes()
-	switch kind {
-	case 1:
-		s.nextTick = now + tickInterval
+	switch e.kind {
+	case tickEvent:
+		s.nextTick = e.now + s.tickInterval
 		s.Tick()
 		s.retireIfRemoved()
-	case 2:
+	case messageEvent:
 		var message raftpb.Message
-		if err := message.Unmarshal(data); err != nil {
-			panic(err)
+		check(message.Unmarshal(e.data))
+		s.Step(message) // an error only says that the message was ignored
+	case proposeEvent:
+		if s.Propose(e.data) != nil {
+			writeFrame('X', e.id, s.BasicStatus().Lead)
 		}
-		s.Step(message)
-	case 4:
-		if s.Propose(data) != nil {
-			writeFrame('X', id, s.BasicStatus().Lead)
+	case readEvent:
+		if s.BasicStatus().Lead == raft.None {
+			writeFrame('X', e.id, 0) // the package would drop it without a word
+		} else {
+			s.ReadIndex(append(encode(e.id), s.life...))
 		}
-	case 5:
-		context := binary.LittleEndian.AppendUint64(nil, s.number)
-		s.ReadIndex(binary.LittleEndian.AppendUint64(context, id))
-	case 6:
-		target := frame(data)
-		s.changeMembers(target.members(), peer == 1)
-	case 7:
-		s.TransferLeader(peer)
-	case 8:
-		s.compact(id, data)
+	case changeMembersEvent:
+		s.changeMembers(e.data.members(), e.peer == 1)
+	case transferEvent:
+		s.TransferLeader(e.peer)
+	case snapshotTakenEvent:
+		if e.id >= s.membersIndex { // otherwise, the members are newer than the state
+			s.compact(e.id, e.data, s.members)
+		}
 	}
 }
 
 func (s *server) handleReady() {
 	for s.HasReady() {
 		ready := s.Ready()
-		if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
-			s.save(ready)
-		}
-		for _, message := range ready.Messages {
-			send(message)
-		}
-		for _, entry := range ready.CommittedEntries {
-			if entry.Type == raftpb.EntryConfChangeV2 {
-				s.applyChange(entry)
-			} else if len(entry.Data) > 0 {
-				writeFrame('A', entry.Index, entry.Data)
-			}
-		}
-		for _, read := range ready.ReadStates {
-			writeFrame('R', binary.LittleEndian.Uint64(read.RequestCtx[8:]), read.Index)
-		}
+		s.save(ready)
+		s.send(ready.Messages)
+		s.apply(ready)
 		s.Advance(ready)
-		for _, message := range ready.Messages {
-			if message.Type == raftpb.MsgSnap {
-				s.ReportSnapshot(message.To, raft.SnapshotFailure) // until the follower says otherwise
-			}
+	}
+}
+
+func (s *server) apply(ready raft.Ready) {
+	if snapshot := ready.Snapshot; !raft.IsEmptySnap(snapshot) {
+		writeFrame('L', snapshot.Metadata.Index, snapshot.Data)
+		s.applied, s.members, s.membersIndex = snapshot.Metadata.Index, snapshot.Metadata.ConfState, 0
+	}
+	for _, entry := range ready.CommittedEntries {
+		switch kindOf(entry) {
+		case commandEntry:
+			writeFrame('A', entry.Index, entry.Data)
+		case configurationEntry:
+			s.applyChange(entry)
+		}
+		s.applied = entry.Index
+	}
+	for _, read := range ready.ReadStates {
+		if context := frame(read.RequestCtx); bytes.HasSuffix(context, s.life) { // not an earlier one
+			writeFrame('R', context.number(), read.Index)
 		}
 	}
 }
 
-func send(message raftpb.Message) {
-	kinds := map[raftpb.MessageType]uint64{
-		raftpb.MsgVote: 1, raftpb.MsgVoteResp: 2, raftpb.MsgPreVote: 3, raftpb.MsgPreVoteResp: 4,
-		raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgHeartbeat: 5, raftpb.MsgSnap: 7,
-		raftpb.MsgTimeoutNow: 9}
-	accepted, index := uint64(1), message.Index+uint64(len(message.Entries))
-	if message.Reject {
-		accepted = 2
-	}
-	data, err := message.Marshal()
-	if err != nil {
-		panic(err)
-	}
-	writeFrame('M', message.To, kinds[message.Type], accepted, data, message.Term, index)
-}
-
-func (s *server) writeStatus() {
-	roles := map[raft.StateType]uint64{raft.StateFollower: 1, raft.StatePreCandidate: 2,
-		raft.StateCandidate: 3, raft.StateLeader: 4}
+// writeStatus writes the frame D, which ends an answer, or P, which doesn't.
+func (s *server) writeStatus(letter byte) {
 	status := s.Status()
-	matchIndex, members := []uint64{}, []interface{}{}
+	var matchIndex, votes, members list
 	for id := uint64(1); id <= maxID; id++ {
 		if voter, isMember := voterField(s.members, id); isMember {
-			matchIndex = append(matchIndex, status.Progress[id].Match)
-			members = append(members, id, voter)
+			members = append(members, fields{id, voter})
+			if status.RaftState == raft.StateLeader {
+				matchIndex = append(matchIndex, fields{status.Progress[id].Match})
+			} else if status.RaftState == raft.StateCandidate {
+				votes = append(votes, fields{votesFrom(s.RawNode, id)})
+			}
 		}
 	}
 	role := roles[status.RaftState]
-	if role == 1 && contains(s.members.Learners, status.ID) {
-		role = 5
+	if status.RaftState == raft.StateFollower && contains(s.members.Learners, status.ID) {
+		role = learnerRole
 	}
-	writeFrame('D', append([]interface{}{role, status.Lead, status.Term, status.Commit,
-		status.Applied, s.nextTick, matchIndex, []uint64{}, uint64(len(matchIndex))}, members...)...)
+	writeFrame(letter, role, status.Lead, status.Term, status.Commit, s.applied, s.nextTick,
+		matchIndex, votes, members, 0, s.membersIndex)
 }
 
+var roles = map[raft.StateType]int{raft.StateFollower: 1, raft.StatePreCandidate: 2,
+	raft.StateCandidate: 3, raft.StateLeader: 4}
+
+const learnerRole = 5
+
 func main() {
-	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)})
+	defer output.Flush() // keeps the actions and the log before a panic
 	servers := map[uint64]*server{}
-	for {
-		letter, f := readFrame()
-		if letter == 0 {
-			return
-		}
-		if letter == 'H' {
-			supports := uint64(1023 - 256) // everything but leases
-			writeFrame('H', uint64(1), "etcd raft", "3.4.23", supports)
-			output.Flush()
-			continue
-		}
-		number := f.number()
-		if letter == 'C' {
+	for letter, f := readFrame(); letter != 0; letter, f = readFrame() {
+		switch number := f.number(); letter {
+		case 'H':
+			hello()
+		case 'C':
 			delete(servers, number)
-			continue
+		case 'B':
+			servers[number] = start(f.boot())
+			servers[number].handleReady()
+			servers[number].writeStatus('D')
+		case 'E':
+			servers[number].handle(f.event())
+			servers[number].handleReady()
+			servers[number].writeStatus('D')
 		}
-		if letter == 'B' {
-			servers[number] = start(number, &f)
-		} else {
-			servers[number].handle(&f)
-		}
-		servers[number].handleReady()
-		servers[number].writeStatus()
 		output.Flush()
 	}
 }

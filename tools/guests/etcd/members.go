@@ -17,17 +17,6 @@ func contains(ids []uint64, id uint64) bool {
 	return false
 }
 
-func (f *frame) members() (members raftpb.ConfState) {
-	for count := f.number(); count > 0; count-- {
-		if id := f.number(); f.number() == 0 {
-			members.Learners = append(members.Learners, id)
-		} else {
-			members.Voters = append(members.Voters, id)
-		}
-	}
-	return
-}
-
 // voterField returns the field `voter` of a member.
 func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember bool) {
 	if contains(members.Voters, id) {
@@ -48,30 +37,44 @@ func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	if status.RaftState != raft.StateLeader || len(s.members.VotersOutgoing) > 0 {
 		return
 	}
-	// A leader that removes itself would never step down, so it lets another one do that.
-	for _, id := range s.members.Voters {
-		if !contains(target.Voters, status.ID) && contains(target.Voters, id) {
-			s.TransferLeader(id)
-			return
+	// A leader doesn't step down when it loses its vote, so it leaves that step to a successor.
+	if !contains(target.Voters, status.ID) {
+		for _, id := range target.Voters {
+			if contains(s.members.Voters, id) {
+				s.TransferLeader(id)
+				return
+			}
 		}
+		target.Voters = append(target.Voters, status.ID)
 	}
-	var change raftpb.ConfChangeV2
+	steps := stepsBetween(s.members, target)
+	if len(steps) > 1 && !isJoint {
+		steps = steps[:1]
+	}
+	if len(steps) > 0 {
+		s.ProposeConfChange(raftpb.ConfChangeV2{Changes: steps})
+	}
+}
+
+// stepsBetween returns the new voters first, so that no step leaves the cluster without one.
+func stepsBetween(from, to raftpb.ConfState) []raftpb.ConfChangeSingle {
+	var gains, others []raftpb.ConfChangeSingle
 	for id := uint64(1); id <= maxID; id++ {
-		voted, was := voterField(s.members, id)
-		votes, is := voterField(target, id)
-		step := raftpb.ConfChangeSingle{NodeID: id, Type: raftpb.ConfChangeAddNode}
-		if !is {
+		voted, was := voterField(from, id)
+		votes, is := voterField(to, id)
+		switch step := (raftpb.ConfChangeSingle{NodeID: id}); {
+		case votes > voted:
+			step.Type = raftpb.ConfChangeAddNode
+			gains = append(gains, step)
+		case was && !is:
 			step.Type = raftpb.ConfChangeRemoveNode
-		} else if votes == 0 {
+			others = append(others, step)
+		case votes < voted || is && !was:
 			step.Type = raftpb.ConfChangeAddLearnerNode
-		}
-		if (votes != voted || is != was) && id != status.ID && (isJoint || change.Changes == nil) {
-			change.Changes = append(change.Changes, step)
+			others = append(others, step)
 		}
 	}
-	if change.Changes != nil {
-		s.ProposeConfChange(change)
-	}
+	return append(gains, others...)
 }
 
 // retireIfRemoved is for a leader that has inherited its own removal.
@@ -85,9 +88,8 @@ func (s *server) retireIfRemoved() {
 // applyChange also asks for a snapshot, because a new server refuses one that doesn't name it.
 func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
-	if err := change.Unmarshal(entry.Data); err != nil {
-		panic(err)
-	}
-	s.members, s.changed = *s.ApplyConfChange(change), entry.Index
+	check(change.Unmarshal(entry.Data))
+	s.writeStatus('P') // the old members have committed the entry
+	s.members, s.membersIndex = *s.ApplyConfChange(change), entry.Index
 	writeFrame('T', entry.Index)
 }

@@ -3,6 +3,7 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/binary"
 	"io"
 	"os"
@@ -38,36 +39,59 @@ func (f *frame) number() uint64 {
 
 func (f *frame) bytes() []byte {
 	size := f.number()
-	value := (*f)[:size]
+	value := (*f)[:size:size]
 	*f = (*f)[size:]
 	return value
 }
 
-// writeFrame encodes fields of type uint64, []byte, string, and []uint64, which is a list.
-func writeFrame(letter byte, fields ...interface{}) {
-	data := []byte{letter}
-	number := func(value uint64) {
-		data = binary.LittleEndian.AppendUint64(data, value)
-	}
-	for _, field := range fields {
+// A list is sent with its length. Each of its elements can have several fields.
+type list []fields
+type fields []interface{}
+
+func encode(values ...interface{}) []byte {
+	return fields(values).appendTo(nil)
+}
+
+func (values fields) appendTo(data []byte) []byte {
+	number := binary.LittleEndian.AppendUint64
+	for _, field := range values {
 		switch value := field.(type) {
 		case uint64:
-			number(value)
+			data = number(data, value)
+		case int:
+			data = number(data, uint64(value))
 		case []byte:
-			number(uint64(len(value)))
-			data = append(data, value...)
+			data = append(number(data, uint64(len(value))), value...)
 		case string:
-			number(uint64(len(value)))
-			data = append(data, value...)
-		case []uint64:
-			number(uint64(len(value)))
+			data = append(number(data, uint64(len(value))), value...)
+		case list:
+			data = number(data, uint64(len(value)))
 			for _, element := range value {
-				number(element)
+				data = element.appendTo(data)
 			}
 		default:
 			panic("a field of an unknown type")
 		}
 	}
-	binary.Write(output, binary.LittleEndian, uint32(len(data)))
+	return data
+}
+
+func writeFrame(letter byte, values ...interface{}) {
+	data := fields(values).appendTo([]byte{letter})
+	output.Write(binary.LittleEndian.AppendUint32(nil, uint32(len(data))))
 	output.Write(data)
+}
+
+// trace adds each line that is written to it to the trace of the run.
+type trace struct{}
+
+func (trace) Write(line []byte) (int, error) {
+	writeFrame('N', bytes.TrimSpace(line))
+	return len(line), nil
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
 }

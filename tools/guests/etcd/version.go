@@ -1,0 +1,38 @@
+// Holds all that depends on the version of package raft: the private state that the adapter needs.
+// For another version, change only this file and the import paths.
+package main
+
+import (
+	"math/rand"
+	"reflect"
+	"sync"
+	"unsafe"
+
+	"go.etcd.io/etcd/raft"
+)
+
+const version = "3.4.23"
+
+// The package draws election timeouts from a private source, which it seeds from the clock. This is
+// a pointer to it. Later versions draw from crypto/rand, whose Reader can be replaced.
+//
+//go:linkname globalRand go.etcd.io/etcd/raft.globalRand
+var globalRand unsafe.Pointer
+
+// drawFrom makes the package draw from `source`, so that a run can be repeated.
+func drawFrom(source *rand.Rand) {
+	(*struct {
+		mutex sync.Mutex
+		rand  *rand.Rand
+	})(globalRand).rand = source
+}
+
+// votesFrom returns 1 if a candidate has counted the vote of `id`, and 0 otherwise.
+func votesFrom(candidate *raft.RawNode, id uint64) int {
+	core := reflect.ValueOf(candidate).Elem().FieldByName("raft").Elem()
+	vote := core.FieldByName("prs").FieldByName("Votes").MapIndex(reflect.ValueOf(id))
+	if vote.IsValid() && vote.Bool() {
+		return 1
+	}
+	return 0
+}
