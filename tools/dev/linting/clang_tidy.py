@@ -67,6 +67,8 @@ class ClangTidy:
 
     def flags_of(self, file: str) -> list[str]:
         """Returns the file's compiler flags. A header takes those of the nearest source."""
+        if file.endswith(".h"):  # its functions are for the files that include it
+            return ["-Wall", "-Wno-unused-function", "-Iraft/guest"]
         if file.endswith(C):
             return ["-Wall", "-Iraft/guest"]
         if file in self.flags:

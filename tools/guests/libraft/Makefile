@@ -3,5 +3,5 @@
 HEADER = ../../../raft/guest ../../../../include
 OUT = .
 
-$(OUT)/libraft_adapter.so: libraft_adapter.c messages.h server_memory.h
+$(OUT)/libraft_adapter.so: libraft_adapter.c $(wildcard *.h)
 	$(CC) -O2 -Wall -shared -fPIC -o $@ $< $(addprefix -I,$(HEADER)) -lraft

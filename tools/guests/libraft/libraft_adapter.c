@@ -1,16 +1,18 @@
-/* Connects canonical's C Raft (libraft 0.15) to Whitewater.
+/* Connects canonical's C Raft, libraft, to Whitewater.
  *
  * libraft reaches its disk, network, and clock through the functions of a raft_io, and its state
- * machine through a raft_fsm. This adapter implements both with the harness.
+ * machine through a raft_fsm. This adapter implements both with the harness, so each save and send
+ * happens where libraft asks for it.
  *
  * Callbacks never run within the call that asked for them, because libraft still uses a request
- * after that. Snapshots and changes of members are left out. */
+ * after that. Snapshots, learners, and changes of members are left out. */
 #include <limits.h>
 #include <stdio.h>
 #include <whitewater.h>
 
 #include "messages.h"
 #include "server_memory.h"
+#include "version.h"
 
 /* A callback of libraft that runs after the current event, or once a save is on disk. */
 typedef struct callback {
@@ -22,8 +24,9 @@ typedef struct callback {
 
 typedef struct {
     struct raft raft;
-    struct raft_io io;
+    struct raft_io io; /* its `impl` points to this server; `data` belongs to libraft */
     struct raft_fsm fsm;
+    struct raft_tracer tracer;
     block memory;
     ww_harness *harness;
     const ww_start *from; /* valid during start() */
@@ -36,7 +39,13 @@ typedef struct {
     uint32_t voted_for;
     callback *callbacks;
     uint64_t match_index[64]; /* Whitewater has at most 64 servers */
+    uint8_t votes[64];
 } server;
+
+static struct raft_buffer copy_of(ww_bytes bytes) {
+    void *copy = memcpy(raft_malloc(bytes.size), bytes.data, bytes.size);
+    return (struct raft_buffer){.base = copy, .len = bytes.size};
+}
 
 static void call_later(server *self, callback what) {
     callback **end = &self->callbacks;
@@ -65,16 +74,16 @@ static void run_callbacks(server *self) {
 static int load(struct raft_io *io, raft_term *term, raft_id *voted_for,
                 struct raft_snapshot **snapshot, raft_index *first_index,
                 struct raft_entry *entries[], size_t *count) {
-    const ww_start *from = ((server *)io->data)->from;
+    const ww_start *from = ((server *)io->impl)->from;
     *term = from->term, *voted_for = from->voted_for;
     *snapshot = NULL, *first_index = from->first_index;
     *count = from->entry_count;
     *entries = raft_calloc(*count, sizeof **entries);
     for (size_t i = 0; i < *count; ++i) {
         const ww_entry *entry = &from->entries[i];
-        struct raft_buffer data = {raft_malloc(entry->data.size), entry->data.size};
-        memcpy(data.base, entry->data.data, data.len);
-        (*entries)[i] = (struct raft_entry){entry->term, entry->tag, data, data.base};
+        const struct raft_buffer data = copy_of(entry->data);
+        (*entries)[i] = (struct raft_entry){.term = entry->term, .type = entry->tag, .buf = data,
+                                            .batch = data.base};
     }
     return 0;
 }
@@ -86,14 +95,14 @@ static void save(server *self, ww_save save) {
 }
 
 static int set_term(struct raft_io *io, raft_term term) {
-    server *self = io->data;
+    server *self = io->impl;
     self->term = term, self->voted_for = 0;
     save(self, (ww_save){.id = 0});
     return 0;
 }
 
 static int set_vote(struct raft_io *io, raft_id id) {
-    server *self = io->data;
+    server *self = io->impl;
     self->voted_for = id;
     save(self, (ww_save){.id = 0});
     return 0;
@@ -103,7 +112,7 @@ static int append(struct raft_io *io, struct raft_io_append *request,
                   const struct raft_entry entries[], unsigned count, raft_io_append_cb done) {
     static const uint32_t kinds[] = {
         [RAFT_COMMAND] = WW_COMMAND, [RAFT_BARRIER] = WW_NOOP, [RAFT_CHANGE] = WW_CONFIGURATION};
-    server *self = io->data;
+    server *self = io->impl;
     ww_entry *copy = raft_calloc(count, sizeof *copy);
     for (unsigned i = 0; i < count; ++i)
         copy[i] = (ww_entry){.term = entries[i].term, .kind = kinds[entries[i].type],
@@ -119,7 +128,7 @@ static int append(struct raft_io *io, struct raft_io_append *request,
 }
 
 static int truncate_log(struct raft_io *io, raft_index first_index) {
-    server *self = io->data;
+    server *self = io->impl;
     self->last_index = first_index - 1;
     save(self, (ww_save){.id = ++self->last_save, .first_index = first_index});
     return 0;
@@ -129,7 +138,7 @@ static int truncate_log(struct raft_io *io, raft_index first_index) {
 
 static int send(struct raft_io *io, struct raft_io_send *request,
                 const struct raft_message *message, raft_io_send_cb done) {
-    server *self = io->data;
+    server *self = io->impl;
     struct raft_message copy = *message;
     message_bytes bytes = {NULL};
     pass_message(&bytes, &copy); /* counts the bytes */
@@ -151,8 +160,7 @@ static void receive(server *self, const ww_event *event) {
     char address[21];
     snprintf(address, sizeof address, "%u", event->peer);
     struct raft_message message = {.server_id = event->peer, .server_address = address};
-    message_bytes bytes = {.data = raft_malloc(event->data.size), .reading = true};
-    memcpy(bytes.data, event->data.data, event->data.size);
+    message_bytes bytes = {.data = copy_of(event->data).base, .reading = true};
     pass_message(&bytes, &message);
     /* libraft frees the bytes itself if there are entries in them. */
     const bool owned = message.type == RAFT_IO_APPEND_ENTRIES && message.append_entries.n_entries > 0;
@@ -164,7 +172,7 @@ static void receive(server *self, const ww_event *event) {
 
 static int start_io(struct raft_io *io, unsigned interval_ms, raft_io_tick_cb tick,
                     raft_io_recv_cb receive) {
-    server *self = io->data;
+    server *self = io->impl;
     /* libraft asks for a tick per heartbeat, but checks its own clock in each. More ticks let two
        candidates time out at different moments. */
     self->tick_interval_us = interval_ms * 1000ull / 10;
@@ -173,10 +181,10 @@ static int start_io(struct raft_io *io, unsigned interval_ms, raft_io_tick_cb ti
     return 0;
 }
 
-static raft_time now_ms(struct raft_io *io) { return ((server *)io->data)->now_us / 1000; }
+static raft_time now_ms(struct raft_io *io) { return ((server *)io->impl)->now_us / 1000; }
 
 static int random_between(struct raft_io *io, int min, int max) { /* splitmix64 */
-    uint64_t x = ((server *)io->data)->random_state += 0x9e3779b97f4a7c15;
+    uint64_t x = ((server *)io->impl)->random_state += 0x9e3779b97f4a7c15;
     x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9;
     x = (x ^ (x >> 27)) * 0x94d049bb133111eb;
     return min + (int)((x ^ (x >> 31)) % (uint64_t)(max - min));
@@ -204,13 +212,15 @@ static void *start(ww_harness *harness, const ww_start *from) {
     self->last_index = from->first_index + from->entry_count - 1;
     self->fsm = (struct raft_fsm){.version = 1, .data = self, .apply = apply};
     self->io = (struct raft_io){
-        .version = 1, .data = self, .init = init, .load = load, .start = start_io,
+        .version = 1, .impl = self, .init = init, .load = load, .start = start_io,
         .set_term = set_term, .set_vote = set_vote, .append = append, .truncate = truncate_log,
         .send = send, .time = now_ms, .random = random_between};
 
     char address[21];
     snprintf(address, sizeof address, "%u", from->id);
     raft_init(&self->raft, &self->io, &self->fsm, from->id, address);
+    self->tracer = tracer_for(harness);
+    if (from->is_recorded) self->raft.tracer = &self->tracer;
     raft_set_election_timeout(&self->raft, from->election_timeout_min_ms);
     raft_set_heartbeat_timeout(&self->raft, from->heartbeat_interval_ms);
     raft_set_pre_vote(&self->raft, from->pre_vote);
@@ -231,8 +241,7 @@ static void transferred(struct raft_transfer *request) { raft_free(request); }
 
 /* Returns an error code of libraft, or 0. */
 static int propose(server *self, const ww_event *event) {
-    struct raft_buffer command = {raft_malloc(event->data.size), event->data.size};
-    memcpy(command.base, event->data.data, command.len);
+    const struct raft_buffer command = copy_of(event->data);
     return raft_apply(&self->raft, raft_malloc(sizeof(struct raft_apply)), &command, 1, applied);
 }
 
@@ -281,11 +290,12 @@ static void status(void *server_, ww_status *out) {
         out->role = WW_PRE_CANDIDATE;
     } else if (raft->state == RAFT_CANDIDATE) {
         out->role = WW_CANDIDATE;
-        out->votes_received = (const uint8_t *)raft->candidate_state.votes;
+        for (unsigned i = 0; i < raft->configuration.n; ++i) self->votes[i] = has_vote_of(raft, i);
+        out->votes_received = self->votes;
     } else if (raft->state == RAFT_LEADER) {
         out->role = WW_LEADER;
         for (unsigned i = 0; i < raft->configuration.n; ++i)
-            self->match_index[i] = raft->leader_state.progress[i].match_index;
+            self->match_index[i] = match_index_of(raft, i);
         out->match_index = self->match_index;
     }
 }
@@ -307,18 +317,19 @@ static ww_entry bootstrap_entry(const ww_member *members, uint32_t count) {
     for (uint32_t i = 0; i < count; ++i) {
         char address[21];
         snprintf(address, sizeof address, "%u", members[i].id);
-        raft_configuration_add(&configuration, members[i].id, address,
-                               members[i].voter ? RAFT_VOTER : RAFT_STANDBY);
+        raft_configuration_add(&configuration, members[i].id, address, RAFT_VOTER);
     }
     raft_configuration_encode(&configuration, &bytes);
-    return (ww_entry){1, WW_CONFIGURATION, RAFT_CHANGE, {bytes.base, bytes.len}};
+    return (ww_entry){.term = 1, .kind = WW_CONFIGURATION, .tag = RAFT_CHANGE,
+                      .data = {bytes.base, bytes.len}};
 }
 
 const ww_raft *whitewater_raft(void) {
     static const ww_raft raft = {
         .struct_size = sizeof raft, .header_version = WW_HEADER_VERSION,
-        .name = "libraft", .version = "0.15.0",
-        .supports = WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_TRANSFER, .needs = WW_NEEDS_ORDERED_LINKS,
+        .name = "libraft", .version = LIBRAFT_VERSION,
+        .supports = WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_TRANSFER | WW_ALWAYS_CHECK_QUORUM,
+        .needs = WW_NEEDS_ORDERED_LINKS, /* its own transport is TCP */
         .start = start, .step = step, .status = status, .crash = crash,
         .bootstrap_entry = bootstrap_entry};
     raft_heap_set(&heap);
