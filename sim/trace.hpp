@@ -234,6 +234,7 @@ struct TraceFinding {
     std::vector<Entry> entries{};
     std::vector<Seq> events{};
     std::vector<OperationId> operations{};
+    std::string gravity{};  // "harm", "hazard", or "advice"; empty: none of these, or unknown
     friend bool operator==(const TraceFinding&, const TraceFinding&) = default;
 };
 
@@ -271,6 +272,7 @@ struct Trace {
     std::shared_ptr<SharedTexts> text_memory;  // copies share it; null: no texts yet
     std::vector<Detail> details{};             // by increasing seq and key
     std::vector<TraceFinding> findings{};      // the first one sets the verdict; none: it passed
+    std::string fail_on{};                     // as in --fail-on; empty: the default
 };
 
 // A sink that adds everything to a Trace.

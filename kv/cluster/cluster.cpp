@@ -44,6 +44,7 @@ Cluster::Cluster(const ClusterSettings& settings)
       world_(complete(settings.world, settings.seed)),
       emitter_(world_.timeline()) {
     safety_.findings().ignore(settings.known);
+    safety_.findings().fail_on(settings.fail_on);
     world_.recorder().attach(settings.trace);
     settings_.client.seed = settings.seed;
     settings_.client.servers = servers_;

@@ -76,11 +76,14 @@ class OfflineJudge {
     OfflineJudge(const sim::Trace& trace, const raft::Configuration& first)
         : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
         safety_.findings().ignore({trace.known.begin(), trace.known.end()});
+        safety_.findings().fail_on(
+            raft::gravity_named(trace.fail_on).value_or(raft::default_fail_on(trace.raft)));
     }
 
     OfflineJudgement judge() {
         for (const sim::Record& event : trace_.records) add(event);
         judgement_.findings = safety_.findings();
+        judgement_.checked = safety_.checked(answers_);
         return std::move(judgement_);
     }
 
@@ -157,6 +160,7 @@ class OfflineJudge {
     void add_result(const sim::Record& event, std::string_view text) {
         const auto response = response_of(static_cast<ResultWord>(event.label), text);
         if (!response.has_value()) return judgement_.history.abandon(event.op, event.time);
+        ++answers_;
         judgement_.history.complete(event.op, *response, event.time);
         const bool was_written = event.term != 0 && response->outcome == Outcome::ok;
         if (!was_written) return;
@@ -175,6 +179,7 @@ class OfflineJudge {
         ordinals_;                                            // client, and number of its call
     std::array<std::uint64_t, max_addresses> call_counts_{};  // by client
     std::set<OperationId> executed_;
+    std::uint64_t answers_ = 0;
     std::uint64_t frontier_ = 0;  // the last index that any server has applied
 };
 

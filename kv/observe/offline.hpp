@@ -31,6 +31,7 @@ struct OfflineJudgement {
     raft::Findings findings;
     linearizability::History history;
     std::uint64_t observations = 0;
+    raft::CheckSet checked{};  // those that compared something
 };
 
 // Runs the safety checkers over the whole trace, and extracts the history for the linearizability

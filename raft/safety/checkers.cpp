@@ -11,6 +11,7 @@ void Checkers::observe(const Observation& o) {
     ObservedServer& s = server(o.node);
     switch (o.kind) {
         case ObservationKind::recovered:
+            known_hazards_.restarted(o.node, {o.term, o.peer});
             return recovered(s, o);
         case ObservationKind::role_changed:
             return role_changed(s, o);
@@ -82,6 +83,7 @@ void Checkers::add_violation(Check check, ViolationDetails details) {
     violation.entries = std::move(details.entries);
     violation.events = {event_};
     if (details.earlier_event != 0) violation.events.push_back(details.earlier_event);
+    if (findings_.ignores_any()) return add_unless_it_follows(check, std::move(violation));
     findings_.add(check, std::move(violation));
 }
 

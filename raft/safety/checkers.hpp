@@ -13,6 +13,7 @@
 #include "raft/observation.hpp"
 #include "raft/safety/entries.hpp"
 #include "raft/safety/findings.hpp"
+#include "raft/safety/known/known_hazards.hpp"
 #include "raft/safety/observed_server.hpp"
 #include "raft/safety/safety.hpp"
 
@@ -50,6 +51,7 @@ class Checkers {
     void crashed(ObservedServer& server);
     void converged(NodeSet nodes);
     void prune(Index first_kept);
+    std::string known_cause_of(Symptom symptom) const;
 
     ObservedServer& server(NodeId id) { return servers_[id.value]; }
     Findings& findings() { return findings_; }
@@ -176,6 +178,10 @@ class Checkers {
     void leased(ObservedServer& s, Time end);
     void exclusive_lease(const ObservedServer& s, const char* variant, const char* action);
 
+    // -- known/consequences.cpp
+    ObservedCluster observed() const;
+    void add_unless_it_follows(Check check, Violation violation);
+
     // -- checkers.cpp
     // Returns the first election of that term, or nullptr if there was none.
     const Election* election_in(Term term) const;
@@ -195,6 +201,7 @@ class Checkers {
     Index first_kept_{1};
 
     Findings findings_;
+    KnownHazards known_hazards_;
     std::array<std::uint64_t, check_count> comparisons_{};
     Time now_;
     std::uint64_t event_ = 0;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/safety/known/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
@@ -31,10 +32,14 @@ std::set<std::string> excuses_for(std::string_view id, std::string_view signatur
 void Findings::add(Check check, Violation violation) {
     CHECK(violation.property == name_of(check), "a violation of {} was added as one of {}",
           violation.property, name_of(check));
-    std::set<std::string> excuses = excuses_for(violation.id, violation.signature, known_);
-    if (!excuses.empty()) return ignored_.merge(excuses);
     violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
     violation.gravity = std::max(violation.gravity, check_row(check).gravity);
+    if (std::string word = word_for(violation); !word.empty()) {
+        ignored_.merge(excuses_for(violation.id, violation.signature, known_));
+        return excuse({std::move(violation), std::move(word)});
+    }
+    if (std::string word = harm_behind(violation, excused_); !word.empty())
+        return excuse({std::move(violation), std::move(word), true});
     if (!fails(violation.gravity)) {
         const auto is_same = [&](const Violation& each) { return each.id == violation.id; };
         if (!is_skipped(check) && std::none_of(advice_.begin(), advice_.end(), is_same))
@@ -47,6 +52,39 @@ void Findings::add(Check check, Violation violation) {
     std::optional<std::size_t>& first = is_property(check) ? first_property_ : first_rule_;
     if (!first) first = kept_.size();
     kept_.push_back(std::move(violation));
+}
+
+std::string Findings::word_for(const Violation& violation) const {
+    const std::set<std::string> words = excuses_for(violation.id, violation.signature, known_);
+    return words.empty() ? "" : *words.begin();
+}
+
+void Findings::excuse(ExcusedViolation added) {
+    const std::vector<NodeId> involved = added.violation.involved;
+    const auto same = std::find_if(excused_.begin(), excused_.end(), [&](const auto& each) {
+        return each.violation.id == added.violation.id && each.word == added.word &&
+               each.violation.gravity == added.violation.gravity;
+    });
+    ExcusedViolation& kept =
+        same == excused_.end() ? excused_.emplace_back(std::move(added)) : *same;
+    for (const NodeId id : involved) kept.servers.insert(id);
+}
+
+void Findings::excuse_consequences(
+    std::uint64_t event, const std::function<std::string(const Violation&)>& hazard_behind) {
+    for (std::size_t i = kept_.size(); i > 0 && kept_[i - 1].event == event;) {
+        Violation& violation = kept_[--i];
+        std::string word = harm_behind(violation, excused_);
+        if (word.empty()) word = hazard_behind(violation);
+        if (word.empty()) continue;
+        --counts_[static_cast<std::size_t>(check_of(violation))];
+        excuse({std::move(violation), std::move(word), true});
+        kept_.erase(kept_.begin() + static_cast<std::ptrdiff_t>(i));
+        i = kept_.size();  // it may explain those after it
+    }
+    first_property_ = first_rule_ = std::nullopt;
+    for (std::size_t i = kept_.size(); i-- > 0;)
+        (kept_[i].severity == Violation::property_broken ? first_property_ : first_rule_) = i;
 }
 
 void Findings::skip_without(Evidence evidence) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <bitset>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,6 +19,8 @@
 #include "sim/base/time.hpp"
 
 namespace whitewater::raft {
+
+using CheckSet = std::bitset<check_count>;  // by Check
 
 struct Violation {
     // Users notice a broken property. A broken rule explains how it could happen.
@@ -35,6 +38,14 @@ struct Violation {
     std::vector<EntryId> entries{};       // the main one first; a term of 0 is unknown
     std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
     Gravity gravity{};                    // that of its check, or lighter
+};
+
+// The violations with one ID that don't count, because of one known word.
+struct ExcusedViolation {
+    Violation violation;  // the first
+    std::string word;
+    bool is_consequence = false;  // the word doesn't name it, but something that it follows from
+    NodeSet servers{};            // that were involved in any of them
 };
 
 // Returns a violation that has its names and its sentence.
@@ -75,6 +86,15 @@ class Findings {
 
     // Ignores the violations that these words excuse (see excuses_for), from now on.
     void ignore(std::set<std::string> signatures) { known_ = std::move(signatures); }
+    bool ignores_any() const { return !known_.empty(); }
+    // Returns the first word that excuses the violation, or an empty string.
+    std::string word_for(const Violation& violation) const;
+    // Takes back the violations of this event that follow from known ones. `hazard_behind` returns
+    // the word of the known hazard that explains one, or an empty string.
+    void excuse_consequences(std::uint64_t event,
+                             const std::function<std::string(const Violation&)>& hazard_behind);
+    // Returns the known violations and their consequences, in the order in which they were found.
+    const std::vector<ExcusedViolation>& excused() const { return excused_; }
     // Returns the words that excused a violation.
     const std::set<std::string>& ignored() const { return ignored_; }
 
@@ -104,7 +124,10 @@ class Findings {
         return position ? &kept_[*position] : nullptr;
     }
 
+    void excuse(ExcusedViolation added);
+
     std::set<std::string> known_;
+    std::vector<ExcusedViolation> excused_;
     std::set<std::string> ignored_;
     Gravity lightest_failure_ = Gravity::advice;
     std::vector<Violation> kept_;

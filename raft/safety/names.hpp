@@ -238,6 +238,19 @@ constexpr std::string_view name_of(Gravity gravity) {
     return names[static_cast<std::size_t>(gravity)];
 }
 
+// Returns nullopt if no gravity has that name.
+constexpr std::optional<Gravity> gravity_named(std::string_view name) {
+    for (const Gravity each : {Gravity::harm, Gravity::hazard, Gravity::advice})
+        if (name_of(each) == name) return each;
+    return std::nullopt;
+}
+
+// Returns the lightest kind of finding that fails a run, if nobody chooses one. `raft` names the
+// Raft under test, and is empty for ours.
+constexpr Gravity default_fail_on(std::string_view raft) {
+    return raft.empty() ? Gravity::advice : Gravity::hazard;
+}
+
 // Returns nullopt if no check has that name.
 constexpr std::optional<Check> check_named(std::string_view name) {
     for (std::size_t i = 0; i < check_count; ++i)

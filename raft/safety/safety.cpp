@@ -56,8 +56,23 @@ Findings& SafetyChecker::findings() {
     return checkers_->findings();
 }
 
+std::string SafetyChecker::known_cause_of(Symptom symptom) const {
+    return checkers_->known_cause_of(symptom);
+}
+
 std::uint64_t SafetyChecker::comparisons(Check check) const {
     return checkers_->comparisons(check);
+}
+
+CheckSet SafetyChecker::checked(std::uint64_t answers) const {
+    CheckSet checks;
+    for (std::size_t i = 0; i < check_count; ++i) {
+        const auto check = static_cast<Check>(i);
+        const bool is_of_clients = check == Check::exactly_once || check == Check::linearizability;
+        checks[i] =
+            !findings().is_skipped(check) && (is_of_clients ? answers : comparisons(check)) > 0;
+    }
+    return checks;
 }
 
 }  // namespace whitewater::raft

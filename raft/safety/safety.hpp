@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "raft/consensus.hpp"
@@ -23,6 +24,12 @@ struct SentMessage {
     MessageKind kind{};
     Term term;                   // in which it was sent; 0: unknown, so it isn't checked
     bool precedes_save = false;  // see Outgoing
+};
+
+// A failure that is no violation of a check.
+enum class Symptom : std::uint8_t {
+    stop,              // a server fails, or the cluster makes no progress
+    unexpected_state,  // the cluster isn't as a scenario expects
 };
 
 // Checks one cluster. It works with any implementation of Raft, beside a running cluster or on a
@@ -115,6 +122,10 @@ class SafetyChecker {
     // elsewhere.
     Findings& findings();
 
+    // Returns the word of Findings::ignore() whose violation explains such a failure at this
+    // moment, or an empty string.
+    std::string known_cause_of(Symptom symptom) const;
+
     // Returns the checks that were skipped because an observation `unreported` said that their
     // evidence is missing. They neither passed nor failed.
     std::vector<SkippedCheck> skipped() const { return findings().skipped(); }
@@ -122,6 +133,9 @@ class SafetyChecker {
     // Returns how often `check` compared two things that could have differed. If it never did, or
     // if the check was skipped, the run says nothing about this check.
     std::uint64_t comparisons(Check check) const;
+    // Returns the checks that compared something. exactly_once and linearizability did if clients
+    // got answers.
+    CheckSet checked(std::uint64_t answers) const;
 
   private:
     std::unique_ptr<Checkers> checkers_;

@@ -18,6 +18,7 @@ TraceHeader head_of(const Trace& trace) {
     head.trace.version = trace.version;
     head.trace.raft = trace.raft;
     head.trace.known = trace.known;
+    head.trace.fail_on = trace.fail_on;
     head.trace.scenario = trace.scenario;
     head.trace.scenario_file = trace.scenario_file;
     head.trace.seed = trace.seed;

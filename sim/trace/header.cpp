@@ -71,6 +71,7 @@ void append_finding(std::string& out, const TraceFinding& finding) {
     append_string(out += "{\"verdict\":", finding.verdict);
     append_named_string(out, "name", finding.name);
     append_named_string(out, "id", finding.id);
+    append_named_string(out, "gravity", finding.gravity);
     append_named_string(out, "sentence", finding.sentence);
     out += fmt::format(R"(,"time":{},"event":{},"line":{})", finding.at.us, finding.event,
                        finding.line);
@@ -186,6 +187,7 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
                          .at = Time{static_cast<std::int64_t>(fields.number(json, "time"))},
                          .event = fields.number(json, "event"),
                          .line = fields.number(json, "line")};
+    finding.gravity = fields.optional_string(json, "gravity");
     const auto number = [&fields](const Json& item) {
         if (!number_in(item)) fields.report("findings");
         return number_in(item).value_or(0);
@@ -215,6 +217,7 @@ std::string header_of(const Trace& trace, Counts counts) {
     append_string(out, trace.version);
     append_named_string(out, "raft", trace.raft);
     append_named_list(out, "known", trace.known, append_string);
+    append_named_string(out, "fail_on", trace.fail_on);
     out += ",\"scenario_file\":";
     append_string(out, trace.scenario_file);
     out += ",\"seed\":";
@@ -290,6 +293,7 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     }
     result.trace.raft = fields.optional_string(header, "raft");
     if (header.contains("known")) result.trace.known = fields.strings(header, "known");
+    result.trace.fail_on = fields.optional_string(header, "fail_on");
     result.trace.scenario_file = fields.string(header, "scenario_file");
     result.trace.seed = fields.number(header, "seed");
     result.trace.fingerprint = fields.number(header, "fingerprint");

@@ -1,0 +1,30 @@
+// Connects the checkers to the known hazards.
+#include "raft/safety/checkers.hpp"
+
+namespace whitewater::raft {
+
+ObservedCluster Checkers::observed() const {
+    return {servers_, committed_, committed_in_, [this](NodeSet holders, Index index) {
+                return is_majority(holders, configuration_at(committed_, index).configuration) ||
+                       is_majority(holders, configurations_.back().configuration);
+            }};
+}
+
+// The checks of one event report harm before the hazard behind it. So each new violation may
+// explain those that came before it in its event.
+void Checkers::add_unless_it_follows(Check check, Violation violation) {
+    const ObservedCluster cluster = observed();
+    violation.gravity = std::max(violation.gravity, check_row(check).gravity);
+    if (const std::string word = findings_.word_for(violation); !word.empty())
+        known_hazards_.note(violation, word, cluster);
+    findings_.add(check, std::move(violation));
+    findings_.excuse_consequences(
+        event_, [&](const Violation& each) { return known_hazards_.cause_of(each, cluster); });
+}
+
+std::string Checkers::known_cause_of(Symptom symptom) const {
+    const ExcusedViolation* harm = divergence_in(findings_.excused());
+    return harm != nullptr ? harm->word : known_hazards_.cause_of(symptom, observed());
+}
+
+}  // namespace whitewater::raft

@@ -1,0 +1,102 @@
+// Lists which rules break which others, and what each hazard puts at risk.
+#include "raft/safety/known/follows.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace whitewater::raft {
+
+namespace {
+
+using enum Check;
+
+// Pairs of rules: a correct server can break the second because some server has broken the first.
+// The table of checks has the properties that follow.
+constexpr std::pair<Check, Check> broken_next[] = {
+    {persisted_before_sent, quorum_recount},
+    {persisted_before_sent, acknowledged_before_durable},
+    {persisted_before_sent, vote_once_per_term},
+    {counts_votes_sent, quorum_recount},
+    {match_is_acknowledged, quorum_recount},
+    {match_is_acknowledged, acknowledged_before_durable},
+    {quorum_recount, acknowledged_before_durable},
+    {leader_commits_first, acknowledged_before_durable},
+    {removes_only_conflicts, keeps_committed},
+    {removes_only_conflicts, acknowledged_before_durable},
+    {keeps_committed, acknowledged_before_durable},
+    {durable_state_recovered, vote_once_per_term},
+    {durable_state_recovered, acknowledged_before_durable},
+    {monotonic_term, vote_once_per_term},
+    {latest_configuration, quorum_recount},
+    {latest_configuration, acknowledged_before_durable},
+    {latest_configuration, overlapping_quorums},
+    {overlapping_quorums, acknowledged_before_durable},
+    {one_change_at_a_time, acknowledged_before_durable},
+};
+
+// Returns true if a correct server keeps this rule, whatever the logs of the others hold.
+bool is_kept_alone(const Violation& violation) {
+    constexpr Check rules[] = {counts_votes_sent, vote_once_per_term,    monotonic_term,
+                               match_is_acknowledged, commits_own_term_only, durable_state_recovered};
+    return stake_of(violation) == Stake::promised_vote ||
+           std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
+}
+
+}  // namespace
+
+Check check_of(const Violation& violation) {
+    return *check_named(violation.property);
+}
+
+Stake stake_of(const Violation& hazard) {
+    const Check check = check_of(hazard);
+    if (check == overlapping_quorums || check == one_change_at_a_time ||
+        check == latest_configuration || check == contiguous_log)
+        return Stake::everything;
+    if (check == exclusive_lease) return Stake::lease;
+    if (hazard.entries.empty())
+        return check == persisted_before_sent ? Stake::promised_vote : Stake::election;
+    if (check == persisted_before_sent) return Stake::promised_entries;
+    const bool is_removal = check == removes_only_conflicts || check == keeps_committed ||
+                            check == durable_state_recovered;
+    return is_removal ? Stake::removed_entries : Stake::commit;
+}
+
+bool can_lead_to(Check cause, Check effect) {
+    if (is_property(effect)) return harms_of(cause).contains(effect);
+    return std::count(std::begin(broken_next), std::end(broken_next), std::pair(cause, effect)) > 0;
+}
+
+const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {
+    for (const ExcusedViolation& each : excused)
+        if (each.violation.gravity == Gravity::harm &&
+            can_lead_to(check_of(each.violation), state_machine_safety))
+            return &each;
+    return nullptr;
+}
+
+// A hazard of the same event is the reason for the harm, and not its consequence.
+std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
+    const ExcusedViolation* harm = divergence_in(excused);
+    if (harm == nullptr || violation.event < harm->violation.event) return {};
+    if (violation.gravity != Gravity::hazard) return harm->word;
+    return violation.event == harm->violation.event || is_kept_alone(violation) ? "" : harm->word;
+}
+
+std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
+                                  const std::vector<ExcusedViolation>& excused) {
+    for (const ExcusedViolation& each : excused) {
+        const Violation& cause = each.violation;
+        if (cause.event > event || cause.gravity == Gravity::advice ||
+            !can_lead_to(check_of(cause), linearizability))
+            continue;
+        const bool has_answered = std::any_of(servers.begin(), servers.end(),
+                                              [&](NodeId id) { return each.servers.contains(id); });
+        if (cause.gravity == Gravity::harm || stake_of(cause) == Stake::everything ||
+            (stake_of(cause) == Stake::lease && has_answered))
+            return each.word;
+    }
+    return {};
+}
+
+}  // namespace whitewater::raft

@@ -1,0 +1,142 @@
+// Compares the term and the entries of a violation with those that known hazards have put at risk.
+#include "raft/safety/known/known_hazards.hpp"
+
+#include <algorithm>
+
+namespace whitewater::raft {
+
+namespace {
+
+bool has_copy(const ObservedServer& server, EntryId entry) {
+    return server.log.holds(entry) || server.disk.holds(entry);
+}
+
+// Returns true if no correct election can lose the entry (§3.6.2).
+bool is_safe(EntryId entry, const ObservedCluster& cluster) {
+    NodeSet holders;
+    for (const ObservedServer& server : cluster.servers.subspan(1))
+        if (server.disk.holds(entry)) holders.insert(server.self);
+    return cluster.committed.holds(entry) && cluster.can_commit(holders, entry.index) &&
+           cluster.committed_in.term_at(entry.index) == entry.term;
+}
+
+// Returns true if the main server of the violation is in this term, or in an earlier one.
+bool is_up_to(Term term, const Violation& violation, const ObservedCluster& cluster) {
+    return !violation.involved.empty() &&
+           cluster.servers[violation.involved.front().value].term <= term;
+}
+
+}  // namespace
+
+void KnownHazards::note(const Violation& violation, const std::string& word,
+                        const ObservedCluster& cluster) {
+    if (violation.gravity != Gravity::hazard || violation.involved.empty()) return;
+    const ObservedServer& server = cluster.servers[violation.involved.front().value];
+    const Hazard fresh{word, check_of(violation), stake_of(violation), server.self, server.term};
+    const auto found = std::find_if(hazards_.rbegin(), hazards_.rend(), [&](const Hazard& each) {
+        return each.term == fresh.term && each.server == fresh.server &&
+               each.stake == fresh.stake && each.check == fresh.check && each.word == word;
+    });
+    Hazard& hazard = found == hazards_.rend() ? hazards_.emplace_back(fresh) : *found;
+    if (violation.entries.empty()) return;
+    hazard.entry = violation.entries.front();
+    hazard.reach = std::max(hazard.reach, hazard.entry.index);
+    if (hazard.stake == Stake::removed_entries)
+        hazard.reach = std::max(hazard.reach, server.log.last().index);
+}
+
+void KnownHazards::restarted(NodeId server, CastVote found) {
+    for (Hazard& hazard : hazards_)
+        if (hazard.server == server && found.term <= hazard.term)
+            hazard.is_forgotten |= found.term < hazard.term || found.candidate == nobody;
+}
+
+std::string KnownHazards::cause_of(const Violation& violation,
+                                   const ObservedCluster& cluster) const {
+    const Check check = check_of(violation);
+    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard) {
+        if (!can_lead_to(hazard->check, check)) continue;
+        if (is_property(check) ? does_harm(*hazard, violation, cluster)
+                               : breaks_rule(*hazard, violation, cluster))
+            return hazard->word;
+    }
+    return {};
+}
+
+// A count that is short follows from early promises only if these would have made it complete.
+bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
+                               const ObservedCluster& cluster) const {
+    if (hazard.stake == Stake::everything) return true;
+    if (rule.entries.empty()) {
+        const bool is_count = check_of(rule) == Check::quorum_recount;
+        const bool is_open = hazard.stake == Stake::promised_vote
+                                 ? is_count || hazard.is_forgotten
+                                 : hazard.stake == Stake::election;
+        return is_open && is_up_to(hazard.term, rule, cluster) &&
+               (is_count || rule.involved.front() == hazard.server);
+    }
+    const EntryId entry = rule.entries.front();
+    if (!hazard.covers(entry)) return false;
+    if (hazard.stake != Stake::promised_entries) return true;
+    NodeSet counted;
+    for (const ObservedServer& server : cluster.servers.subspan(1))
+        if (server.disk.holds(entry)) counted.insert(server.self);
+    for (const Hazard& each : hazards_)
+        if (each.stake == Stake::promised_entries && each.covers(entry))
+            counted.insert(each.server);
+    return cluster.can_commit(counted, entry.index);
+}
+
+bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
+                             const ObservedCluster& cluster) {
+    const auto is_about = [&](auto is_at_risk) {
+        return std::any_of(harm.entries.begin(), harm.entries.end(), [&](EntryId entry) {
+            return hazard.covers(entry) && is_at_risk(entry);
+        });
+    };
+    switch (hazard.stake) {
+        case Stake::election:
+            return is_up_to(hazard.term, harm, cluster);
+        case Stake::promised_vote:
+            return hazard.is_forgotten && is_up_to(hazard.term, harm, cluster);
+        case Stake::promised_entries:
+        case Stake::removed_entries:
+            return is_about([&](EntryId entry) {
+                return !has_copy(cluster.servers[hazard.server.value], entry);
+            });
+        case Stake::commit:
+            return is_about([&](EntryId entry) { return !is_safe(entry, cluster); });
+        case Stake::lease:
+            return false;
+        case Stake::everything:
+            break;
+    }
+    return true;
+}
+
+std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& cluster) const {
+    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard)
+        if (shows(*hazard, symptom, cluster)) return hazard->word;
+    return {};
+}
+
+// A leader that counts on a copy that doesn't exist may never send it again, or fail an assertion.
+// The other hazards only lead to states that Raft rules out.
+bool KnownHazards::shows(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
+    const auto leader =
+        std::find_if(cluster.servers.begin(), cluster.servers.end(),
+                     [&](const ObservedServer& server) { return server.leads_in(hazard.term); });
+    const bool has_leader = leader != cluster.servers.end();
+    if (hazard.stake == Stake::promised_entries || hazard.stake == Stake::removed_entries) {
+        if (!has_leader) return false;
+        const Index index = std::min(hazard.entry.index, leader->log.last().index);
+        return !has_copy(cluster.servers[hazard.server.value], {leader->log.term_at(index), index});
+    }
+    if (symptom == Symptom::stop) return false;
+    if (hazard.stake == Stake::commit)
+        return cluster.committed.last().index <= hazard.reach && !is_safe(hazard.entry, cluster);
+    if (hazard.stake == Stake::promised_vote) return has_leader && hazard.is_forgotten;
+    return has_leader || hazard.stake == Stake::everything;
+}
+
+}  // namespace whitewater::raft
