@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "sim/base/printable.hpp"
 
@@ -18,18 +19,50 @@ void add_once(Exemption exemption, std::vector<Exemption>& list) {
         list.push_back(std::move(exemption));
 }
 
+// A guest can't report other evidence, or always does.
+std::string remedy_for(raft::EvidenceSet missing) {
+    using enum raft::Evidence;
+    constexpr std::pair<raft::EvidenceSet, const char*> fields[] = {
+        {{roles}, "ww_status.role"},
+        {{commits}, "ww_status.commit_index"},
+        {{votes_received}, "ww_status.votes_received"},
+        {{matches}, "ww_status.match_index"},
+        {{votes_sent, acks_sent},
+         "ww_message.kind of each message (WW_PLAIN_MESSAGE if it promises nothing), and its term "
+         "and accepted for each reply"},
+    };
+    std::vector<const char*> wanted;
+    for (const auto& [evidence, field] : fields)
+        if (!(evidence & missing).is_empty()) wanted.push_back(field);
+    return wanted.empty() ? "" : fmt::format("fill in {}", fmt::join(wanted, ", "));
+}
+
 }  // namespace
 
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
     for (const raft::SkippedCheck& each : skipped) {
         const std::string check(name_of(each.check));
-        add_once({"not_checked." + check, check, raft::reason_for(each)}, list);
+        add_once({"not_checked." + check, check, raft::reason_for(each), remedy_for(each.missing)},
+                 list);
     }
 }
 
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list) {
     for (const std::string& finding : known)
         add_once({"known." + finding, "the finding " + finding, "it is known"}, list);
+}
+
+void exempt_consequence(const std::string& id, const std::string& word,
+                        std::vector<Exemption>& list) {
+    add_once({"consequence." + id, id, "the known finding " + word + " led to that", "",
+              "known." + word},
+             list);
+}
+
+void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list) {
+    add_once({rest_of_run, "the rest of the run", "the known finding " + word + " ended it", "",
+              "known." + word},
+             list);
 }
 
 std::string exemption_lines(const std::vector<Exemption>& list) {
@@ -42,14 +75,19 @@ std::string exemption_lines(const std::vector<Exemption>& list) {
             if (each.reason == first.reason) exempt.push_back(printable(each.what));
         lines += fmt::format("  exempt: {}, because {}\n", fmt::join(exempt, ", "),
                              printable(first.reason));
+        if (!first.remedy.empty())
+            lines += fmt::format("    to check that, {}\n", printable(first.remedy));
     }
     return lines;
 }
 
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
     auto json = nlohmann::ordered_json::array();
-    for (const Exemption& each : list)
+    for (const Exemption& each : list) {
         json.push_back({{"id", each.id}, {"what", each.what}, {"reason", each.reason}});
+        if (!each.remedy.empty()) json.back()["remedy"] = each.remedy;
+        if (!each.under.empty()) json.back()["under"] = each.under;
+    }
     return json;
 }
 

@@ -11,9 +11,11 @@
 namespace whitewater::scenarios {
 
 struct Exemption {
-    std::string id;      // never changes, such as "void.lost_disks"; many runs are counted by it
-    std::string what;    // a check, a finding's ID, or a part of a demand: "the recovery of n3"
-    std::string reason;  // for people; it may follow the word "because"
+    std::string id;        // never changes, such as "void.lost_disks"; many runs are counted by it
+    std::string what;      // a check, a finding's ID, or a part of a demand: "the recovery of n3"
+    std::string reason;    // for people; it may follow the word "because"
+    std::string remedy{};  // what a guest can report to be checked, in the words of whitewater.h
+    std::string under{};   // the ID of the exemption that led to this one, if any
     friend bool operator==(const Exemption&, const Exemption&) = default;
 };
 
@@ -22,10 +24,17 @@ struct Exemption {
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list);
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list);
 
+// These add an exemption under that of the known `word`: for a finding that follows from it, or for
+// the part of the run that didn't happen.
+void exempt_consequence(const std::string& id, const std::string& word,
+                        std::vector<Exemption>& list);
+void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list);
+inline constexpr const char* rest_of_run = "ended.run";
+
 // Returns indented lines such as "exempt: the recovery of n3, because its disk is lost". Exemptions
 // with the same reason share a line.
 std::string exemption_lines(const std::vector<Exemption>& list);
-// Returns a JSON list of {"id", "what", "reason"}.
+// Returns a JSON list of {"id", "what", "reason"}, with "remedy" and "under" unless they are empty.
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
 
 }  // namespace whitewater::scenarios

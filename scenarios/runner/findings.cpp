@@ -13,18 +13,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-Finding finding_of(const raft::Violation& violation) {
-    Finding finding = make_finding(Verdict::safety, violation.id, violation.sentence);
-    finding.name = violation.property;
-    finding.signature = violation.signature;
-    finding.at = violation.at;
-    finding.event = violation.event;
-    finding.servers = violation.involved;
-    finding.entries = violation.entries;
-    finding.events = violation.events;
-    return finding;
-}
-
 template <class Item>
 void add_once(std::vector<Item>& items, Item item) {
     if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
@@ -58,6 +46,7 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     Finding finding = make_finding(Verdict::safety, id, failure.sentence);
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
+    if (failure.name.starts_with("audit:")) finding.gravity = raft::Gravity::advice;
     if (failure.server != nobody) finding.servers = {failure.server};
     return finding;
 }
@@ -74,6 +63,19 @@ Finding finding_of(const std::exception& failure) {
     if (const auto* check = dynamic_cast<const CheckFailure*>(&failure))
         return finding_of(*check, Verdict::internal_error);
     return make_finding(Verdict::internal_error, "exception.uncaught", failure.what());
+}
+
+Finding finding_of(const raft::Violation& violation) {
+    Finding finding = make_finding(Verdict::safety, violation.id, violation.sentence);
+    finding.name = violation.property;
+    finding.signature = violation.signature;
+    finding.at = violation.at;
+    finding.event = violation.event;
+    finding.servers = violation.involved;
+    finding.entries = violation.entries;
+    finding.events = violation.events;
+    finding.gravity = violation.gravity;
+    return finding;
 }
 
 std::vector<Finding> findings_of(const raft::Findings& violations) {
@@ -102,6 +104,13 @@ Finding finding_of(const linearizability::Violation& violation,
     return finding;
 }
 
+std::string_view gravity_of(const Finding& finding) {
+    const Verdict verdict = finding.verdict;
+    const bool is_about_raft = verdict == Verdict::safety || verdict == Verdict::not_linearizable ||
+                               verdict == Verdict::liveness || verdict == Verdict::expectation;
+    return is_about_raft ? name_of(finding.gravity) : "";
+}
+
 void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
     trace.verdict = findings.empty()
                         ? name_of(Verdict::passed)
@@ -119,7 +128,8 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
                                   each.servers,
                                   {},
                                   each.events,
-                                  each.operations});
+                                  each.operations,
+                                  std::string(gravity_of(each))});
         for (const raft::EntryId entry : each.entries)
             trace.findings.back().entries.push_back({entry.index.value, entry.term.value});
     }
@@ -142,6 +152,10 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
                             {},
                             each.events,
                             each.operations});
+        const std::optional<raft::Check> check = raft::check_named(each.name);
+        findings.back().gravity =
+            raft::gravity_named(each.gravity)
+                .value_or(check ? check_row(*check).gravity : raft::Gravity{});
         findings.back().where.line = static_cast<int>(each.line);
         for (const sim::TraceFinding::Entry entry : each.entries)
             findings.back().entries.push_back({{entry.term}, {entry.index}});

@@ -30,6 +30,7 @@ Finding finding_of(const raft::ConsensusFailure& failure);
 Finding finding_of(const CheckFailure& failure, Verdict verdict);
 Finding finding_of(const std::exception& failure);
 
+Finding finding_of(const raft::Violation& violation);
 // Returns the violations, first the one that names the verdict.
 std::vector<Finding> findings_of(const raft::Findings& violations);
 
@@ -37,6 +38,10 @@ std::vector<Finding> findings_of(const raft::Findings& violations);
 // wrong answer. `result_of` returns the answer to an operation, or an event with the number 0.
 Finding finding_of(const linearizability::Violation& violation,
                    const std::function<sim::Record(OperationId)>& result_of);
+
+// Returns "harm", "hazard", or "advice". Returns an empty string if the finding says nothing
+// against the Raft, such as that of a vacuous run.
+std::string_view gravity_of(const Finding& finding);
 
 // Gives the trace its findings and the line of its verdict. REQUIRES: they are ranked.
 void set_findings(sim::Trace& trace, const std::vector<Finding>& findings);

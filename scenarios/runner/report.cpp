@@ -3,11 +3,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -45,6 +47,28 @@ std::string sentence_of(const Finding& finding) {
 
 constexpr std::size_t max_other_findings = 5;
 
+// Returns "durability (harm)".
+std::string with_gravity(const std::string& name, const Finding& finding) {
+    const std::string_view gravity = gravity_of(finding);
+    return gravity.empty() ? name : fmt::format("{} ({})", name, gravity);
+}
+
+// Describes the first few known findings, and under each what followed from it.
+std::string excused_lines(const RunResult& result) {
+    std::string text;
+    for (const std::string& word : result.known) {
+        std::size_t shown = 0;
+        for (const bool is_consequence : {false, true})
+            for (const ExcusedFinding& each : result.excused)
+                if (each.word == word && each.is_consequence == is_consequence &&
+                    shown++ < max_other_findings)
+                    text += fmt::format("  {}: {}: {}\n", is_consequence ? "  it led to" : "known",
+                                        printable(with_gravity(each.finding.id, each.finding)),
+                                        sentence_of(each.finding));
+    }
+    return text;
+}
+
 }  // namespace
 
 const char* unchecked_recovery(const Scenario& scenario) {
@@ -65,15 +89,21 @@ std::string headline(const Scenario& scenario, const RunResult& result) {
 
 std::string details(const RunResult& result) {
     const RunFigures& figures = result.figures;
+    const bool is_linearizable =
+        std::none_of(result.excused.begin(), result.excused.end(), [](const ExcusedFinding& each) {
+            return each.finding.name == name_of(raft::Check::linearizability);
+        });
     std::string text =
-        fmt::format("  {} of {} operations answered; the history is linearizable ({})\n",
-                    figures.answered, figures.operations, figures.linearizability);
+        fmt::format("  {} of {} operations answered", figures.answered, figures.operations);
+    text += is_linearizable
+                ? fmt::format("; the history is linearizable ({})\n", figures.linearizability)
+                : "\n";
     if (!figures.fault_counts.empty())
         text += fmt::format("  faults that took effect: {}\n", fault_list(figures.fault_counts));
     if (figures.recovery.has_value())
         text +=
             fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));
-    text += exemption_lines(result.exemptions);
+    text += excused_lines(result) + exemption_lines(result.exemptions);
     text += fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
     for (const std::string& warning : result.warnings)
         text += fmt::format("  warning: {}\n", printable(warning));
@@ -91,11 +121,13 @@ std::string failure(const Scenario& scenario, const RunResult& result,
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
     for (std::size_t i = 1; i < result.findings.size() && i <= max_other_findings; ++i)
-        text += fmt::format("  also: {}: {}\n", result.findings[i].name,
+        text += fmt::format("  also: {}: {}\n",
+                            with_gravity(result.findings[i].name, result.findings[i]),
                             sentence_of(result.findings[i]));
     if (result.findings.size() > max_other_findings + 1)
         text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
-    text += exemption_lines(result.exemptions);
+    text += excused_lines(result) + exemption_lines(result.exemptions);
+    if (!gravity_of(first).empty()) text += fmt::format("  gravity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
     if (first.signature != first.id)  // scripts for older versions look for it
         text += fmt::format("  signature: {}\n", printable(first.signature));
@@ -114,6 +146,8 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["verdict"] = name_of(result.verdict);
     line["exit"] = exit_code(result.verdict);
     line["findings"] = findings_json(result.findings);
+    line["advice"] = findings_json(result.advice);
+    line["known"] = excused_json(result.excused);
     line["warnings"] = result.warnings;
     line["exemptions"] = exemptions_json(result.exemptions);
     // These two repeat parts of the exemptions, for older programs.
@@ -132,6 +166,9 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["answered"] = figures.answered;
     line["recovery_us"] = figures.recovery.has_value() ? Json(figures.recovery->us) : Json();
     line["faults"] = figures.faults;
+    line["checked"] = checks_json(figures.checked.value_or(raft::CheckSet{}));
+    if (!result.raft.empty())
+        line["features"] = {{"asked", figures.asked}, {"worked", figures.worked}};
     if (explanation != nullptr) line["explanation"] = sentences_json(explanation->sentences);
     return json_line(line);
 }
@@ -155,7 +192,8 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
                      {"servers", Json::array()},
                      {"entries", Json::array()},
                      {"events", finding.events},
-                     {"operations", Json::array()}};
+                     {"operations", Json::array()},
+                     {"gravity", gravity_of(finding).empty() ? Json() : Json(gravity_of(finding))}};
         for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
         for (const raft::EntryId entry : finding.entries)
             json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
@@ -163,6 +201,23 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
             json["operations"].push_back(fmt::format("{:#x}", op.value));
         list.push_back(std::move(json));
     }
+    return list;
+}
+
+nlohmann::ordered_json excused_json(const std::vector<ExcusedFinding>& excused) {
+    auto list = nlohmann::ordered_json::array();
+    for (const ExcusedFinding& each : excused) {
+        list.push_back(findings_json({each.finding}).front());
+        list.back()["known_as"] = each.word;
+        list.back()["is_consequence"] = each.is_consequence;
+    }
+    return list;
+}
+
+nlohmann::ordered_json checks_json(const raft::CheckSet& checks) {
+    auto list = nlohmann::ordered_json::array();
+    for (std::size_t i = 0; i < checks.size(); ++i)
+        if (checks[i]) list.push_back(raft::check_names()[i]);
     return list;
 }
 

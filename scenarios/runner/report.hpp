@@ -37,6 +37,12 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
 // Returns the findings as a JSON list, each with all its fields.
 nlohmann::ordered_json findings_json(const std::vector<Finding>& findings);
 
+// Does the same, and adds the fields "known_as" and "is_consequence".
+nlohmann::ordered_json excused_json(const std::vector<ExcusedFinding>& excused);
+
+// Returns the names of the checks as a JSON list.
+nlohmann::ordered_json checks_json(const raft::CheckSet& checks);
+
 // Returns an explanation as a JSON list of {"text", "events"}.
 nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences);
 

@@ -5,14 +5,18 @@
 
 #include <algorithm>
 
+#include "raft/safety/known/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/checks/vacuity_check.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/feature_watch.hpp"
+#include "scenarios/runner/judge/figures.hpp"
+#include "scenarios/runner/judge/history.hpp"
+#include "scenarios/runner/judge/known.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
@@ -31,7 +35,7 @@ class Run {
           options_(options),
           planted_(scenario.setup.mutation.value_or("")),
           collector_(options.trace == nullptr ? discarded_ : *options.trace),
-          cluster_(settings(scenario, options, collector_)),
+          cluster_(settings(scenario, options, collector_, features_)),
           steps_(scenario, cluster_, options.seed) {
         for (const FaultKind kind : options.inert) steps_.make_inert(kind);
     }
@@ -51,11 +55,14 @@ class Run {
 
   private:
     static kv::ClusterSettings settings(const Scenario& scenario, const RunOptions& options,
-                                        sim::Collector& collector) {
+                                        sim::Collector& collector, FeatureWatch& features) {
         kv::ClusterSettings settings = cluster_settings(scenario.setup, options.seed);
-        settings.consensus = options.consensus;
+        settings.consensus =
+            options.raft.empty() ? options.consensus : features.watching(options.consensus);
         settings.can_replace = options.raft.empty();
         settings.known = options.known;
+        settings.fail_on = options.lightest_failure();
+        if (settings.fail_on != raft::Gravity::advice) settings.raft.audit = raft::Switch::off;
         settings.raft.is_recorded = options.trace != nullptr;
         settings.trace = options.recording;
         if (settings.trace == nullptr && options.trace != nullptr) settings.trace = &collector;
@@ -98,6 +105,7 @@ class Run {
 
     // A step can start a server, which can fail at once.
     void advance_steps() {
+        if (is_aborted()) return;
         cluster_.note_failures([this] { steps_.advance(); });
     }
 
@@ -148,9 +156,13 @@ class Run {
             options_.report(world.now(), world.steps());
     }
 
+    bool is_aborted() const {
+        return options_.abort && cluster_.world().steps() >= options_.abort->steps;
+    }
+
     // Returns true if a CHECK or the consensus of a server failed, so that the run can't go on.
     bool has_failed() const {
-        return cluster_.failed_check().has_value() || cluster_.failed_consensus().has_value();
+        return cluster_.failed_check() || cluster_.failed_consensus() || is_aborted();
     }
 
     bool has_reached_limit() {
@@ -195,8 +207,9 @@ class Run {
     }
 
     void judge() {
-        for (Finding& each : findings_of(cluster_.safety().findings()))
-            result_.findings.push_back(std::move(each));
+        const raft::SafetyChecker& safety = cluster_.safety();
+        if (is_aborted()) result_.findings.push_back(options_.abort->finding);
+        add_violations(safety.findings(), result_);
         judge_failed_check();
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
@@ -211,7 +224,16 @@ class Run {
         rank(result_.findings);
         if (!result_.findings.empty()) result_.verdict = result_.findings.front().verdict;
         collect_exemptions();
-        collect_figures();
+        add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
+        result_.figures.records = cluster_.world().recorder().last();
+        result_.figures.asked = features_.asked();
+        result_.figures.worked = features_.worked();
+        result_.seed = options_.seed;
+        result_.raft = options_.raft;
+        result_.fingerprint = cluster_.world().recorder().fingerprint();
+        ignore_known_and_consequences(
+            result_, options_.known, safety.findings(),
+            [&safety](raft::Symptom symptom) { return safety.known_cause_of(symptom); });
     }
 
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
@@ -224,68 +246,31 @@ class Run {
         if (const auto& broken = cluster_.failed_consensus()) add_with_time(finding_of(*broken));
         const std::optional<CheckFailure>& failure = cluster_.failed_check();
         if (!failure.has_value()) return;
-        const bool is_raft_bug =
-            failure->file().starts_with("raft/") || cluster_.first_property() != nullptr;
+        const bool is_raft_bug = failure->file().starts_with("raft/") ||
+                                 cluster_.first_property() != nullptr ||
+                                 divergence_in(cluster_.safety().findings().excused()) != nullptr;
         add_with_time(
             finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
     }
 
-    // Describes where and by whom the first few conflicting operations were executed.
-    std::string server_details(const linearizability::Violation& violation) const {
-        constexpr std::size_t most = 3;
-        const kv::OperationTracker& operations = cluster_.operations();
-        std::string details;
-        for (std::size_t i = 0; i < std::min(violation.core.size(), most); ++i) {
-            const std::string account = operations.service_details(violation.core[i]);
-            const auto operation = operations.history().find(violation.core[i]);
-            if (account.empty() || !operation) continue;
-            details +=
-                fmt::format("{}{}: {}", details.empty() ? " [" : "; ",
-                            describe(operations.history().operations()[*operation]), account);
-        }
-        return details.empty() ? details : details + "]";
-    }
-
-    void add_not_linearizable(const linearizability::Violation& violation) {
-        result_.findings.push_back(finding_of(
-            violation, [this](OperationId op) { return cluster_.operations().result_of(op); }));
-        result_.findings.back().summary = violation.sentence;
-        result_.findings.back().sentence += server_details(violation);
-    }
-
     void judge_history() {
-        const linearizability::History& history = cluster_.operations().history();
-        // Unlike check(), this doesn't copy the order.
-        if (!verify_order(history, cluster_.operations().commit_order())) {
-            result_.figures.linearizability = name_of(linearizability::Path::witness);
-            return;
-        }
-        const linearizability::Verdict verdict = linearizability::check(history, options_.budget);
-        result_.figures.linearizability = linearizability::name_of(verdict.path);
-        if (verdict.judgement == linearizability::Judgement::not_linearizable) {
-            add_not_linearizable(*verdict.violation);
-        } else if (verdict.judgement == linearizability::Judgement::undecided) {
-            add(Verdict::undecided, "linearizability.undecided",
-                fmt::format(
-                    "it is unknown whether the history of {} operations is linearizable: the "
-                    "search stopped after {} steps",
-                    history.size(), verdict.steps));
-        }
+        JudgedHistory judged = scenarios::judge_history(cluster_.operations(), options_.budget);
+        result_.figures.linearizability = std::move(judged.path);
+        if (!judged.finding) return;
+        if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
+        result_.findings.push_back(std::move(*judged.finding));
     }
 
     // Reports that the store broke real-time order without any client noticing. If the run has
     // another finding, this one would add nothing.
     void judge_unobserved_violations() {
-        const kv::RealTimeOrderChecker& watch = cluster_.operations().real_time_order();
-        if (watch.unobserved_violations().empty() || !result_.findings.empty()) return;
-        const kv::UnobservedViolation& first = watch.unobserved_violations().front();
-        const std::string more =
-            watch.count() > 1 ? fmt::format(" (and {} more)", watch.count() - 1) : "";
-        if (options_.strict)
-            add(Verdict::safety, "unobserved_violation.real_time_order", first.sentence + more);
-        else
-            result_.warnings.push_back(
-                "the store broke real-time order, but no client noticed: " + first.sentence + more);
+        const std::string sentence = unobserved_violations(cluster_.operations());
+        if (sentence.empty() || !result_.findings.empty()) return;
+        if (!options_.strict)
+            return result_.warnings.push_back(
+                "the store broke real-time order, but no client noticed: " + sentence);
+        add(Verdict::safety, "unobserved_violation.real_time_order", sentence);
+        result_.findings.back().gravity = raft::Gravity::hazard;
     }
 
     void collect_exemptions() {
@@ -295,34 +280,12 @@ class Run {
         if (const NodeSet replaced = cluster_.world().silenced(); !replaced.is_empty())
             list.push_back({"recovery.earlier_life", "late packets of " + list_of(replaced),
                             "those from before a server was replaced are dropped"});
+        if (scenario_.setup.raft.audit && options_.lightest_failure() != raft::Gravity::advice)
+            list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
         exempt_void(cluster_, list);
         result_.void_reason = void_reason(cluster_);
         result_.skipped = cluster_.safety().skipped();
         exempt_skipped(result_.skipped, list);
-    }
-
-    void collect_figures() {
-        RunFigures& figures = result_.figures;
-        const sim::World& world = cluster_.world();
-        figures.ended = world.now();
-        figures.steps = world.steps();
-        figures.records = cluster_.world().recorder().last();
-        figures.elections = cluster_.elections();
-        for (const NodeId id : cluster_.servers())
-            figures.committed = std::max(figures.committed, cluster_.view(id).committed.value);
-        figures.operations = cluster_.operations().history().size();
-        figures.answered = cluster_.operations().answered();
-        for (const Entry<FaultKind>& kind : entries<FaultKind>()) {
-            const std::uint64_t count = steps_.conditions().fired(kind.value);
-            if (count == 0) continue;
-            figures.fault_counts[kind.value] = count;
-            figures.faults.push_back(fmt::format("{} {}", kind.word, count));
-        }
-        result_.seed = options_.seed;
-        result_.raft = options_.raft;
-        result_.known = cluster_.safety().findings().ignored();
-        result_.fingerprint = cluster_.world().recorder().fingerprint();
-        ignore_known(result_, options_.known);
     }
 
     const Scenario& scenario_;
@@ -331,6 +294,7 @@ class Run {
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;
     sim::Collector collector_;
+    FeatureWatch features_;
     kv::Cluster cluster_;
     StepRunner steps_;
     RunResult result_;
@@ -344,6 +308,7 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
         options.trace->schema = kv::trace_schema();
         options.trace->raft = options.raft;
         options.trace->known = {options.known.begin(), options.known.end()};
+        options.trace->fail_on = options.fail_on ? name_of(*options.fail_on) : "";
         options.trace->seed = options.seed;
         options.trace->scenario_file = scenario.source.file;
         options.trace->scenario = print(scenario);
@@ -356,19 +321,6 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
         set_findings(*options.trace, result.findings);
     }
     return result;
-}
-
-void ignore_known(RunResult& result, const std::set<std::string>& known) {
-    std::erase_if(result.findings, [&](const Finding& finding) {
-        std::set<std::string> excuses = raft::excuses_for(finding.id, finding.signature, known);
-        if (known.contains(finding.name)) excuses.insert(finding.name);
-        result.known.insert(excuses.begin(), excuses.end());
-        return !excuses.empty();
-    });
-    exempt_known(result.known, result.exemptions);
-    if (!result.known.empty() && result.verdict != Verdict::interrupted)
-        result.verdict =
-            result.findings.empty() ? Verdict::passed : result.findings.front().verdict;
 }
 
 MustResult judge_must(const Scenario& scenario, const RunResult& result) {

@@ -20,6 +20,12 @@
 
 namespace whitewater::scenarios {
 
+// The death of the process in which a run took place.
+struct Abort {
+    std::uint64_t steps = 0;  // events that the world had completed
+    Finding finding;
+};
+
 struct RunOptions {
     std::uint64_t seed = 1;
     sim::Trace* trace = nullptr;  // if set, the run is recorded here
@@ -45,6 +51,10 @@ struct RunOptions {
     // The lightest kind of finding that fails the run. By default, that is advice for our own Raft,
     // and a hazard for another one.
     std::optional<raft::Gravity> fail_on{};
+    // If set, the run ends just before it would kill its process again, and has that finding.
+    std::optional<Abort> abort{};
+
+    raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };
 
 // Statistics of a run.
@@ -60,6 +70,20 @@ struct RunFigures {
     std::vector<std::string> faults;   // "crash 12" for each kind that took effect
     std::string linearizability;       // how the history was judged: "witness", "blocks", "search"
     std::map<FaultKind, std::uint64_t> fault_counts{};  // the same as `faults`, for programs
+    std::optional<raft::CheckSet> checked{};            // those that compared something, if known
+    // Only for another Raft: the optional features that the run asked for, and those that worked.
+    std::set<std::string> asked{};
+    std::set<std::string> worked{};
+    // How much it says that a feature didn't work: 5 without faults, 1 with random ones, and 0 with
+    // faults that the scenario has chosen, perhaps to spoil a request.
+    std::uint64_t fairness = 0;
+};
+
+// A finding that doesn't count.
+struct ExcusedFinding {
+    Finding finding;              // the first with its ID
+    std::string word;             // of RunOptions::known
+    bool is_consequence = false;  // the word doesn't name it, but something that it follows from
 };
 
 struct RunResult {
@@ -76,6 +100,7 @@ struct RunResult {
     // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.
     std::vector<Exemption> exemptions{};
     std::vector<Finding> advice{};  // the first of each ID, unless it failed the run
+    std::vector<ExcusedFinding> excused{};
 };
 
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.
@@ -85,6 +110,11 @@ RunResult run(const Scenario& scenario, const RunOptions& options);
 // verdict again. run() does this; call it for results that no run returned, such as that of a
 // crash.
 void ignore_known(RunResult& result, const std::set<std::string>& known);
+
+// If a known finding cuts a run short, the run has neither failed nor passed. It is vacuous, and
+// its finding has this ID.
+inline constexpr const char* ended_by_known = "known.ended_run";
+bool was_ended_by_known(const RunResult& result);
 
 // Returns whether Ctrl-C ended the run early. It may have failed before.
 bool was_interrupted(const RunResult& result);

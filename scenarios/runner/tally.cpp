@@ -2,6 +2,7 @@
 #include "scenarios/runner/tally.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -27,6 +28,52 @@ void excuse(RunResult& result, const char* id) {
     result.verdict = Verdict::passed;
 }
 
+// A run that didn't reach its end may not have had the time to do what it was asked.
+void add_figures(const RunResult& result, Tally& tally) {
+    const RunFigures& figures = result.figures;
+    tally.operations += figures.operations;
+    tally.answered += figures.answered;
+    if (figures.checked)
+        tally.checked = tally.checked.value_or(raft::CheckSet{}) | *figures.checked;
+    tally.worked.insert(figures.worked.begin(), figures.worked.end());
+    if (result.verdict != Verdict::passed) return;
+    for (const std::string& feature : figures.asked) {
+        ++tally.asked[feature].runs;
+        tally.asked[feature].fairness += figures.fairness;
+    }
+}
+
+std::string run_count(std::uint64_t runs) {
+    return fmt::format("{} run{}", runs, runs == 1 ? "" : "s");
+}
+
+// Returns the lines under a known finding.
+std::string consequence_lines(const std::map<std::string, Group<Exemption>>& groups,
+                              const std::function<std::string(RunId)>& name_of) {
+    std::string text;
+    std::vector<std::string> findings;
+    std::optional<RunId> first;
+    for (const auto& [id, group] : groups) {
+        if (id == rest_of_run) {
+            text += printable(fmt::format("  it ended {}, first with {}", run_count(group.runs),
+                                          name_of(group.first))) +
+                    "\n";
+            continue;
+        }
+        findings.push_back(fmt::format("{} in {}", group.example.what, run_count(group.runs)));
+        first = std::min(first.value_or(group.first), group.first);
+    }
+    if (!first) return text;
+    return printable(fmt::format("  it led to other findings, first with {}: {}", name_of(*first),
+                                 fmt::join(findings, ", "))) +
+           "\n" + text;
+}
+
+bool is_alike(const Group<Exemption>& a, const Group<Exemption>& b) {
+    return a.runs == b.runs && a.first == b.first && a.example.reason == b.example.reason &&
+           !a.example.id.starts_with("known.");
+}
+
 }  // namespace
 
 bool Tally::add(const RunResult& result, std::size_t scenario) {
@@ -37,8 +84,18 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     });
     std::set<std::string> counted;
     for (const Exemption& each : result.exemptions)
-        if (counted.insert(each.id).second) join(exemptions[each.id], each, run);
-    if (result.verdict == Verdict::passed) return false;
+        if (counted.insert(each.id + each.under).second)
+            join((each.under.empty() ? exemptions : consequences[each.under])[each.id], each, run);
+    for (const Finding& each : result.advice) join(advice[each.id], each, run);
+    add_figures(result, *this);
+    if (was_ended_by_known(result)) {
+        ++ended;
+        return false;
+    }
+    if (result.verdict == Verdict::passed) {
+        if (!counted.contains(vacuous_run) && !counted.contains(not_applicable)) ++passed;
+        return false;
+    }
     const Finding& finding = result.findings.front();
     if (failed++ == 0 || outranks(finding, worst.example)) worst = {};
     if (worst.runs == 0 || !outranks(worst.example, finding)) join(worst, finding, run);
@@ -47,23 +104,37 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
 
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of) {
     std::string text;
-    for (const auto& [id, group] : tally.exemptions)
-        text += printable(fmt::format("exempt in {} of {} runs: {}, first with {}: {}, because {}",
-                                      group.runs, tally.runs, id, name_of(group.first),
-                                      group.example.what, group.example.reason)) +
+    std::set<std::string> printed;
+    for (const auto& [id, group] : tally.exemptions) {
+        if (printed.contains(id)) continue;
+        std::vector<std::string> ids;
+        for (const auto& [other, same] : tally.exemptions)
+            if (other == id || is_alike(same, group)) ids.push_back(other);
+        printed.insert(ids.begin(), ids.end());
+        const Exemption& first = group.example;
+        text += printable(fmt::format("exempt in {} of {} runs: {}, first with {}{}, because {}",
+                                      group.runs, tally.runs, fmt::join(ids, ", "),
+                                      name_of(group.first), ids.size() > 1 ? "" : ": " + first.what,
+                                      first.reason)) +
                 "\n";
+        if (!first.remedy.empty()) text += printable("  to check that, " + first.remedy) + "\n";
+        if (const auto found = tally.consequences.find(id); found != tally.consequences.end())
+            text += consequence_lines(found->second, name_of);
+    }
     return text;
 }
 
 void excuse_expected(const Scenario& scenario, RunResult& result) {
-    if (!scenario.setup.must || result.verdict == Verdict::passed) return;
+    if (!scenario.setup.must || result.verdict == Verdict::passed || was_ended_by_known(result))
+        return;
     const MustResult shown = judge_must(scenario, result);
     if (shown == MustResult::unexpected) return;
     excuse(result, shown == MustResult::expected ? expected_violation : "must.inconclusive");
 }
 
 void excuse_vacuous(RunResult& result) {
-    if (result.verdict == Verdict::vacuous) excuse(result, vacuous_run);
+    if (result.verdict == Verdict::vacuous && !was_ended_by_known(result))
+        excuse(result, vacuous_run);
 }
 
 }  // namespace whitewater::scenarios

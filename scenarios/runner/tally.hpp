@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,18 +30,37 @@ struct Group {
 };
 
 struct Tally {
+    // The runs that asked for a feature.
+    struct Demand {
+        std::uint64_t runs = 0;
+        std::uint64_t fairness = 0;  // the sum of RunFigures::fairness
+    };
+
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
+    std::uint64_t ended = 0;                         // by a known finding
+    std::uint64_t passed = 0;                        // neither of these, and not vacuous
     std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
     std::map<std::string, Group<Exemption>> exemptions;
     std::vector<std::string> warnings;  // that every run had
     Group<Finding> worst;               // the failure that outranks the others
+    std::map<std::string, Group<Finding>> advice;
+    // The exemptions that are under another one, by the ID of that and then by their own.
+    std::map<std::string, std::map<std::string, Group<Exemption>>> consequences;
+
+    // These add up the figures of the runs.
+    std::uint64_t operations = 0;
+    std::uint64_t answered = 0;
+    std::optional<raft::CheckSet> checked;
+    std::map<std::string, Demand> asked;
+    std::set<std::string> worked;
 
     // Returns true if the run failed, and is now the first of its group.
     bool add(const RunResult& result, std::size_t scenario = 0);
 };
 
-// Returns a line for each ID: how many runs had that exemption, and why the first one did.
+// Returns a line for each ID: how many runs had that exemption, and why the first one did. IDs
+// with the same runs and the same reason share a line. What a known finding led to is under it.
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of);
 
 // The IDs of the exemptions that no run has by itself.

@@ -1,6 +1,7 @@
 // Turns scenarios into tests of GoogleTest.
 //
 //     WHITEWATER_RAFT(whitewater_raft());           // your adapter; without it, Whitewater's Raft
+//     WHITEWATER_KNOWN("commits_own_term_only");    // like --known
 //     WHITEWATER_SCENARIO("split_brain.scenario");  // a file next to this one
 //     WHITEWATER_SCENARIO(R"(
 //         nodes  3
@@ -29,10 +30,13 @@ class ScenarioTest : public ::testing::Test {
         ASSERT_EQ(part_.mistake, "");
         if (const std::string reason = obstacle(part_.scenario); !reason.empty())
             GTEST_SKIP() << "not applicable to this Raft: " << reason;
-        const std::string failure =
-            first_failure(part_.scenario, part_.first, part_.last, part_.name);
+        std::string failure =
+            first_real_failure(part_.scenario, part_.first, part_.last, part_.name);
+        if (have_all_ended()) GTEST_SKIP() << "a known finding ended every run";
+        if (failure.empty()) failure = vacuity();
         if (!failure.empty()) ADD_FAILURE() << failure;
     }
+    void SetUp() override { std::cout << take_exemptions(); }  // those of other tests
     void TearDown() override { std::cout << take_exemptions(); }
 
   private:
@@ -54,6 +58,10 @@ inline bool register_scenario(const char* source, const char* file, int line) {
 #define WHITEWATER_SCENARIO(source)                                 \
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
         ::whitewater::testing::register_scenario(source, __FILE__, __LINE__)
+
+#define WHITEWATER_KNOWN(word)                                      \
+    [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
+        ::whitewater::testing::run_options().known.insert(word).second
 
 #define WHITEWATER_RAFT(adapter)                                    \
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \

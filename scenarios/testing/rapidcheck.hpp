@@ -21,21 +21,23 @@
 
 namespace whitewater::testing {
 
-// Returns whether each scenario passes and has the property. Prints the shortest counterexample.
-// `name` is for its files.
+// Returns whether each scenario passes and has the property, and all together aren't vacuous.
+// Prints the shortest counterexample. `name` is for its files.
 inline bool holds_for_random_scenarios(const Property& property = {},
                                        const std::string& name = "random_scenario") {
+    std::cout << take_exemptions();  // those of other tests
     const bool holds = rc::check(name, [&] {
         // The shrinker simplifies the scenario itself. A smaller seed would not be simpler.
         const auto seed = *rc::gen::noShrink(
             rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint32_t>()));
         scenarios::Scenario scenario = scenarios::random_scenario(seed, swarm());
         if (!obstacle(scenario).empty()) RC_DISCARD("not applicable to this Raft");
-        const std::string failure = first_failure(scenario, seed, seed, name, property);
+        const std::string failure = first_real_failure(scenario, seed, seed, name, property);
         if (!failure.empty()) RC_FAIL(failure);
     });
-    std::cout << take_exemptions();
-    return holds;
+    const std::string lack = vacuity();
+    std::cout << take_exemptions() << lack;
+    return holds && lack.empty();
 }
 
 }  // namespace whitewater::testing

@@ -13,6 +13,7 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/shrink/local_executor.hpp"
@@ -37,6 +38,10 @@ std::unique_ptr<scenarios::GuestRaft>& guest() {
 scenarios::Tally& recent_runs() {
     static scenarios::Tally tally;
     return tally;
+}
+
+std::string seed_of(scenarios::RunId run) {
+    return fmt::format("seed {}", run.seed);
 }
 
 // Adds a finding to each run that lacks the property.
@@ -99,6 +104,8 @@ std::string describe(const Scenario& scenario, const RunResult& result, const st
     std::string text =
         fmt::format("{} fails with seed {}: {}: {}: {}\n", scenario.source.file, result.seed,
                     name_of(result.verdict), finding.name, finding.sentence);
+    if (!gravity_of(finding).empty()) text += fmt::format("  gravity: {}\n", gravity_of(finding));
+    text += fmt::format("  id: {}\n", finding.id);
     if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided) return text;
     Scenario failing = scenario;
     failing.setup.seed = result.seed;
@@ -161,6 +168,16 @@ scenarios::Swarm swarm() {
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                           const std::string& name, const Property& property) {
+    const std::uint64_t ended_before = recent_runs().ended;
+    std::string failure = first_real_failure(scenario, first, last, name, property);
+    if (!failure.empty() || recent_runs().ended - ended_before <= last - first) return failure;
+    return fmt::format("{}: no run passed, because known findings ended them",
+                       scenario.source.file);
+}
+
+// NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
+std::string first_real_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
+                               const std::string& name, const Property& property) {
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
     scenarios::Tally tally;
@@ -179,9 +196,23 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
                        scenario.setup.must->property);
 }
 
+std::string vacuity() {
+    std::string text;
+    for (const auto& finding : judge_substance(recent_runs(), run_options().known).findings)
+        text += fmt::format("vacuous: {}: {}\n", finding.id, finding.sentence);
+    return text;
+}
+
+bool have_all_ended() {
+    const scenarios::Tally& runs = recent_runs();
+    return runs.ended > 0 && runs.passed == 0 && runs.failed == 0;
+}
+
 std::string take_exemptions() {
-    return exemption_counts(std::exchange(recent_runs(), {}),
-                            [](scenarios::RunId run) { return fmt::format("seed {}", run.seed); });
+    const scenarios::Tally runs = std::exchange(recent_runs(), {});
+    return exemption_counts(runs, seed_of) +
+           exemption_lines(judge_substance(runs, run_options().known).exemptions) +
+           coverage_and_advice(runs, seed_of);
 }
 
 std::vector<ScenarioPart> parts_of(const std::string& source, const std::string& file, int line) {

@@ -14,7 +14,8 @@
 
 namespace whitewater::testing {
 
-// The options of every run, except for its seed. Change them before the tests run.
+// The options of every run, except for its seed. Change them before the tests run. `known` and
+// `fail_on` work like --known and --fail-on.
 scenarios::RunOptions& run_options();
 
 // From now on, the tests run this Raft instead of Whitewater's own. Throws std::runtime_error if
@@ -36,13 +37,26 @@ using Property = std::function<std::string(const scenarios::RunResult&)>;
 // folder that WHITEWATER_COUNTEREXAMPLES names (default: the working directory), and returns a
 // description. Returns an empty string if every run passes.
 //
-// If the scenario has a `must` line, one of the seeds has to break that property instead.
+// If the scenario has a `must` line, one of the seeds has to break that property instead. If a
+// known finding has ended all runs, they haven't passed, and the description says so.
 std::string first_failure(const scenarios::Scenario& scenario, std::uint64_t first,
                           std::uint64_t last, const std::string& name,
                           const Property& property = {});
 
+// Does the same, but a run that a known finding has ended is no failure. Call vacuity() afterwards.
+std::string first_real_failure(const scenarios::Scenario& scenario, std::uint64_t first,
+                               std::uint64_t last, const std::string& name,
+                               const Property& property = {});
+
+// Returns why the runs since the last take_exemptions() prove too little, as `whitewater run` would
+// judge them, or an empty string.
+std::string vacuity();
+// Returns true if a known finding has ended at least one of these runs, and none has passed.
+bool have_all_ended();
+
 // Returns a line for each kind of exemption in the runs since the last call: how many had it, and
-// why the first one did. A scenario with an obstacle counts as such a run.
+// why the first one did. A scenario with an obstacle counts as such a run. Then come the checks
+// that ran, and advice.
 std::string take_exemptions();
 
 // A part of the seeds of a scenario: one test.

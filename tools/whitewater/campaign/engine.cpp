@@ -37,8 +37,11 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
         result.raft = options.raft();
+        if (outcome->death)
+            judge_death(campaign.scenario_of(run), run_options(options),
+                        {0, run.seed, options.is_interrupted}, result);
         ignore_known(result, options.known);  // also if the worker died
-        if (!result.findings.empty()) {
+        if (!result.findings.empty() && !was_ended_by_known(result)) {
             if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))
                 confirm({campaign.scenario_of(run)}, {run_options(options), options.twice},
                         {0, run.seed, options.is_interrupted}, result);

@@ -69,6 +69,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
         plan.scenarios.push_back({printable(scenario.source.file),
                                   fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
     plan.options.known.insert(options.known.begin(), options.known.end());
+    plan.options.fail_on = options.fail_on;
     if (options.guest == nullptr) return plan;
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();

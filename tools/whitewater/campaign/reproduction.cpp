@@ -13,6 +13,7 @@ std::string option_words(const VerdictOptions& options) {
     std::string words;
     for (const std::string& setting : options.settings) words += " --set " + shell_word(setting);
     for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
+    if (options.fail_on) words += fmt::format(" --fail-on {}", name_of(*options.fail_on));
     if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
     return words + (options.strict ? " --strict" : "");
 }

@@ -34,7 +34,9 @@ class Runner {
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
         // A single run has listed its own exemptions.
-        const std::string exemptions = summary_.total().runs > 1 ? summary_.exemptions() : "";
+        const bool has_listed = summary_.total().runs == 1 && summary_.total().ended == 0 &&
+                                !options_.quiet && !options_.json && !has_expected_;
+        const std::string exemptions = has_listed ? "" : summary_.exemptions();
         (options_.json ? print_err_wrapped : print_wrapped)(exemptions + summary_.conclusion());
         return code;
     }
@@ -180,13 +182,18 @@ class Runner {
         } else if (options_.json) {
             return;
         } else if (tally().runs > 1 || is_interrupted) {
-            const char* verdict = is_interrupted ? "interrupted" : "passed";
-            print_out("{}{}  {}  {}{}{}: {} passed, {} failed\n",
+            const char* verdict = is_interrupted        ? "interrupted"
+                                  : tally().passed == 0 ? "skipped"
+                                                        : "passed";
+            print_out("{}{}  {}  {}{}{}: {} passed, {} failed{}\n",
                       tally().failed > 0 ? "FAILED" : verdict, unchecked_recovery(scenario()),
                       name(), to_text(seeds()), plan_.raft_title.empty() ? "" : "  ",
-                      plan_.raft_title, tally().runs - tally().failed, tally().failed);
+                      plan_.raft_title, tally().passed, tally().failed, ended_runs(tally()));
             for (const std::string& warning : tally().warnings)
                 print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
+        } else if (tally().ended > 0) {
+            print_out("skipped  {}  seed {}: {}\n", name(), last.seed,
+                      last.findings.front().sentence);
         } else if (tally().failed == 0) {
             print_out("{}\n", headline(scenario(), last));
             if (!options_.quiet) print_wrapped(details(last));
@@ -204,6 +211,7 @@ class Runner {
     }
 
     void conclude_expected(const RunResult& first) {
+        has_expected_ = true;
         if (options_.json) return;
         print_out("passed  {}  violated {} as expected, first with seed {} ({} of {} runs)\n",
                   name(), scenario().setup.must->property, first.seed,
@@ -226,6 +234,7 @@ class Runner {
     RunFiles files_{options_, recordings_};
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
+    bool has_expected_ = false;                // in any scenario
     ProgressLine progress_;
 };
 

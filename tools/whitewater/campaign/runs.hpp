@@ -15,8 +15,8 @@ namespace whitewater::tools {
 // One line of the result log.
 struct RunRecord {
     RunId run;
-    // Only the verdict, the words of the first finding, warnings, exemptions, and two figures are
-    // saved.
+    // Only the verdict, the words of the first finding and of advice, warnings, exemptions, and the
+    // figures that a Tally adds up are saved.
     scenarios::RunResult result;
     Words faults;  // the kinds that took effect
     scenarios::Costs costs{};

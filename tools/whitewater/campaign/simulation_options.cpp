@@ -64,8 +64,9 @@ void add_simulation_options(po::options_description& options) {
         "beyond-needs",
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
-        "ignore the finding with this ID, or all of this check, so that they can't hide others")(
+        "ignore the finding with this ID, or all of this check, and whatever follows from it")(
         "strict", "also fail if the store broke real-time order without any client noticing");
+    add_fail_on_option(options);
 }
 
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
@@ -82,6 +83,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     if (given.count("raft") != 0 && given.count("raft-command") != 0)
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     options.strict = given.count("strict") != 0;
+    options.fail_on = fail_on_given(parsed, errors);
     options.is_interrupted = is_interrupted;
     return errors;
 }
@@ -111,6 +113,7 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
     run.max_events = options.max_events.value_or(scenarios::default_max_events);
     run.strict = options.strict;
     run.known = options.known;
+    run.fail_on = options.fail_on;
     if (options.guest != nullptr) {
         run.consensus = options.guest->factory();
         run.raft = options.guest->title_and_hash();

@@ -26,6 +26,7 @@ struct VerdictOptions {
     std::optional<std::uint64_t> max_events;  // per run; nullopt: the default
     std::set<std::string> known;              // signatures of findings to ignore
     bool strict = false;
+    std::optional<raft::Gravity> fail_on;  // nullopt: the default for the Raft
 
     // Adds values of --set. Returns an error if one of them names an unknown fault.
     std::optional<Diagnostic> add_settings(const Words& more);

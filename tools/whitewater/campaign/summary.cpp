@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -17,7 +18,6 @@ using scenarios::RunResult;
 using scenarios::Verdict;
 
 bool Summary::add(std::size_t scenario, const RunResult& result, const Words& leads) {
-    answered_ += result.figures.answered;
     simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
     total_.add(result, scenario);
     if (!tallies_[scenario].add(result, scenario)) return false;
@@ -64,21 +64,36 @@ bool Summary::is_judged(const OfBudget& budget) const {
     return total_.runs >= 100 && is_significant(budget.total);
 }
 
-// Returns a finding for each budget that is exceeded, or an exemption if that is known.
+// Returns a finding or advice for each budget that is exceeded, or an exemption if that is known.
 RunResult Summary::judge_budgets() const {
     RunResult all;
+    const bool fails =
+        plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft)) == raft::Gravity::advice;
+    std::vector<scenarios::Finding>& exceeded = fails ? all.findings : all.advice;
     for (std::size_t i = 0; i < budgets.size(); ++i) {
         const OfBudget& budget = budgets_[i];
         // A single unlucky run must not decide.
         const scenarios::Cost others{budget.total.needless - budget.most, budget.total.all};
         if (!is_judged(budget) || !exceeds(others, budgets[i])) continue;
-        all.findings.push_back(
+        exceeded.push_back(
             make_finding(Verdict::expectation, fmt::format("budget.{}", budgets[i].name),
                          fmt::format("{}. The worst run is {}; --print shows its scenario.",
                                      to_text(budget.total, budgets[i]), run_name(budget.worst)),
                          {std::string(budgets[i].name)}));
+        exceeded.back().gravity = raft::Gravity::advice;
     }
     ignore_known(all, plan_.options.known);
+    return all;
+}
+
+// Until all runs are there, nobody knows what they lack.
+RunResult Summary::judge_together() const {
+    RunResult all = judge_budgets();
+    if (gap_) return all;
+    const RunResult lacks = judge_substance(total_, plan_.options.known);
+    all.findings.insert(all.findings.end(), lacks.findings.begin(), lacks.findings.end());
+    all.exemptions.insert(all.exemptions.end(), lacks.exemptions.begin(), lacks.exemptions.end());
+    all.known.insert(lacks.known.begin(), lacks.known.end());
     return all;
 }
 
@@ -114,7 +129,7 @@ std::vector<Problem> Summary::problems() const {
         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
     });
     problems.insert(problems.end(), others_.begin(), others_.end());
-    for (const scenarios::Finding& finding : judge_budgets().findings)
+    for (const scenarios::Finding& finding : judge_together().findings)
         problems.push_back({finding});
     judge_scenarios(problems);
     if (gap_) problems.push_back(*gap_);
@@ -129,9 +144,9 @@ Verdict Summary::verdict() const {
 }
 
 int Summary::finish(const std::string& junit_file) const {
-    const std::set<std::string> budgets_excused = judge_budgets().known;
+    const std::set<std::string> excused = judge_together().known;
     for (const std::string& word : plan_.options.known)
-        if (!total_.exemptions.contains("known." + word) && !budgets_excused.contains(word))
+        if (!total_.exemptions.contains("known." + word) && !excused.contains(word))
             print_err("no run had the known finding '{}'\n", word);
     if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());

@@ -48,7 +48,8 @@ class Summary {
     // Returns the report of a search: what its runs have tested, and then the next two parts.
     std::string report() const;
     std::string exemptions() const;
-    // Returns what was left out, the list of failures, and a last line with the verdict.
+    // Returns the checks that ran, advice, what was left out, the list of failures, and a last line
+    // with the verdict.
     std::string conclusion() const;
     // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
     int finish(const std::string& junit_file) const;
@@ -63,12 +64,15 @@ class Summary {
     void add_costs(const RunRecord& record);
     bool is_judged(const OfBudget& budget) const;
     scenarios::RunResult judge_budgets() const;
+    // Returns the findings, the advice, and the exemptions that only all runs together have.
+    scenarios::RunResult judge_together() const;
     void judge_scenarios(std::vector<Problem>& problems) const;
     // Returns the failures by their first runs, then the other problems.
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
     std::string run_name(const RunId& run) const;
     std::string line_of(const Problem& problem) const;
+    std::string notes_on(std::size_t scenario) const;
     std::string junit() const;
 
     const Plan& plan_;
@@ -82,9 +86,11 @@ class Summary {
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
     std::array<OfBudget, scenarios::budgets.size()> budgets_{};
     std::set<std::string> faults_;
-    std::uint64_t answered_ = 0;
     std::uint64_t simulated_us_ = 0;
 };
+
+// Returns ", 3 ended by a known finding", or an empty string if no run did.
+std::string ended_runs(const scenarios::Tally& tally);
 
 // Reports that the guest can run none of the scenarios, and returns the exit code.
 int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file);

@@ -1,6 +1,7 @@
 // Describes the summary of a campaign for people and for CI servers.
 #include <fmt/ranges.h>
 
+#include "scenarios/runner/judge/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/report/junit.hpp"
@@ -38,6 +39,18 @@ std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
 
+// These return a line about all runs together.
+std::string line_for(const scenarios::Exemption& exemption) {
+    return printable(fmt::format("exempt in all runs together: {}: {}, because {}", exemption.id,
+                                 exemption.what, exemption.reason)) +
+           "\n";
+}
+std::string line_for(const scenarios::Finding& advice) {
+    return printable(
+               fmt::format("advice on all runs together: {}: {}", advice.id, advice.sentence)) +
+           "\n";
+}
+
 // Returns a line for each reason, with the scenarios that it keeps from running.
 std::string left_out_lines(const Plan& plan) {
     std::map<std::string, Words> by_reason;
@@ -73,7 +86,7 @@ std::string Summary::line_of(const Problem& problem) const {
 std::string Summary::report() const {
     std::string text =
         faults_.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults_);
-    text += fmt::format("operations that were answered: {}\n", answered_);
+    text += fmt::format("operations that were answered: {}\n", total_.answered);
     std::vector<std::string_view> unjudged;
     for (std::size_t i = 0; i < budgets.size(); ++i)
         if (!is_judged(budgets_[i])) unjudged.push_back(budgets[i].name);
@@ -87,23 +100,25 @@ std::string Summary::report() const {
 
 std::string Summary::exemptions() const {
     std::string text = exemption_counts(total_, [this](RunId run) { return run_name(run); });
-    for (const scenarios::Exemption& each : judge_budgets().exemptions)
-        text += printable(fmt::format("exempt in all runs together: {}: {}, because {}", each.id,
-                                      each.what, each.reason)) +
-                "\n";
+    for (const scenarios::Exemption& each : judge_together().exemptions) text += line_for(each);
     return text;
 }
 
 std::string Summary::figures() const {
     const std::size_t ways = total_.failures.size();
-    return fmt::format("{}, {} simulated, {} failed{}", counted(total_.runs, "run"),
+    return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
-                       ways > 1 ? fmt::format(" in {} ways", ways) : "");
+                       ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));
 }
 
 // Each ID has a line for each scenario with it, and then the leads of its first run.
 std::string Summary::conclusion() const {
-    std::string text = left_out_lines(plan_);
+    std::string text = coverage_and_advice(total_, [this](RunId run) { return run_name(run); });
+    const std::vector<scenarios::Finding> advice = judge_together().advice;
+    for (const scenarios::Finding& each : advice) text += line_for(each);
+    if (!advice.empty() || !total_.advice.empty())
+        text += "  advice is harmless, and fails only with --fail-on advice\n";
+    text += left_out_lines(plan_);
     const std::vector<Problem> all = problems();
     std::set<std::string> listed;
     for (const Problem& first : all) {
@@ -121,6 +136,11 @@ std::string Summary::conclusion() const {
     return text + fmt::format("; {} not applicable\n", counted(plan_.left_out.size(), "scenario"));
 }
 
+std::string Summary::notes_on(std::size_t scenario) const {
+    return exemption_counts(tallies_[scenario], seed_of) +
+           coverage_and_advice(tallies_[scenario], seed_of);
+}
+
 // Each problem is a case, and so is each scenario without one. A scenario's cases share its time.
 std::string Summary::junit() const {
     using enum JunitCase::Outcome;
@@ -136,19 +156,36 @@ std::string Summary::junit() const {
                          line_of(problem) + indented(problem.leads)});
         if (!problem.scenario) continue;
         cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
+        cases.back().details += notes_on(*problem.scenario);
         cases.back().time = times_[*problem.scenario] / shares[*problem.scenario];
     }
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
-        if (shares[i] > 0) continue;
-        const std::uint64_t runs = tallies_[i].runs;
-        cases.push_back({printable(plan_.scenarios[i].name),
-                         runs > 0 && i < finished_ ? passed : skipped,
-                         runs > 0 ? "unfinished after " + counted(runs, "run") : "not reached", "",
-                         exemption_counts(tallies_[i], seed_of), times_[i]});
+        const scenarios::Tally& tally = tallies_[i];
+        const std::string name = printable(plan_.scenarios[i].name);
+        const std::string ended = "a known finding ended " + counted(tally.ended, "run");
+        const bool has_only_ended = tally.ended > 0 && tally.passed == 0 && shares[i] == 0;
+        if (has_only_ended)
+            cases.push_back({name, skipped, ended, "", notes_on(i), times_[i]});
+        else if (shares[i] == 0)
+            cases.push_back(
+                {name, tally.runs > 0 && i < finished_ ? passed : skipped,
+                 tally.runs > 0 ? "unfinished after " + counted(tally.runs, "run") : "not reached",
+                 "", notes_on(i), times_[i]});
+        if (tally.ended > 0 && !has_only_ended)
+            cases.push_back({name + ": " + scenarios::ended_by_known, skipped, ended});
     }
+    const scenarios::RunResult together = judge_together();
+    for (const scenarios::Finding& each : together.advice)
+        cases.push_back({each.id, passed, "", "", line_for(each)});
+    for (const scenarios::Exemption& each : together.exemptions)
+        cases.push_back({printable(each.id), skipped, line_for(each)});
     for (const scenarios::Exemption& each : plan_.left_out)
         cases.push_back({printable(each.what), skipped, "not applicable: " + each.reason});
     return junit_text(plan_.raft_title.empty() ? "whitewater" : plan_.raft_title, cases);
+}
+
+std::string ended_runs(const scenarios::Tally& tally) {
+    return tally.ended == 0 ? "" : fmt::format(", {} ended by a known finding", tally.ended);
 }
 
 int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {

@@ -113,6 +113,7 @@ po::options_description check_options() {
         "order", text("FILE"),
         "write the linearization, one operation per line (one history only); if there is none, "
         "delete the file so that no stale one is left");
+    add_fail_on_option(options);
     return options;
 }
 
@@ -179,6 +180,9 @@ int check_command(const Words& words) {
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     CheckHistoryOptions options;
     if (const auto problem = read_options(parsed, options)) return report_errors({*problem});
+    std::vector<Diagnostic> errors;
+    const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
+    if (!errors.empty()) return report_errors(errors);
     const ExplainMode explain = parsed.options.count("explain") != 0 ? ExplainMode::with_explanation
                                                                      : ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
@@ -187,13 +191,16 @@ int check_command(const Words& words) {
     if (const auto problem = kind_error(all, options)) return report_errors({*problem});
     scenarios::WorstFinding worst;
     for (Recorded& each : all.recorded) {
-        if (auto* log = std::get_if<linearizability::Log>(&each.contents))
+        if (auto* log = std::get_if<linearizability::Log>(&each.contents)) {
             worst.note(check_history(*log, options));
-        else
-            worst.note(
-                check_trace(std::get<sim::Trace>(each.contents), each.file, explain, format));
+            continue;
+        }
+        auto& trace = std::get<sim::Trace>(each.contents);
+        if (fail_on) trace.fail_on = name_of(*fail_on);
+        worst.note(check_trace(trace, each.file, explain, format));
     }
-    if (!all.logs.files.empty()) worst.note(check_server_logs(all.logs, format));
+    if (!all.logs.files.empty())
+        worst.note(check_server_logs(all.logs, fail_on.value_or(raft::Gravity::hazard), format));
     return exit_code(worst.verdict());
 }
 

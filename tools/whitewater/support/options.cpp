@@ -46,6 +46,21 @@ std::optional<int> parse_words(const Words& words, const po::options_description
     return std::nullopt;
 }
 
+void add_fail_on_option(po::options_description& options) {
+    options.add_options()(
+        "fail-on", po::value<std::string>()->value_name("KIND"),
+        "fail on harm and on this: hazard, or also advice (default: advice for our own Raft, and "
+        "hazard for any other)");
+}
+
+std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Diagnostic>& errors) {
+    if (parsed.options.count("fail-on") == 0) return std::nullopt;
+    const std::optional<raft::Gravity> lightest = raft::gravity_named(text_of(parsed, "fail-on"));
+    if (lightest > raft::Gravity::harm) return lightest;
+    errors.push_back(about("--fail-on", "write advice or hazard"));
+    return std::nullopt;
+}
+
 void add_width_option(po::options_description& options) {
     options.add_options()("width", po::value<std::string>()->default_value("0")->value_name("N"),
                           "truncate lines to this many characters (0: don't; on a terminal, wrap)");

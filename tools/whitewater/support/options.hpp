@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/safety/names.hpp"
 #include "sim/base/result.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -30,6 +31,11 @@ struct Help {
 std::optional<int> parse_words(const Words& words,
                                const boost::program_options::options_description& options,
                                const Help& help, Parsed& parsed);
+
+// Adds --fail-on.
+void add_fail_on_option(boost::program_options::options_description& options);
+// Returns its value, or nullopt if it isn't given. Adds an error if it is wrong.
+std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Diagnostic>& errors);
 
 // Adds --width, with the default 0.
 void add_width_option(boost::program_options::options_description& options);

@@ -7,6 +7,8 @@
 #include <optional>
 
 #include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -20,21 +22,44 @@ using scenarios::Verdict;
 
 namespace {
 
+bool was_ended(const sim::Trace& trace) {
+    return !trace.findings.empty() && trace.findings.front().id == scenarios::ended_by_known;
+}
+
 Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
     if (!judged.findings.empty()) return judged.findings.front().verdict;
-    return trace.records.empty() ? Verdict::vacuous : Verdict::passed;
+    return trace.records.empty() || was_ended(trace) ? Verdict::vacuous : Verdict::passed;
 }
 
 std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
     std::vector<scenarios::Exemption> list;
     scenarios::exempt_void(trace, list);
     exempt_skipped(judged.skipped, list);
-    exempt_known(judged.known, list);
+    list.insert(list.end(), judged.known.begin(), judged.known.end());
     return list;
 }
 
+// Returns the lines about all that didn't fail.
+std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
+    scenarios::RunResult result;
+    result.exemptions = exemptions_of(trace, judged);
+    result.figures.checked = judged.checked;
+    scenarios::Tally tally;
+    tally.add(result);
+    return exemption_lines(result.exemptions) + "  " + coverage_line(tally) +
+           advice_lines(judged.advice);
+}
+
+// Returns the failure in the trace's header, unless the checkers have found it, and let it pass.
+std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& judged) {
+    std::optional<Finding> reported = finding_of_header(trace);
+    for (const Finding& each : judged.advice)
+        if (reported && reported->name == each.name) return std::nullopt;
+    return reported;
+}
+
 void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
-    const std::optional<Finding> reported = finding_of_header(trace);  // by the run itself
+    const std::optional<Finding> reported = failure_of_run(trace, judged);
     const bool failed = !judged.findings.empty() || reported.has_value();
     const std::string explanation =
         tools::to_text(judged.explanation, trace, title_of_explanation(failed));
@@ -42,16 +67,17 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
     if (verdict_of(trace, judged) == Verdict::vacuous) {
-        print_out("vacuous  {}  {}: the trace has no events, so nothing was checked\n", file, run);
+        print_out("vacuous  {}  {}: {}\n", file, run,
+                  was_ended(trace) ? trace.findings.front().sentence
+                                   : "the trace has no events, so nothing was checked");
         return;
     }
-    const std::string exemptions = exemption_lines(exemptions_of(trace, judged));
+    const std::string exemptions = notes_on(trace, judged);
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
         for (const Finding& each : judged.findings)
             print_out("  {}: {}: {}{}\n", name_of(each.verdict), each.name,
-                      printable(each.sentence),
-                      each.event == 0 ? "" : fmt::format(" (event {})", each.event));
+                      printable(each.sentence), gravity_and_event(each));
         print_lines(exemptions + explanation);
         return;
     }
@@ -82,6 +108,9 @@ void print_json(const sim::Trace& trace, const std::string& file, const Judgemen
     line["verdict_of_run"] = trace.verdict;
     line["exemptions"] = exemptions_json(exemptions_of(trace, judged));
     line["findings"] = scenarios::findings_json(judged.findings);
+    line["advice"] = scenarios::findings_json(judged.advice);
+    line["known"] = scenarios::excused_json(judged.excused);
+    line["checked"] = scenarios::checks_json(judged.checked);
     line["not_checked"] = scenarios::skipped_json(judged.skipped);
     line["void"] = scenarios::void_json(scenarios::void_reason(trace));
     line["explanation"] = scenarios::sentences_json(judged.explanation.sentences);
@@ -89,6 +118,20 @@ void print_json(const sim::Trace& trace, const std::string& file, const Judgemen
 }
 
 }  // namespace
+
+std::string gravity_and_event(const Finding& finding) {
+    const std::string_view gravity = gravity_of(finding);
+    if (gravity.empty()) return {};
+    return finding.event == 0 ? fmt::format(" ({})", gravity)
+                              : fmt::format(" ({}, event {})", gravity, finding.event);
+}
+
+std::string advice_lines(const std::vector<Finding>& advice) {
+    std::string text;
+    for (const Finding& each : advice)
+        text += fmt::format("  advice: {}: {}\n", each.id, printable(each.sentence));
+    return text;
+}
 
 Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
                     ResultFormat format) {

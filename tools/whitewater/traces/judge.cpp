@@ -3,11 +3,14 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "kv/linearizability/checker.hpp"
 #include "kv/observe/offline.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/known.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::tools {
@@ -25,17 +28,21 @@ sim::Record answer_to(OperationId op, const sim::Trace& trace) {
     return {};
 }
 
-std::vector<Finding> findings_of(const raft::Findings& found,
-                                 const linearizability::Verdict& verdict, const sim::Trace& trace) {
-    std::vector<Finding> findings = scenarios::findings_of(found);
+// Without a scenario, no failure has a symptom other than a violation or a wrong answer.
+scenarios::RunResult result_of(const raft::Findings& found, const linearizability::Verdict& verdict,
+                               const sim::Trace& trace) {
+    scenarios::RunResult result;
+    add_violations(found, result);
     if (verdict.violation)
-        findings.push_back(scenarios::finding_of(
+        result.findings.push_back(scenarios::finding_of(
             *verdict.violation, [&trace](OperationId op) { return answer_to(op, trace); }));
     if (verdict.judgement == linearizability::Judgement::undecided)
-        findings.push_back(
+        result.findings.push_back(
             scenarios::make_finding(Verdict::undecided, "linearizability.undecided", "undecided"));
-    rank(findings);
-    return findings;
+    rank(result.findings);
+    ignore_known_and_consequences(result, {trace.known.begin(), trace.known.end()}, found,
+                                  [](raft::Symptom) { return ""; });
+    return result;
 }
 
 }  // namespace
@@ -45,9 +52,13 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
         const kv::OfflineJudgement offline = kv::judge_offline(trace);
         const linearizability::Verdict verdict = linearizability::check(offline.history);
         Judgement judgement;
-        judgement.findings = findings_of(offline.findings, verdict, trace);
+        scenarios::RunResult result = result_of(offline.findings, verdict, trace);
+        judgement.findings = std::move(result.findings);
+        judgement.advice = std::move(result.advice);
+        judgement.excused = std::move(result.excused);
+        judgement.known = std::move(result.exemptions);
+        judgement.checked = offline.checked;
         judgement.skipped = offline.findings.skipped();
-        judgement.known = offline.findings.ignored();
         judgement.observations = offline.observations;
         judgement.operations = offline.history.size();
         if (explain == ExplainMode::with_explanation)

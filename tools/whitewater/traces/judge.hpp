@@ -3,13 +3,12 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
 #include "raft/safety/evidence.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/runner/run.hpp"
 #include "sim/base/result.hpp"
 #include "sim/trace.hpp"
 
@@ -22,7 +21,10 @@ struct Judgement {
     std::vector<scenarios::Finding> findings;  // ranked: the first determines the verdict
     kv::Explanation explanation;               // empty unless requested
     std::vector<raft::SkippedCheck> skipped;   // checks that lacked evidence
-    std::set<std::string> known;               // findings that the run ignored
+    std::vector<scenarios::Finding> advice;
+    std::vector<scenarios::ExcusedFinding> excused;
+    std::vector<scenarios::Exemption> known;  // for these
+    raft::CheckSet checked;                   // those that compared something
     std::uint64_t observations = 0;
     std::uint64_t operations = 0;
 };

@@ -1,6 +1,8 @@
 // Compares a run with the saved one, and looks for the failure in its simpler forms.
 #include "tools/whitewater/campaign/failure/replay.hpp"
 
+#include <algorithm>
+
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/failure/drift.hpp"
@@ -36,7 +38,7 @@ class Replay {
         if (!was_interrupted(result)) {
             if (const auto errors = print_drift(shown); !errors.empty())
                 return report_errors(errors);
-            if (!is_the_same(result) && !is_excused() && options_.scenarios.size() > 1)
+            if (!is_the_same(result) && !is_excused(result) && options_.scenarios.size() > 1)
                 try_other_forms(shown, result);
         }
         const Plan plan = plan_of(options_, {shown});
@@ -60,12 +62,18 @@ class Replay {
         return first.id == failure_.saved.id || first.signature == failure_.saved.id;
     }
 
-    // Returns true if --known names the saved failure. Then no run can show that it is gone.
-    bool is_excused() const {
+    // Returns true if the saved failure no longer counts. Then no run can show that it is gone.
+    bool is_excused(const RunResult& result) const {
+        const auto is_saved = [this](const scenarios::Finding& each) {
+            return each.id == failure_.saved.id || each.signature == failure_.saved.id;
+        };
+        for (const scenarios::ExcusedFinding& each : result.excused)
+            if (is_saved(each.finding)) return true;
+        if (std::any_of(result.advice.begin(), result.advice.end(), is_saved)) return true;
         RunResult saved;
         saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
         ignore_known(saved, options_.known);
-        return saved.findings.empty();
+        return !saved.known.empty();
     }
 
     std::vector<Diagnostic> print_drift(const Scenario& scenario) {
@@ -99,7 +107,7 @@ class Replay {
     }
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
-        const bool has_failed = result.verdict != Verdict::passed;
+        const bool has_failed = result.verdict != Verdict::passed && !was_ended_by_known(result);
         print_wrapped(has_failed
                           ? failure(scenario, result, command)
                           : headline(scenario, result) + "\n" + exemption_lines(result.exemptions));

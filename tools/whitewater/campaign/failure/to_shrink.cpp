@@ -40,6 +40,7 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     failure.scenario.setup.seed = seed;
     failure.saved.raft = trace.value().raft;
     failure.saved.options.known = {known.begin(), known.end()};
+    failure.saved.options.fail_on = raft::gravity_named(trace.value().fail_on);
     return failure;
 }
 
@@ -101,6 +102,7 @@ std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptio
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;
+    if (!options.fail_on) options.fail_on = saved.fail_on;
     if (!options.max_events) options.max_events = saved.max_events;
     return options.add_settings(saved.settings);
 }
@@ -129,6 +131,9 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
     else if (last && last->verdict != Verdict::passed)
         print_err("{}: {} is {}, which can't be shrunk: {}\n", name, tools::to_text(file.seeds),
                   name_of(last->verdict), last->findings.front().sentence);
+    else if (last && !last->advice.empty())
+        print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name,
+                  tools::to_text(file.seeds), last->advice.front().id);
     else
         print_err("{}: {} passes, so there is nothing to shrink\n", name,
                   tools::to_text(file.seeds));

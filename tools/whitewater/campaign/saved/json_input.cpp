@@ -45,6 +45,7 @@ Json json_of(const VerdictOptions& options) {
     json["set"] = options.settings;
     json["known"] = options.known;
     json["strict"] = options.strict;
+    if (options.fail_on) json["fail_on"] = name_of(*options.fail_on);
     if (options.max_events) json["max_events"] = *options.max_events;
     return json;
 }
@@ -55,6 +56,11 @@ VerdictOptions verdict_options_in(const Json& json) {
         throw std::invalid_argument(error->message);
     json.at("known").get_to(options.known);
     json.at("strict").get_to(options.strict);
+    if (json.contains("fail_on")) {
+        options.fail_on = raft::gravity_named(json.at("fail_on").get<std::string>());
+        if (options.fail_on <= raft::Gravity::harm)
+            throw std::invalid_argument("fail_on is neither advice nor hazard");
+    }
     if (json.contains("max_events")) options.max_events = count_in(json.at("max_events"));
     return options;
 }

@@ -35,8 +35,36 @@ std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* fi
     std::vector<scenarios::Exemption> list;
     for (const Json& each : json.value(field, Json::array()))
         list.push_back({each.at("id").get<std::string>(), each.at("what").get<std::string>(),
-                        each.at("reason").get<std::string>()});
+                        each.at("reason").get<std::string>(), each.value("remedy", ""),
+                        each.value("under", "")});
     return list;
+}
+
+// The bits of "checked" stand for the rows of the table of checks, which never move.
+void write_substance(const scenarios::RunResult& result, Json& json) {
+    const scenarios::RunFigures& figures = result.figures;
+    json["operations"] = figures.operations;
+    if (figures.checked) json["checked"] = figures.checked->to_ullong();
+    if (!figures.asked.empty()) json["asked"] = figures.asked;
+    if (!figures.asked.empty()) json["fairness"] = figures.fairness;
+    if (!figures.worked.empty()) json["worked"] = figures.worked;
+    for (const scenarios::Finding& each : result.advice)
+        json["advice"].push_back({{"id", each.id}, {"sentence", each.sentence}});
+}
+
+// Older records have none of these fields.
+void read_substance(const Json& json, scenarios::RunResult& result) {
+    scenarios::RunFigures& figures = result.figures;
+    if (json.contains("operations")) figures.operations = count_in(json["operations"]);
+    if (json.contains("checked")) figures.checked = count_in(json["checked"]);
+    if (json.contains("asked")) json["asked"].get_to(figures.asked);
+    if (json.contains("fairness")) figures.fairness = count_in(json["fairness"]);
+    if (json.contains("worked")) json["worked"].get_to(figures.worked);
+    for (const Json& each : json.value("advice", Json::array())) {
+        scenarios::Finding& advice = result.advice.emplace_back();
+        each.at("id").get_to(advice.id);
+        each.at("sentence").get_to(advice.sentence);
+    }
 }
 
 }  // namespace
@@ -103,6 +131,7 @@ std::string to_json(const RunRecord& record) {
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
+    write_substance(result, json);
     if (!record.faults.empty()) json["faults"] = record.faults;
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
@@ -134,6 +163,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             result.exemptions = {{"known", "a finding", "it is known"}};
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
         result.figures.answered = count_in(json.at("answered"));
+        read_substance(json, result);
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.costs = costs_in(json["costs"]);

@@ -51,6 +51,9 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
         result.seed = scenarios[outcome->seed].setup.seed;
+        if (outcome->death)
+            judge_death(scenarios[outcome->seed], task.options,
+                        {0, result.seed, options_.is_interrupted}, result);
         ignore_known(result, options_.known);  // also if the worker died
         if (!next(result)) return;
         report_();

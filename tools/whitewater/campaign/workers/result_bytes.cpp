@@ -12,21 +12,28 @@ namespace {
 
 auto fields_of(scenarios::Finding& of) {
     return std::tie(of.verdict, of.name, of.sentence, of.signature, of.at, of.event, of.where,
-                    of.id, of.servers, of.entries, of.events, of.operations, of.summary);
+                    of.id, of.servers, of.entries, of.events, of.operations, of.summary,
+                    of.gravity);
+}
+
+auto fields_of(scenarios::ExcusedFinding& of) {
+    return std::tie(of.finding, of.word, of.is_consequence);
 }
 
 auto fields_of(scenarios::Exemption& of) {
-    return std::tie(of.id, of.what, of.reason);
+    return std::tie(of.id, of.what, of.reason, of.remedy, of.under);
 }
 
 auto fields_of(scenarios::RunFigures& of) {
     return std::tie(of.ended, of.steps, of.records, of.elections, of.committed, of.operations,
-                    of.answered, of.recovery, of.faults, of.linearizability, of.fault_counts);
+                    of.answered, of.recovery, of.faults, of.linearizability, of.fault_counts,
+                    of.checked, of.asked, of.worked, of.fairness);
 }
 
 auto fields_of(scenarios::RunResult& of) {
     return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
-                    of.void_reason, of.fingerprint, of.figures, of.exemptions);
+                    of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
+                    of.excused);
 }
 
 // A worker is the same program, so plain values can travel as they are in memory.

@@ -112,7 +112,11 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
 
 ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioTask& task,
                          const Assignment& assignment) {
-    return answer_of(outcome_alone(task_of(scenarios, task), assignment));
+    const Outcome outcome = outcome_alone(task_of(scenarios, task), assignment);
+    ScenarioAnswer answer = answer_of(outcome);
+    if (outcome.death)
+        judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
+    return answer;
 }
 
 Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,

@@ -37,6 +37,25 @@ std::string coverage(const ServerLogVerdict& judged) {
     return text + fmt::format("{} that need more than server logs", others);
 }
 
+std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
+    std::vector<scenarios::Finding> advice;
+    for (const raft::Violation& each : judged.findings.advice())
+        advice.push_back(scenarios::finding_of(each));
+    return advice;
+}
+
+// The servers of logs have their own names.
+nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
+                               const ServerLogs& logs) {
+    nlohmann::ordered_json list = scenarios::findings_json(findings);
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        nlohmann::ordered_json& names = list[i]["servers"] = nlohmann::ordered_json::array();
+        for (const NodeId id : findings[i].servers)
+            names.push_back(logs.servers[id.value - 1].name);
+    }
+    return list;
+}
+
 void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     const std::string what =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
@@ -44,11 +63,13 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty()) {
         print_out("FAILED  {}\n", what);
         for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
-            print_out("  safety: {}: {}\n", each.name, printable(each.sentence));
-        return;
+            print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
+                      gravity_and_event(each));
+    } else {
+        print_out("{}  {}\n", name_of(verdict_of(judged)), what);
     }
-    print_out("{}  {}\n", name_of(verdict_of(judged)), what);
     print_out("  {}\n", coverage(judged));
+    print_wrapped(advice_lines(advice_of(judged)));
 }
 
 void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
@@ -61,13 +82,8 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["events"] = logs.events.size();
     line["verdict"] = name_of(verdict);
     line["exit"] = exit_code(verdict);
-    const std::vector<scenarios::Finding> findings = scenarios::findings_of(judged.findings);
-    line["findings"] = scenarios::findings_json(findings);
-    for (std::size_t i = 0; i < findings.size(); ++i) {  // these servers have their own names
-        Json& names = line["findings"][i]["servers"] = Json::array();
-        for (const NodeId id : findings[i].servers)
-            names.push_back(logs.servers[id.value - 1].name);
-    }
+    line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);
+    line["advice"] = json_of(advice_of(judged), logs);
     line["not_checked"] = Json::array();
     std::vector<scenarios::Exemption> exemptions;
     for (const NotChecked& each : judged.not_checked) {
@@ -81,8 +97,8 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
 
 }  // namespace
 
-Verdict check_server_logs(const ServerLogs& logs, ResultFormat format) {
-    const ServerLogVerdict judged = judge_server_logs(logs);
+Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on, ResultFormat format) {
+    const ServerLogVerdict judged = judge_server_logs(logs, fail_on);
     format == ResultFormat::json ? print_json(logs, judged) : print_text(logs, judged);
     return verdict_of(judged);
 }

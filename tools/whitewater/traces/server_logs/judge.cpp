@@ -202,8 +202,9 @@ std::string reason_for(Check check, raft::EvidenceSet missing) {
 
 }  // namespace
 
-ServerLogVerdict judge_server_logs(const ServerLogs& logs) {
+ServerLogVerdict judge_server_logs(const ServerLogs& logs, raft::Gravity fail_on) {
     VerdictBuilder builder(logs);
+    builder.verdict().findings.fail_on(fail_on);
     Agreement agreement(builder);
     std::vector<ServerFollower> servers(logs.servers.size(), {logs, builder, agreement});
     for (const ServerEvent& event : logs.events) servers[event.server].take(event);

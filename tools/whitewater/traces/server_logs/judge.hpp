@@ -33,6 +33,7 @@ struct ServerLogVerdict {
 
 // Judges only what is wrong in every possible order of the events of different servers. So it never
 // reports a violation that comes from clocks that differ.
-ServerLogVerdict judge_server_logs(const ServerLogs& logs);
+ServerLogVerdict judge_server_logs(const ServerLogs& logs,
+                                   raft::Gravity fail_on = raft::Gravity::advice);
 
 }  // namespace whitewater::tools

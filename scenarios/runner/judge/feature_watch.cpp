@@ -1,0 +1,141 @@
+// Looks at the inputs and the effects of each server's consensus, and changes neither.
+#include "scenarios/runner/judge/feature_watch.hpp"
+
+#include <memory>
+#include <optional>
+#include <utility>
+#include <variant>
+
+namespace whitewater::scenarios {
+
+using raft::ObservationKind;
+
+class FeatureWatch::Server final : public raft::Consensus {
+  public:
+    Server(FeatureWatch& watch, const raft::Settings& settings,
+           std::unique_ptr<raft::Consensus> inner)
+        : watch_(watch), settings_(settings), inner_(std::move(inner)) {}
+
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        now_ = now;
+        inner_->start(now, disk, effects);
+        note(effects);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        now_ = now;
+        inner_->step(now, input, effects);
+        std::visit([&](const auto& each) { note_request(each, effects); }, input);
+        note(effects);
+    }
+    void resume(raft::Effects& effects) override {
+        inner_->resume(effects);
+        note(effects);
+    }
+    raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
+    bool verifies_packets() const override { return inner_->verifies_packets(); }
+    void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
+
+  private:
+    // A library that decides itself when to take a snapshot may wait for this many entries.
+    static constexpr std::uint64_t long_log = 100;
+
+    template <class Other>
+    void note_request(const Other& /*input*/, const raft::Effects& /*effects*/) {}
+
+    // Without a lease, only a single voter can serve a read at once.
+    void note_request(const raft::ReadRequest& read, const raft::Effects& effects) {
+        watch_.asked_.set(reads);
+        if (settings_.reads != raft::ReadMode::lease || members_.voters().size() < 2) return;
+        watch_.asked_.set(leases);
+        for (const raft::ReadAnswer& answer : effects.reads)
+            if (answer.id == read.id && is_served(answer)) watch_.worked_.set(leases);
+    }
+
+    void note_request(const raft::Compact& state, const raft::Effects& /*effects*/) {
+        if (state.applied.value >= long_log) watch_.asked_.set(snapshots);
+    }
+
+    // A change of one voter needs no joint configuration.
+    void note_request(const raft::ChangeMembers& request, const raft::Effects& /*effects*/) {
+        const NodeSet before = members_.voters();
+        const NodeSet after = request.target.voters();
+        if (request.target != members_) watch_.asked_.set(members);
+        if (!(request.target.learners() - settings_.learners).is_empty())
+            watch_.asked_.set(learners);
+        if (request.method == raft::ChangeMembers::Method::joint &&
+            ((before | after) - (before & after)).size() > 1)
+            watch_.asked_.set(joint);
+    }
+
+    void note_request(const raft::TransferLeadership& request, const raft::Effects& /*effects*/) {
+        watch_.asked_.set(transfers);
+        watch_.handovers_[request.to] = {settings_.self, term_};
+    }
+
+    void note_request(const raft::Packet& packet, const raft::Effects& /*effects*/) {
+        const auto found = watch_.handovers_.find(settings_.self);
+        if (found == watch_.handovers_.end() || role_ != raft::Role::follower) return;
+        if (found->second.from == packet.from && found->second.term == term_) called_ = now_;
+    }
+
+    void note(const raft::Effects& effects) {
+        if (effects.lease_end) watch_.worked_.set(leases);
+        for (const raft::ReadAnswer& answer : effects.reads)
+            if (is_served(answer)) watch_.worked_.set(reads);
+        for (const raft::Observation& seen : effects.observations) {
+            if (seen.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
+            if (seen.kind == ObservationKind::configured) note_members(seen);
+            if (seen.kind == ObservationKind::role_changed) note_role(seen);
+        }
+    }
+
+    void note_members(const raft::Observation& seen) {
+        const raft::Configuration& used = members_ = seen.configuration;
+        if (seen.entry.index == raft::Index{}) return;  // a spare may report no members at first
+        if (used != first_members()) watch_.worked_.set(members);
+        if (!(used.learners() - settings_.learners).is_empty()) watch_.worked_.set(learners);
+        if (used.is_joint()) watch_.worked_.set(joint);
+    }
+
+    // A successor may also win by chance. But then a whole timeout has passed since the last
+    // message of the old leader.
+    void note_role(const raft::Observation& seen) {
+        if (role_ == raft::Role::follower)
+            is_successor_ = called_ && now_ < *called_ + settings_.election_min / 2;
+        role_ = seen.role;
+        term_ = seen.term;
+        if (role_ == raft::Role::leader && is_successor_) watch_.worked_.set(transfers);
+    }
+
+    static bool is_served(const raft::ReadAnswer& answer) {
+        return answer.answer == raft::ReadAnswer::Answer::at_index;
+    }
+    raft::Configuration first_members() const {
+        return raft::Configuration(settings_.voters, settings_.learners);
+    }
+
+    FeatureWatch& watch_;
+    raft::Settings settings_;
+    std::unique_ptr<raft::Consensus> inner_;
+    raft::Configuration members_ = first_members();
+    LocalTime now_;
+    raft::Role role_ = raft::Role::follower;
+    raft::Term term_;
+    std::optional<LocalTime> called_;  // by a leader that should hand over to this server
+    bool is_successor_ = false;        // its latest election began right after such a message
+};
+
+kv::ConsensusFactory FeatureWatch::watching(kv::ConsensusFactory factory) {
+    return [this, create = std::move(factory)](const raft::Settings& settings) {
+        return std::make_unique<Server>(*this, settings, create(settings));
+    };
+}
+
+std::set<std::string> FeatureWatch::names_in(Features features) {
+    std::set<std::string> names;
+    for (std::size_t i = 0; i < features.size(); ++i)
+        if (features[i]) names.emplace(watched_features[i].name);
+    return names;
+}
+
+}  // namespace whitewater::scenarios

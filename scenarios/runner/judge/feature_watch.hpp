@@ -1,0 +1,64 @@
+// Notes which optional features a run asks of another Raft, and which of them work.
+#pragma once
+
+#include <array>
+#include <bitset>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "kv/cluster/cluster.hpp"
+
+namespace whitewater::scenarios {
+
+struct WatchedFeature {
+    std::string_view name;     // in IDs and saved results, so it never changes
+    std::string_view flag;     // that declares it in whitewater.h
+    std::string_view missing;  // what nobody saw if it never worked
+};
+
+inline constexpr std::array watched_features = {
+    WatchedFeature{"reads", "WW_SUPPORTS_READS", "no server called serve_read()"},
+    WatchedFeature{"leases", "WW_SUPPORTS_LEASES",
+                   "no server reported ww_status.lease_end_us or served a read at once"},
+    WatchedFeature{"snapshots", "WW_SUPPORTS_SNAPSHOTS",
+                   "no server saved a snapshot; if the library decides when to take one, lower its "
+                   "threshold to 100 entries"},
+    WatchedFeature{"membership", "WW_SUPPORTS_MEMBERSHIP", "ww_status.members never changed"},
+    WatchedFeature{"learners", "WW_SUPPORTS_LEARNERS", "ww_status.members never got a new learner"},
+    WatchedFeature{"joint_consensus", "WW_SUPPORTS_JOINT_CONSENSUS",
+                   "ww_status.members was never joint"},
+    WatchedFeature{"transfers", "WW_SUPPORTS_TRANSFER",
+                   "no successor won an election that it began before its timeout"},
+};
+
+class FeatureWatch {
+  public:
+    // Returns a factory whose servers report to this object, which must outlive them.
+    kv::ConsensusFactory watching(kv::ConsensusFactory factory);
+
+    // These return names of `watched_features`.
+    std::set<std::string> asked() const { return names_in(asked_); }
+    std::set<std::string> worked() const { return names_in(worked_); }
+
+  private:
+    class Server;
+    // In the order of `watched_features`.
+    enum Position : std::uint8_t { reads, leases, snapshots, members, learners, joint, transfers };
+    using Features = std::bitset<watched_features.size()>;
+
+    static std::set<std::string> names_in(Features features);
+
+    struct Handover {
+        NodeId from;
+        raft::Term term;
+    };
+
+    Features asked_;
+    Features worked_;
+    std::map<NodeId, Handover> handovers_;  // the latest request for each successor
+};
+
+}  // namespace whitewater::scenarios

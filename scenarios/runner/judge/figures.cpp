@@ -1,0 +1,45 @@
+// Counts events, operations, faults, and the checks that compared something.
+#include "scenarios/runner/judge/figures.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <variant>
+
+#include "scenarios/language/vocabulary.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+std::uint64_t fairness_of(const Scenario& scenario, const RunFigures& figures) {
+    if (figures.fault_counts.empty()) return 5;
+    const bool has_chaos =
+        std::any_of(scenario.steps.begin(), scenario.steps.end(),
+                    [](const Step& step) { return std::holds_alternative<Chaos>(step.action); });
+    return has_chaos ? 1 : 0;
+}
+
+}  // namespace
+
+void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
+                 RunFigures& figures) {
+    const sim::World& world = cluster.world();
+    figures.ended = world.now();
+    figures.steps = world.steps();
+    figures.elections = cluster.elections();
+    for (const NodeId id : cluster.servers())
+        figures.committed = std::max(figures.committed, cluster.view(id).committed.value);
+    figures.operations = cluster.operations().history().size();
+    figures.answered = cluster.operations().answered();
+    for (const Entry<FaultKind>& kind : entries<FaultKind>()) {
+        const std::uint64_t count = conditions.fired(kind.value);
+        if (count == 0) continue;
+        figures.fault_counts[kind.value] = count;
+        figures.faults.push_back(fmt::format("{} {}", kind.word, count));
+    }
+    figures.checked = cluster.safety().checked(figures.answered);
+    figures.fairness = fairness_of(scenario, figures);
+}
+
+}  // namespace whitewater::scenarios

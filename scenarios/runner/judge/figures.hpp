@@ -1,0 +1,14 @@
+// Collects the statistics of a run that is over.
+#pragma once
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// Fills in the figures that the cluster and the counts of faults tell.
+void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
+                 RunFigures& figures);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,61 @@
+// Tries the order of the commits first, and searches for another one only if that fails.
+#include "scenarios/runner/judge/history.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Describes where and by whom the first few conflicting operations were executed.
+std::string server_details(const linearizability::Violation& violation,
+                           const kv::OperationTracker& operations) {
+    constexpr std::size_t most = 3;
+    std::string details;
+    for (std::size_t i = 0; i < std::min(violation.core.size(), most); ++i) {
+        const std::string account = operations.service_details(violation.core[i]);
+        const auto operation = operations.history().find(violation.core[i]);
+        if (account.empty() || !operation) continue;
+        details += fmt::format("{}{}: {}", details.empty() ? " [" : "; ",
+                               describe(operations.history().operations()[*operation]), account);
+    }
+    return details.empty() ? details : details + "]";
+}
+
+}  // namespace
+
+JudgedHistory judge_history(const kv::OperationTracker& operations,
+                            const linearizability::SearchBudget& budget) {
+    const linearizability::History& history = operations.history();
+    // Unlike check(), this doesn't copy the order.
+    if (!verify_order(history, operations.commit_order()))
+        return {std::string(name_of(linearizability::Path::witness))};
+    const linearizability::Verdict verdict = linearizability::check(history, budget);
+    JudgedHistory judged{std::string(linearizability::name_of(verdict.path))};
+    if (verdict.judgement == linearizability::Judgement::not_linearizable) {
+        judged.finding = finding_of(*verdict.violation,
+                                    [&](OperationId op) { return operations.result_of(op); });
+        judged.finding->summary = verdict.violation->sentence;
+        judged.finding->sentence += server_details(*verdict.violation, operations);
+    } else if (verdict.judgement == linearizability::Judgement::undecided) {
+        judged.finding = make_finding(
+            Verdict::undecided, "linearizability.undecided",
+            fmt::format("it is unknown whether the history of {} operations is linearizable: the "
+                        "search stopped after {} steps",
+                        history.size(), verdict.steps));
+    }
+    return judged;
+}
+
+std::string unobserved_violations(const kv::OperationTracker& operations) {
+    const kv::RealTimeOrderChecker& watch = operations.real_time_order();
+    if (watch.unobserved_violations().empty()) return {};
+    return watch.unobserved_violations().front().sentence +
+           (watch.count() > 1 ? fmt::format(" (and {} more)", watch.count() - 1) : "");
+}
+
+}  // namespace whitewater::scenarios

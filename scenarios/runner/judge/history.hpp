@@ -1,0 +1,23 @@
+// Judges what the clients of a run saw.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "kv/observe/operation_tracker.hpp"
+#include "kv/linearizability/checker.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+struct JudgedHistory {
+    std::string path;  // how it was judged: "witness", "blocks", "search"
+    std::optional<Finding> finding{};
+};
+JudgedHistory judge_history(const kv::OperationTracker& operations,
+                            const linearizability::SearchBudget& budget);
+
+// Describes where the store broke real-time order without any client noticing; empty if it didn't.
+std::string unobserved_violations(const kv::OperationTracker& operations);
+
+}  // namespace whitewater::scenarios

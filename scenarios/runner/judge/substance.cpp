@@ -1,0 +1,91 @@
+// Finds what no run has done, and describes it.
+#include "scenarios/runner/judge/substance.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <vector>
+
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/feature_watch.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns how the feature was asked for, if it was and never worked. Otherwise returns null.
+const Tally::Demand* unmet_demand(const Tally& tally, const WatchedFeature& feature) {
+    const auto found = tally.asked.find(std::string(feature.name));
+    return found == tally.asked.end() || tally.worked.contains(found->first) ? nullptr
+                                                                             : &found->second;
+}
+
+std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
+    if (tally.failed > 0) return {};
+    if (tally.ended > 0 && tally.passed == 0)
+        return {make_finding(Verdict::vacuous, "campaign.ended_by_known",
+                             "no run passed, because known findings ended them")};
+    if (tally.runs > 1 && tally.operations > 0 && tally.answered == 0)
+        return {make_finding(Verdict::vacuous, "campaign.nothing_answered",
+                             fmt::format("none of {} operations got an answer", tally.operations))};
+    std::vector<Finding> findings;
+    for (const WatchedFeature& feature : watched_features)
+        if (const auto* demand = unmet_demand(tally, feature);
+            demand != nullptr && demand->fairness >= enough_fairness)
+            findings.push_back(make_finding(
+                Verdict::vacuous, fmt::format("unused_feature.{}", feature.name),
+                fmt::format("the adapter declares {}, and {} runs asked for it, but {}",
+                            feature.flag, demand->runs, feature.missing)));
+    return findings;
+}
+
+std::string listed(std::string_view title, const std::vector<std::string_view>& names) {
+    return names.empty() ? "" : fmt::format("; {}: {}", title, fmt::join(names, ", "));
+}
+
+}  // namespace
+
+RunResult judge_substance(const Tally& tally, const std::set<std::string>& known) {
+    RunResult all;
+    std::vector<Finding> findings = reasons_for_vacuity(tally);
+    if (findings.empty()) return all;
+    all.verdict = Verdict::vacuous;
+    all.findings = std::move(findings);
+    if (all.findings.front().name != "campaign") ignore_known(all, known);
+    return all;
+}
+
+std::string coverage_line(const Tally& tally) {
+    if (!tally.checked) return {};
+    std::vector<std::string_view> skipped;
+    std::vector<std::string_view> idle;
+    for (std::size_t i = 0; i < raft::check_count; ++i) {
+        if (tally.checked->test(i)) continue;
+        const std::string_view name = raft::check_names()[i];
+        const bool is_skipped = tally.exemptions.contains(fmt::format("not_checked.{}", name));
+        (is_skipped ? skipped : idle).push_back(name);
+    }
+    std::vector<std::string_view> unproven;
+    for (const WatchedFeature& feature : watched_features)
+        if (const auto* demand = unmet_demand(tally, feature);
+            demand != nullptr && demand->fairness < enough_fairness)
+            unproven.push_back(feature.name);
+    if (tally.checked->none()) return fmt::format("checked 0 of {}\n", raft::check_count);
+    return fmt::format("checked {} of {}{}{}{}\n", tally.checked->count(), raft::check_count,
+                       listed("skipped", skipped), listed("nothing to compare", idle),
+                       listed("never worked, but had too few chances", unproven));
+}
+
+std::string coverage_and_advice(const Tally& tally,
+                                const std::function<std::string(RunId)>& name_of) {
+    std::string text = coverage_line(tally);
+    for (const auto& [id, group] : tally.advice)
+        text +=
+            printable(fmt::format("advice in {} of {} runs: {}, first with {}: {}", group.runs,
+                                  tally.runs, id, name_of(group.first), group.example.sentence)) +
+            "\n";
+    return text;
+}
+
+}  // namespace whitewater::scenarios

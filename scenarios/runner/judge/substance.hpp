@@ -1,0 +1,28 @@
+// Judges whether many runs together have tested anything, and says what they have left out.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+
+#include "scenarios/runner/tally.hpp"
+
+namespace whitewater::scenarios {
+
+// A feature that never worked makes runs vacuous once their RunFigures::fairness adds up to this.
+inline constexpr std::uint64_t enough_fairness = 10;
+
+// Returns a result with a vacuous finding for each reason why the runs prove too little: a known
+// finding ended all of them, nothing was answered, or a feature never worked. If a run has failed,
+// that is the greater problem, and there is none.
+RunResult judge_substance(const Tally& tally, const std::set<std::string>& known);
+
+// Returns a line such as "checked 27 of 29", with the other checks and with the features that never
+// worked but can't be judged. Returns an empty string if no run says what it has checked.
+std::string coverage_line(const Tally& tally);
+// Returns that line, and one for each kind of advice.
+std::string coverage_and_advice(const Tally& tally,
+                                const std::function<std::string(RunId)>& name_of);
+
+}  // namespace whitewater::scenarios
