@@ -15,7 +15,8 @@ namespace {
 // Adds `yes` as the outcome, or `no` with the reason.
 void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::DetailList& details) {
     details.add(TraceDetail::outcome, refusal == Refusal::none ? yes : no);
-    if (refusal != Refusal::none && refusal != Refusal::untold) details.add(TraceDetail::reason, refusal);
+    if (refusal != Refusal::none && refusal != Refusal::untold)
+        details.add(TraceDetail::reason, refusal);
 }
 
 MessageOutcome outcome_of(ReplyStatus status) {

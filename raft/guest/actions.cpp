@@ -183,7 +183,8 @@ void Guest::send(const ww_message& message) {
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));
     awaited_ = std::max(awaited_, message.after_save);
-    auto& sending = std::get<Call::Sending>(call_.actions.emplace_back(Call::Sending{}));
+    auto& sending =
+        std::get<Call::Sending>(call_.actions.emplace_back(std::in_place_type<Call::Sending>));
     sending.after_save = message.after_save;
     Outgoing& outgoing = sending.message;
     outgoing.to = to;

@@ -68,7 +68,8 @@ Index Guest::skip_others(Index end) const {
     const Log& log = disk_.log();
     Index index = applied_;
     if (index < log.base().index) return index;
-    while (index < std::min(end, log.last().index) && log.at(next(index)).kind != EntryKind::command)
+    while (index < std::min(end, log.last().index) &&
+           log.at(next(index)).kind != EntryKind::command)
         index = next(index);
     return index;
 }

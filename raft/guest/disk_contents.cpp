@@ -38,7 +38,7 @@ void DiskContents::compact(Index up_to) {
     first_ = std::max(first_, next(up_to));
 }
 
-// Entries that were compacted stay so. After a gap, the log begins anew.
+// Entries that were compacted stay so. After a gap, the log begins again.
 void DiskContents::replace_entries(const ww_save& save) {
     Index index{save.first_index};
     if (index > next(last()) && save.entry_count > 0) compact(previous(index));

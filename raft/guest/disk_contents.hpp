@@ -17,7 +17,7 @@ class DiskContents {
     // Throws ConsensusFailure if a snapshot holds no state for its index.
     void apply(const ww_save& save);
 
-    // Returns one save that puts all of this on an empty disk. It is valid until the next apply().
+    // Returns all of this as one save for an empty disk. It is valid until the next apply().
     ListedSave as_one_save() const;
 
     HardState hard_state() const { return hard_state_; }

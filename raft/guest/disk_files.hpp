@@ -13,7 +13,7 @@ namespace whitewater::raft::guest {
 // entry, and from time to time all contents as one snapshot.
 class DiskFiles {
   public:
-    // A save that is encoded, but not written yet.
+    // An encoded save, before it is written.
     struct Write {
         Token token;
         HardState hard_state;

@@ -17,7 +17,7 @@ struct Envelope {
     std::uint64_t number = 0;       // from 1 in each incarnation
     Term vote;                      // the term of the vote that the message grants; 0: none
     MessageKind kind{};
-    // Apart from a vote. `unknown`: the adapter doesn't say whether it is a vote or acknowledgement.
+    // Apart from a vote. `unknown`: the adapter doesn't say what the message promises.
     enum class Claim : std::uint8_t { nothing, acknowledgement, unknown };
     Claim claim{};
 
@@ -40,7 +40,7 @@ struct Envelope {
                         load_le64(packet.data() + 8),
                         {load_le64(packet.data() + 16)},
                         static_cast<MessageKind>(packet[24]),
-static_cast<Claim>(packet[25])};
+                        static_cast<Claim>(packet[25])};
     }
 };
 

@@ -192,7 +192,8 @@ void Guest::accept(const ChangeMembers& request) {
 // Delivers the event now, or keeps it while the server is busy.
 void Guest::accept(const Event& event) {
     if (!is_busy()) return deliver(event);
-    waiting_.push_back({event, Bytes(event.data.begin(), event.data.end())});
+    waiting_.push_back(
+        {event, Bytes(event.data.begin(), event.data.end()), observer_.configured()});
 }
 
 void Guest::deliver(const Event& event) {
@@ -288,7 +289,10 @@ void Guest::go_on() {
     Waiting next = std::move(waiting_.front());
     waiting_.pop_front();
     next.event.data = next.data;
-    deliver(next.event);
+    // The target follows from members that are outdated now. The administrator will ask again.
+    const bool is_stale =
+        next.event.kind == WW_CHANGE_MEMBERS && next.configured != observer_.configured();
+    if (!is_stale) deliver(next.event);
 }
 
 void Guest::conclude() {

@@ -69,6 +69,7 @@ class Guest final : public Consensus {
     struct Waiting {
         Event event;
         Bytes data;
+        EntryId configured;  // the configuration that the server was known to use then
     };
     struct Save {
         Token token;
@@ -154,10 +155,10 @@ class Guest final : public Consensus {
     std::int64_t tick_us_ = 0;  // when the server wants WW_TICK; 0: never
 
     Token durable_;
-    Token blocked_until_;             // the last blocking save
+    Token blocked_until_;          // the last blocking save
     std::deque<Save> saves_;       // that are not durable yet
     std::uint64_t last_save_ = 0;  // the last ID of a save
-    std::uint64_t awaited_ = 0;  // the highest ID that a message waits for
+    std::uint64_t awaited_ = 0;    // the highest ID that a message waits for
     std::uint64_t saved_ = 0;      // the ID to report with WW_SAVED; 0: none
     std::deque<Waiting> waiting_;
 

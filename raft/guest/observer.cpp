@@ -51,7 +51,7 @@ Configuration configuration_of(std::span<const ww_member> members) {
 }
 
 Observer::Observer(NodeId self, const Configuration& first)
-    : self_(self), first_(first), configuration_(first) {}
+    : self_(self), first_(first), first_members_(members_of(first)), configuration_(first) {}
 
 Observation& Observer::observe(ObservationKind kind) {
     Observation& observation = seen_.emplace_back();
@@ -63,6 +63,7 @@ Observation& Observer::observe(ObservationKind kind) {
 }
 
 void Observer::take(std::vector<Observation>& out) {
+    if (out.empty()) return out.swap(seen_);
     out.insert(out.end(), seen_.begin(), seen_.end());
     seen_.clear();
 }
@@ -174,15 +175,15 @@ void Observer::commit(Index index, const Log& log, Index bootstrapped) {
 
 void Observer::knowledge(const ww_status& status, const Log& log, Index bootstrapped) {
     commit({status.commit_index}, log, bootstrapped);
-    members(status);
     if (role_ == Role::leader) matches(status);
     if (role_ == Role::candidate) votes(status);
 }
 
 void Observer::matches(const ww_status& status) {
     if (status.match_index == nullptr) return missing(Evidence::matches);
-    for (std::size_t i = 0; i < members_.size(); ++i) {
-        const NodeId peer = members_[i];
+    const std::span<const ww_member> all = members(status);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const NodeId peer{all[i].id};
         const Index match{status.match_index[i]};
         if (peer == self_ || !is_node(peer) || match == match_[peer.value]) continue;
         const bool is_unknown = (unknown_from_ - acknowledged_by_).contains(peer);
@@ -197,8 +198,9 @@ void Observer::matches(const ww_status& status) {
 
 void Observer::votes(const ww_status& status) {
     if (status.votes_received == nullptr) return missing(Evidence::votes_received);
-    for (std::size_t i = 0; i < members_.size(); ++i) {
-        const NodeId voter = members_[i];
+    const std::span<const ww_member> all = members(status);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const NodeId voter{all[i].id};
         if (is_node(voter) && status.votes_received[i] != 0) count_vote(voter);
     }
 }
@@ -219,15 +221,10 @@ void Observer::configuration(const ww_status& status, EntryId entry) {
     configured.configuration = configuration_ = used;
 }
 
-// Takes in the members if the server reports them.
-void Observer::members(const ww_status& status) {
-    members_.clear();
-    if (status.members == nullptr) {
-        for (const NodeId id : first_.members()) members_.push_back(id);
-        return;
-    }
-    for (std::uint32_t i = 0; i < status.member_count; ++i)
-        members_.push_back({status.members[i].id});
+// The status has one match index and one vote for each of these.
+std::span<const ww_member> Observer::members(const ww_status& status) const {
+    if (status.members == nullptr) return first_members_;
+    return {status.members, status.member_count};
 }
 
 void Observer::missing(Evidence evidence) {

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <bitset>
+#include <span>
 #include <vector>
 
 #include "raft/guest/envelope.hpp"
@@ -70,14 +71,14 @@ class Observer {
     void votes(const ww_status& status);
     void count_remaining_votes();
     void count_vote(NodeId voter);
-    void members(const ww_status& status);
+    std::span<const ww_member> members(const ww_status& status) const;
 
     NodeId self_;
     Configuration first_;
+    std::vector<ww_member> first_members_;
     Configuration configuration_;
     EntryId configured_;
-    std::vector<NodeId> members_;  // the status has one match index and one vote for each
-    Index loaded_;                 // the end of the last snapshot that replaced its log
+    Index loaded_;  // the end of the last snapshot that replaced its log
     Role role_ = Role::follower;
     Term term_;
     NodeId leader_;

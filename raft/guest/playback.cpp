@@ -57,8 +57,10 @@ void Guest::place_commands(Call::Part changes) {
 
 void Guest::play(const Call::Sending& sending) {
     Outgoing& message = effects_->messages.emplace_back(sending.message);
-    for (const Save& save : saves_)
-        if (save.id != 0 && save.id <= sending.after_save) message.after = save.token;
+    for (const Save& save : saves_) {
+        if (save.id > sending.after_save) break;
+        if (save.id != 0) message.after = save.token;
+    }
     message.bytes = copy_out(message.bytes);
     reporter_.sends(played_, message);
 }
@@ -74,7 +76,7 @@ void Guest::play(const Call::Applying& applying) {
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
         Applied& entry = effects_->applied.emplace_back(call_.applied[i]);
         reporter_.relies_on(played_, entry.entry.index);
-        entry.command = copy_out(entry.command);
+        if (entry.kind == EntryKind::command) entry.command = copy_out(entry.command);
     }
 }
 

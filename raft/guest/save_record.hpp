@@ -15,14 +15,14 @@ struct ListedSave {
     std::vector<ww_entry> entries{};
     std::vector<ww_key> keys{};
 
-    // Returns a save that is valid until this object changes.
+    // The result is valid until this object changes.
     ww_save view() const;
 };
 
 // Appends everything but the ID to `out`.
 void write_save(const ww_save& save, Bytes& out);
 
-// Returns a save that points into `record`; nullopt if that is malformed.
+// The result points into `record`. Returns nullopt if that is malformed.
 std::optional<ListedSave> read_save(ByteView record);
 
 }  // namespace whitewater::raft::guest

@@ -1,4 +1,4 @@
-// What a server of another Raft saves comes back as it was, and its log reaches the trace.
+// The saves of another Raft come back as they were, and its log reaches the trace.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 

@@ -82,10 +82,6 @@ class GuestOrder : public ::testing::Test {
         end_sync();
     }
 
-    Script script_;
-    ww_status& status_ = script_.status;
-
-  private:
     std::string step(const Input& input) {
         std::string story;
         guest_->step(LocalTime{2}, input, effects_);
@@ -97,6 +93,10 @@ class GuestOrder : public ::testing::Test {
         return story;
     }
 
+    Script script_;
+    ww_status& status_ = script_.status;
+
+  private:
     void tell(std::string& story) {
         const auto add = [&story](const std::string& words) {
             if (!words.empty()) story += (story.empty() ? "" : ", ") + words;
@@ -237,6 +237,31 @@ TEST_F(GuestOrder, MembersThatChangeWhenAWriteEndsComeFromThatWrite) {
     status_.members = two.data();
     status_.member_count = 2;
     EXPECT_EQ(end_sync(), "members of 2");
+}
+
+TEST_F(GuestOrder, ARequestThatWaitedWhileTheMembersChangedIsDropped) {
+    lead();
+    const std::vector<ww_member> two = {{1, 1}, {2, 1}};
+    call([](ww_harness& h) {
+        Script::append(h, 0, 2, 1, "b");
+        append_configuration(h, 0, 3);
+    });
+    const ChangeMembers request{Configuration(NodeSet::first(3))};
+    step(request);
+    end_sync();
+    end_sync();
+    EXPECT_EQ(script_.calls.back(), "step 6");
+
+    call([&](ww_harness& h) {
+        Script::append(h, 0, 4, 1, "c");
+        append_configuration(h, 0, 5);
+        status_.members = two.data();
+        status_.member_count = 2;
+    });
+    step(request);
+    end_sync();
+    end_sync();
+    EXPECT_EQ(script_.calls.back(), "step 2");
 }
 
 TEST_F(GuestOrder, AnUnknownMessageMattersOnlyIfItActsAsAnAcknowledgement) {
