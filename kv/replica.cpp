@@ -107,7 +107,9 @@ void Replica::execute_portion() {
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();
     machine_.set_timer(effects_.deadline);
-    if (effects_.has_left) machine_.halt();
+    if (!effects_.has_left) return;
+    listener_.on_left(machine_.id());
+    machine_.halt();
 }
 
 void Replica::record_notes() {

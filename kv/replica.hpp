@@ -39,6 +39,8 @@ class ReplicaListener {
     virtual void on_snapshot(std::uint64_t) {}
     // The process has ended, because of a crash or at the end of the run.
     virtual void on_stopped(NodeId node) = 0;
+    // The server has left the cluster, so its process ends next.
+    virtual void on_left(NodeId) {}
 };
 
 struct ReplicaSettings {

@@ -74,6 +74,7 @@ void Cluster::add_server(NodeId id) {
         auto replica =
             std::make_unique<Replica>(machine, settings_.consensus(settings), *this, store);
         replicas_[id.value] = replica.get();
+        departed_.erase(id);
         return replica;
     };
     const auto disk = settings_.disks.find(id);

@@ -43,8 +43,8 @@ struct ClusterSettings {
     bool can_replace = true;  // the consensus obeys raft::Settings::joins_after
     // The files that servers find when they start for the first time. Only our own Raft reads them.
     std::map<NodeId, raft::SavedFiles> disks;
-    std::set<std::string> known;  // signatures of violations to ignore
-    sim::Sink* trace = nullptr;   // may be null; must outlive the cluster
+    std::set<std::string> known;                    // signatures of violations to ignore
+    sim::Sink* trace = nullptr;                     // may be null; must outlive the cluster
     raft::Gravity fail_on = raft::Gravity::advice;  // lighter violations are only advice
 };
 
@@ -113,6 +113,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     NodeSet running_members() const { return up() & configuration().members(); }
     NodeSet clients() const { return clients_; }
     NodeSet up() const;
+    // Returns the servers that are down because they have left the cluster.
+    NodeSet departed() const { return departed_; }
     const ServerView& view(NodeId node) const { return views_[node]; }
     bool is_leader(NodeId node) const;
     // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
@@ -157,6 +159,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_lease(NodeId node, std::optional<LocalTime> end) override;
     void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
+    void on_left(NodeId node) override { departed_.insert(node); }
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 
@@ -176,6 +179,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     ClusterSettings settings_;
     NodeSet servers_;
     NodeSet clients_;
+    NodeSet departed_;
     ServerViews views_;
     Membership membership_;
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others

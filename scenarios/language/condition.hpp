@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/outcome.hpp"
 #include "scenarios/language/selector.hpp"
 #include "sim/base/time.hpp"
@@ -282,6 +283,7 @@ struct Condition {
                               MessageCount, Fired, HasOutcome>;
     Test test;
     Spot at;
+    std::optional<Feature> just_with{};  // a Raft that lacks it leaves the step out
     friend bool operator==(const Condition&, const Condition&) = default;
 };
 

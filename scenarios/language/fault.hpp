@@ -62,8 +62,9 @@ struct Heal {
 
 struct FaultStep {
     std::variant<OnMachines, OnLinks, Partition, Isolate, Bridge, Release, Heal> fault;
-    std::optional<Duration> lasting{};  // "for 2s"; none: until another step ends the fault
-    bool is_precaution = false;         // "just in case": the fault may have no effect
+    std::optional<Duration> lasting{};   // "for 2s"; none: until another step ends the fault
+    bool is_precaution = false;          // "just in case": the fault may have no effect
+    std::optional<Feature> just_with{};  // a Raft that lacks it leaves the step out
     friend bool operator==(const FaultStep&, const FaultStep&) = default;
 };
 

@@ -12,27 +12,50 @@ using enum Feature;
 // In the order of Administration::Kind and of ChaosRequest::Kind.
 constexpr Feature of_steps[] = {transfers,  membership,      learners, learners,
                                 membership, joint_consensus, snapshots};
-constexpr Feature of_chaos[] = {transfers, learners, joint_consensus, snapshots};
+constexpr Feature of_chaos[] = {transfers, membership, joint_consensus, snapshots};
 
-}  // namespace
-
-bool writes(const Scenario& scenario, Setting setting) {
-    const auto& lines = scenario.source.setup;
-    return std::any_of(lines.begin(), lines.end(), [setting](const SetupLine& line) {
-        return line.settings.contains(setting);
-    });
+// Returns the nodes of a selector such as "n1 n3..n5"; nullopt if they depend on the run.
+std::optional<NodeSet> literal_nodes(const Selector& who) {
+    if (!who.except.empty()) return std::nullopt;
+    NodeSet nodes;
+    for (const SelectorItem& item : who.items) {
+        if (item.pick != Pick::node && item.pick != Pick::range) return std::nullopt;
+        const NodeId last = item.pick == Pick::range ? item.last : item.node;
+        for (NodeId id = item.node; id <= last; ++id.value) nodes.insert(id);
+    }
+    return nodes;
 }
 
-std::set<Feature> features_of(const Scenario& scenario) {
-    const Setup& setup = scenario.setup;
-    std::set<Feature> used;
-    const std::uint64_t every = setup.raft.snapshot_every;
-    const bool is_chosen =
-        writes(scenario, Setting::raft_snapshot_every) || every != RaftSettings().snapshot_every;
-    if (is_chosen && every > 0) used.insert(snapshots);
-    if (setup.learners > 0) used.insert(learners);
-    if (setup.spares > 0) used.insert(membership);
-    if (setup.raft.reads == ReadMode::lease) used.insert(leases);
+// Follows the members from step to step, for as long as they are the same in every run.
+void add_kinds_of_changes(const Scenario& scenario, std::set<Feature>& used) {
+    using Kind = Administration::Kind;
+    NodeSet voters = NodeSet::first(scenario.setup.nodes);
+    NodeSet removed;
+    for (const Step& step : scenario.steps) {
+        const auto* request = std::get_if<Administration>(&step.action);
+        if (request == nullptr || request->kind == Kind::transfer ||
+            request->kind == Kind::snapshot)
+            continue;
+        const std::optional<NodeSet> who = literal_nodes(request->who);
+        if (!who) return;
+        if (request->kind == Kind::add_learner && !(*who & voters).is_empty())
+            used.insert(demotion);
+        if (request->kind != Kind::remove && !(*who & removed).is_empty()) used.insert(reused_ids);
+        if (request->kind == Kind::members) {
+            removed = removed | (voters - *who);
+            voters = *who;
+        } else if (request->kind == Kind::add || request->kind == Kind::promote) {
+            voters = voters | *who;
+        } else {
+            if (request->kind == Kind::remove) removed = removed | *who;
+            voters = voters - *who;
+        }
+        if (voters.size() == 1) used.insert(single_voter);
+        if (request->lasting) return;  // it may fail
+    }
+}
+
+void add_requests(const Scenario& scenario, std::set<Feature>& used) {
     std::vector<Selector> wiped;
     for (const Step& step : scenario.steps) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
@@ -49,7 +72,60 @@ std::set<Feature> features_of(const Scenario& scenario) {
                 if (const auto* request = std::get_if<ChaosRequest>(&clause.action))
                     used.insert(of_chaos[static_cast<int>(request->kind)]);
     }
+}
+
+}  // namespace
+
+bool writes(const Scenario& scenario, Setting setting) {
+    const auto& lines = scenario.source.setup;
+    return std::any_of(lines.begin(), lines.end(), [setting](const SetupLine& line) {
+        return line.settings.contains(setting);
+    });
+}
+
+std::set<Feature> requirements_of(const Scenario& scenario) {
+    const Setup& setup = scenario.setup;
+    std::set<Feature> used = setup.requirements.value_or(std::set<Feature>());
+    if (setup.nodes == 1) used.insert(single_voter);
+    if (setup.learners > 0) used.insert(learners);
+    if (setup.spares > 0) used.insert(membership);
+    if (!setup.logs.empty()) used.insert(own_raft);  // only it can read such entries
+    add_requests(scenario, used);
+    add_kinds_of_changes(scenario, used);
     return used;
+}
+
+std::set<Feature> features_of(const Scenario& scenario) {
+    const RaftSettings& raft = scenario.setup.raft;
+    std::set<Feature> used = requirements_of(scenario);
+    const bool is_chosen = writes(scenario, Setting::raft_snapshot_every) ||
+                           raft.snapshot_every != RaftSettings().snapshot_every;
+    if (is_chosen && raft.snapshot_every > 0) used.insert(snapshots);
+    if (raft.reads == ReadMode::lease) used.insert(leases);
+    return used;
+}
+
+std::optional<Feature> feature_for(const SettingRow& row) {
+    if (const auto* const mode = std::get_if<ReadMode*>(&row.field)) {
+        if (**mode == ReadMode::lease) return leases;
+        return **mode == ReadMode::index ? std::optional(read_index) : std::nullopt;
+    }
+    const auto* const is_on = std::get_if<bool*>(&row.field);
+    const auto* const count = std::get_if<std::uint64_t*>(&row.field);
+    const bool is_off =
+        (is_on != nullptr && !**is_on) ||
+        (count != nullptr && **count == 0 && row.values.form == SettingRow::Form::positive_or_off);
+    return is_off ? row.uses.guests.if_off : row.uses.guests.need;
+}
+
+std::optional<Feature> just_with(const Action& action) {
+    return std::visit(
+        [](const auto& one) -> std::optional<Feature> {
+            if constexpr (requires { one.condition; }) return one.condition.just_with;
+            if constexpr (requires { one.just_with; }) return one.just_with;
+            return std::nullopt;
+        },
+        action);
 }
 
 }  // namespace whitewater::scenarios

@@ -1,24 +1,27 @@
-// The parts of Raft that not every implementation has.
+// Finds the features that a scenario asks for. Not every Raft has them.
 #pragma once
 
+#include <optional>
 #include <set>
 
+#include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
 
-enum class Feature {
-    snapshots,
-    membership,
-    learners,
-    joint_consensus,
-    transfers,
-    leases,
-    replacement,  // a machine is wiped, and added later
-};
+// Returns the features without which the scenario can't run: those that it `requires`, and those
+// that its machines and its steps evidently use.
+std::set<Feature> requirements_of(const Scenario& scenario);
 
-// Returns those that the scenario asks for. The default interval of snapshots doesn't count.
+// Returns these, and snapshots and leases if the setup asks for them. The default interval of
+// snapshots doesn't count.
 std::set<Feature> features_of(const Scenario& scenario);
+
+// Returns what a Raft must have to obey the value that `row` points to; nullopt if every Raft does.
+std::optional<Feature> feature_for(const SettingRow& row);
+
+// Returns the feature after `just with`, if the step has one.
+std::optional<Feature> just_with(const Action& action);
 
 // Returns true if a line of the scenario's setup has this setting.
 bool writes(const Scenario& scenario, Setting setting);

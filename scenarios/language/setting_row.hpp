@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/fault.hpp"
 #include "sim/base/ids.hpp"
@@ -55,10 +56,10 @@ enum class Setting;
 
 struct SettingRow {
     // The setting's place in a setup. The type decides how a value is parsed and printed.
-    using Field =
-        std::variant<bool*, std::uint32_t*, std::uint64_t*, Duration*, Range<Duration>*, Ratio*,
-                     Range<Ratio>*, ReadMode*, CrashStyle*, LivenessScope*, LatencyShape*,
-                     std::optional<std::string>*, std::optional<MustViolate>*, InitialLogs*>;
+    using Field = std::variant<bool*, std::uint32_t*, std::uint64_t*, Duration*, Range<Duration>*,
+                               Ratio*, Range<Ratio>*, ReadMode*, CrashStyle*, LivenessScope*,
+                               LatencyShape*, std::optional<std::string>*,
+                               std::optional<MustViolate>*, InitialLogs*, Requirements*>;
 
     enum class Form {
         plain,
@@ -85,18 +86,17 @@ struct SettingRow {
         std::string_view key{};  // of the random draw, if that isn't the setting's last word
     };
 
-    // Whether another Raft can run a scenario with this setting.
-    enum class Guests {
-        obey,
-        lack_it,       // not if a line writes it, unless the adapter has a flag for it
-        need_default,  // not if it has another value than the default
+    // What another Raft must have to obey the setting. See feature_for().
+    struct Guests {
+        std::optional<Feature> need{};
+        std::optional<Feature> if_off{};  // replaces `need` for the value "off"
+        bool only_tunes = false;  // a step that relies on it must say so; see FittedScenario
     };
     enum class Shrinker { resets_it, keeps_it };
     // How the other tools treat the setting.
     struct Uses {
         Draw swarm{};
-        Guests guests = Guests::obey;
-        std::string_view obstacle{};  // replaces "only our own Raft has 'chunk'"
+        Guests guests{};
         Shrinker shrinker = Shrinker::resets_it;
     };
 

@@ -82,6 +82,7 @@ struct Setup {
     std::optional<MustViolate> must;
     // The logs that are on disk before the first start, as the terms of their entries.
     InitialLogs logs;
+    Requirements requirements{};  // another Raft runs the scenario only if it has them
 
     // Returns the number of voters, learners, and spares. The last machine is n`machines()`.
     std::uint32_t machines() const { return nodes + learners + spares; }
@@ -127,6 +128,7 @@ enum class Setting {
     mutation,
     must,
     log,  // of each node in SetupLine::logs_of
+    requirements,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -156,8 +158,12 @@ namespace setting_table {
 using enum Setting;
 using enum SettingRow::Form;
 using enum SettingRow::Among;
-using enum SettingRow::Guests;
 using enum SettingRow::Shrinker;
+
+inline constexpr SettingRow::Guests only_ours{Feature::own_raft};
+constexpr SettingRow::Guests tuning(Feature need) {
+    return {.need = need, .only_tunes = true};
+}
 
 // clang-format off
 inline SettingRows of_cluster(Setup& s) {
@@ -184,28 +190,29 @@ inline SettingRows of_raft(RaftSettings& r) {
         {raft_election, "raft election", &r.election, {positive, "an election timeout"}},
         {raft_heartbeat, "raft heartbeat", &r.heartbeat, {positive, "the heartbeat"}},
         {raft_pre_vote, "raft pre-vote", &r.pre_vote, {},
-         {.swarm = {2}, .guests = lack_it, .obstacle = "pre-vote is switched on or off"}},
+         {.swarm = {2}, .guests = {Feature::pre_vote, Feature::no_pre_vote}}},
         {raft_check_quorum, "raft check-quorum", &r.check_quorum, {},
-         {.swarm = {2}, .guests = lack_it, .obstacle = "check-quorum is switched on or off"}},
+         {.swarm = {2}, .guests = {Feature::check_quorum, Feature::no_check_quorum}}},
         // The audit is slow, and it ends a run before a mistake can show its consequences.
-        {raft_audit, "raft audit", &r.audit, {},
-         {.swarm = {4}, .guests = need_default, .obstacle = "only our own Raft can be audited"}},
+        {raft_audit, "raft audit", &r.audit, {}, {.swarm = {4}, .guests = only_ours}},
         {raft_reads, "raft reads", &r.reads, {}, {.swarm = {4, "log"}}},
         {raft_snapshot_every, "raft snapshot-every", &r.snapshot_every,
          {positive_or_off, "the snapshot interval"},
-         {.swarm = {1, "off 1 1 2 5 5 20", with_snapshots, "every"}}},
+         {.swarm = {1, "off 1 1 2 5 5 20", with_snapshots, "every"},
+          .guests = {Feature::snapshots}}},
         {raft_keep, "raft keep", &r.keep, {plain, "the number of entries to keep"},
-         {.swarm = {1, "0 0 1 3 10", with_snapshots}}},
+         {.swarm = {1, "0 0 1 3 10", with_snapshots}, .guests = tuning(Feature::keep)}},
         {raft_chunk, "raft chunk", &r.chunk, {size, "a chunk"},
-         {.swarm = {2, "1B 16B 40B 40B 100B 100B", with_snapshots}, .guests = lack_it}},
+         {.swarm = {2, "1B 16B 40B 40B 100B 100B", with_snapshots}, .guests = {Feature::chunk}}},
         {raft_batch, "raft batch", &r.batch, {positive, "the batch size", 1'000'000},
-         {.swarm = {3, "1 1 2 5"}}},
+         {.swarm = {3, "1 1 2 5"}, .guests = tuning(Feature::batch)}},
         {raft_inflight, "raft inflight", &r.inflight,
-         {positive, "the number of messages in flight", 1'000'000}, {.swarm = {3, "1 1 2 5"}}},
+         {positive, "the number of messages in flight", 1'000'000},
+         {.swarm = {3, "1 1 2 5"}, .guests = tuning(Feature::inflight)}},
         {raft_inflight_bytes, "raft inflight-bytes", &r.inflight_bytes, {size, "a window"},
-         {.swarm = {10, "1B 200B"}, .guests = lack_it}},
+         {.swarm = {10, "1B 200B"}, .guests = only_ours}},
         {raft_uncommitted, "raft uncommitted", &r.uncommitted,
-         {positive, "the number of uncommitted entries"}, {.guests = lack_it}},
+         {positive, "the number of uncommitted entries"}, {.guests = only_ours}},
         {raft_session_expiry, "raft session-expiry", &r.session_expiry,
          {positive_or_off, "the number of entries"}},
         {raft_drift_bound, "raft drift-bound", &r.drift_bound, {plain, "the drift bound", 50},
@@ -236,12 +243,10 @@ inline SettingRows of_test(Setup& s) {
         {liveness, "liveness", &s.liveness, {},
          {.swarm = {4, "core", all, "core"}, .shrinker = keeps_it}},
         {mutation, "mutation", &s.mutation, {plain, "the name of a mutation"},
-         {.guests = need_default, .obstacle = "a bug is planted in our own Raft",
-          .shrinker = keeps_it}},
+         {.guests = only_ours, .shrinker = keeps_it}},
         {must, "must", &s.must, {}, {.shrinker = keeps_it}},
-        {log, "log", &s.logs, {},
-         {.guests = need_default,
-          .obstacle = "only our own Raft can start with the logs of the setup"}},
+        {log, "log", &s.logs, {}, {.guests = only_ours}},
+        {requirements, "requires", &s.requirements, {}, {.shrinker = keeps_it}},
     };
 }
 // clang-format on

@@ -143,8 +143,8 @@ struct Step {
     std::uint32_t depth = 0;  // the number of `repeat` blocks around it
 
     std::string text;  // canonical, without comments; for a chaos block, its first line
-    // The text without `just in case` and without the outcomes and the name of an operation, which
-    // don't change what happens.
+    // The text without `just in case`, `just with`, and the outcomes and the name of an operation,
+    // which don't change what happens.
     std::string cause;
     std::uint32_t ordinal = 0;  // the number of earlier steps with the same cause
     Layout layout;

@@ -49,6 +49,7 @@ WHITEWATER_VOCABULARY(DiskRots::Area)
 WHITEWATER_VOCABULARY(Watch::Demand)
 WHITEWATER_VOCABULARY(OperationKind)
 WHITEWATER_VOCABULARY(Outcome::Kind)
+WHITEWATER_VOCABULARY(Feature)
 #undef WHITEWATER_VOCABULARY
 
 // Returns the canonical word for `value`. REQUIRES: there is one.

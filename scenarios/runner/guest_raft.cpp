@@ -5,45 +5,93 @@
 
 #include <algorithm>
 #include <memory>
+#include <vector>
 
 #include "raft/guest/guest.hpp"
+#include "scenarios/language/quantity.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-struct Support {
+// A Raft has the feature if its adapter sets one of the flags `with`, and none of `without`.
+struct Declaration {
     Feature feature;
-    std::uint64_t flag;
-    const char* otherwise;
+    std::uint64_t ww_raft::*field;
+    std::uint64_t with;  // 0: it takes no flag
+    std::uint64_t without = 0;
 };
-constexpr Support supports[] = {
-    {Feature::snapshots, WW_SUPPORTS_SNAPSHOTS, "snapshots are taken"},
-    {Feature::membership, WW_SUPPORTS_MEMBERSHIP, "the members change"},
-    {Feature::learners, WW_SUPPORTS_LEARNERS, "there are learners"},
-    {Feature::joint_consensus, WW_SUPPORTS_JOINT_CONSENSUS,
-     "the members change by joint consensus"},
-    {Feature::transfers, WW_SUPPORTS_TRANSFER, "leadership is transferred"},
-    {Feature::leases, WW_SUPPORTS_LEASES, "reads use leases"},
+constexpr Declaration declarations[] = {
+    {Feature::snapshots, &ww_raft::supports, WW_SUPPORTS_SNAPSHOTS},
+    {Feature::membership, &ww_raft::supports, WW_SUPPORTS_MEMBERSHIP},
+    {Feature::learners, &ww_raft::supports, WW_SUPPORTS_LEARNERS},
+    {Feature::joint_consensus, &ww_raft::supports, WW_SUPPORTS_JOINT_CONSENSUS},
+    {Feature::transfers, &ww_raft::supports, WW_SUPPORTS_TRANSFER},
+    {Feature::leases, &ww_raft::supports, WW_SUPPORTS_LEASES},
+    {Feature::read_index, &ww_raft::supports, WW_SUPPORTS_READS},
+    {Feature::demotion, &ww_raft::needs, 0, WW_NEEDS_NO_DEMOTION},
+    {Feature::reused_ids, &ww_raft::needs, 0, WW_NEEDS_NEW_IDS},
+    {Feature::single_voter, &ww_raft::needs, 0, WW_NEEDS_TWO_VOTERS},
+    {Feature::pre_vote, &ww_raft::supports, WW_SUPPORTS_PRE_VOTE | WW_ALWAYS_PRE_VOTE,
+     WW_NEVER_PRE_VOTE},
+    {Feature::no_pre_vote, &ww_raft::supports, WW_SUPPORTS_PRE_VOTE | WW_NEVER_PRE_VOTE,
+     WW_ALWAYS_PRE_VOTE},
+    {Feature::check_quorum, &ww_raft::supports, WW_SUPPORTS_CHECK_QUORUM | WW_ALWAYS_CHECK_QUORUM,
+     WW_NEVER_CHECK_QUORUM},
+    {Feature::no_check_quorum, &ww_raft::supports, WW_SUPPORTS_CHECK_QUORUM | WW_NEVER_CHECK_QUORUM,
+     WW_ALWAYS_CHECK_QUORUM},
+    {Feature::batch, &ww_raft::obeys, WW_OBEYS_BATCH},
+    {Feature::inflight, &ww_raft::obeys, WW_OBEYS_INFLIGHT},
+    {Feature::chunk, &ww_raft::obeys, WW_OBEYS_CHUNK},
+    {Feature::keep, &ww_raft::obeys, WW_OBEYS_KEEP},
+    {Feature::members_on_append, &ww_raft::supports, 0, WW_APPLIES_MEMBERS},
 };
 
-// Returns true if the adapter has a flag for a setting that other guests lack.
-bool declares(const raft::guest::Adapter& adapter, Setting setting) {
-    return (setting == Setting::raft_pre_vote && adapter.supports(WW_SUPPORTS_PRE_VOTE)) ||
-           (setting == Setting::raft_check_quorum && adapter.supports(WW_SUPPORTS_CHECK_QUORUM));
+// Gives each deadline of the scenario `factor` times as long.
+void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
+    const auto stretch = [factor](Duration& time) {
+        time = time < longest_duration / factor ? time * factor : longest_duration;
+    };
+    stretch(scenario.setup.timeout);
+    stretch(scenario.setup.limit);
+    for (Step& step : scenario.steps) {
+        if (auto* await = std::get_if<Await>(&step.action)) stretch(await->within);
+        if (auto* elect = std::get_if<Elect>(&step.action); elect && elect->within)
+            stretch(*elect->within);
+    }
+    label(scenario);
 }
 
-std::string obstacle_of(const SettingRow& row) {
-    if (!row.uses.obstacle.empty()) return std::string(row.uses.obstacle);
-    return fmt::format("only our own Raft has '{}'", row.words);
+// Rot spares the newest records, and how many there are depends on how a Raft saves.
+void allow_idle_rot(Scenario& scenario) {
+    for (Step& step : scenario.steps) {
+        if (auto* fault = std::get_if<FaultStep>(&step.action))
+            if (const auto* on = std::get_if<OnMachines>(&fault->fault))
+                fault->is_precaution |= std::holds_alternative<DiskRots>(on->fault);
+        if (auto* chaos = std::get_if<Chaos>(&step.action))
+            for (ChaosClause& clause : chaos->clauses)
+                if (const auto* on = std::get_if<ChaosOnMachines>(&clause.action))
+                    clause.is_precaution |= std::holds_alternative<DiskRots>(on->fault);
+    }
 }
 
 }  // namespace
 
+bool GuestRaft::has(Feature feature) const {
+    const ww_raft& raft = adapter_.functions();
+    if (feature == Feature::majorities) return raft.quorum_count == 0;
+    for (const Declaration& each : declarations) {
+        const std::uint64_t flags = raft.*each.field;
+        if (each.feature == feature)
+            return (each.with == 0 || (flags & each.with) != 0) && (flags & each.without) == 0;
+    }
+    return false;  // no adapter can declare it
+}
+
 std::set<Feature> GuestRaft::unsupported_features() const {
     std::set<Feature> missing;
-    for (const Support& each : supports)
-        if (!adapter_.supports(each.flag)) missing.insert(each.feature);
+    for (const FeatureRow& row : feature_rows)
+        if (!has(row.feature)) missing.insert(row.feature);
     return missing;
 }
 
@@ -53,57 +101,100 @@ std::string GuestRaft::title() const {
 }
 
 kv::ConsensusFactory GuestRaft::factory() {
-    return [this](const raft::Settings& settings) {
+    return [this](raft::Settings settings) {
+        // An adapter may read a switch without declaring it. It gets the default, not our guess.
+        if (!has(Feature::pre_vote) && !has(Feature::no_pre_vote))
+            settings.pre_vote = raft::Switch::on;
+        if (!has(Feature::check_quorum) && !has(Feature::no_check_quorum))
+            settings.check_quorum = raft::Switch::on;
         return std::make_unique<raft::guest::Guest>(adapter_, settings);
     };
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
-    Setup setup = scenario.setup;
-    const SettingRows rows = setting_rows(setup);
-    for (const SettingRow& row : rows)
-        if (row.uses.guests == SettingRow::Guests::need_default && is_changed(row))
-            return obstacle_of(row);
-    const std::set<Feature> used = features_of(scenario);
-    for (const Support& each : supports)
-        if (used.contains(each.feature) && !adapter_.supports(each.flag)) return each.otherwise;
-    if (used.contains(Feature::replacement))
-        return "only our own Raft can give a new server the ID of a lost one";
-    for (const SettingRow& row : rows)
-        if (row.uses.guests == SettingRow::Guests::lack_it && writes(scenario, row.setting) &&
-            !declares(adapter_, row.setting))
-            return obstacle_of(row);
+    for (const Feature feature : requirements_of(scenario))
+        if (!has(feature)) return std::string(row_of(feature).if_lacking);
     return {};
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
     std::set<Setting> fixed;
     for (const SettingRow& row : setting_rows())
-        if (row.uses.guests != SettingRow::Guests::obey && !declares(adapter_, row.setting))
-            fixed.insert(row.setting);
+        for (const std::optional<Feature> need : {row.uses.guests.need, row.uses.guests.if_off})
+            if (need && !has(*need)) fixed.insert(row.setting);
+    fixed.erase(Setting::raft_keep);  // adapters of version 1 get it, but can't declare it
     return fixed;
 }
 
+Duration GuestRaft::min_heartbeat() const {
+    return milliseconds(adapter_.functions().min_heartbeat_interval_ms);
+}
+
 Duration GuestRaft::min_election_timeout() const {
-    return milliseconds(adapter_.functions().min_election_timeout_ms);
+    return std::max(milliseconds(adapter_.functions().min_election_timeout_ms),
+                    min_heartbeat() * 3);
 }
 
 std::set<std::string> GuestRaft::adapt(Scenario& scenario) const {
-    std::set<std::string> changes;
+    drop_mutation(scenario);
+    return fit(scenario);
+}
+
+std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     RaftSettings& raft = scenario.setup.raft;
-    if (!adapter_.supports(WW_SUPPORTS_READS)) raft.reads = ReadMode::log;
-    const Duration least = min_election_timeout();
-    if (raft.election.min < least) {
-        const Duration longer = least - raft.election.min;
-        raft.election = {raft.election.min + longer, raft.election.max + longer};
-        changes.insert(fmt::format("election timeouts are {}..{}: {} needs at least {}",
-                                   to_text(raft.election.min), to_text(raft.election.max), title(),
-                                   to_text(least)));
-    }
+    // If the adapter says nothing, either may be true. A Raft without them has to achieve less.
+    raft.pre_vote = has(Feature::pre_vote) && (raft.pre_vote || !has(Feature::no_pre_vote));
+    raft.check_quorum =
+        has(Feature::check_quorum) && (raft.check_quorum || !has(Feature::no_check_quorum));
+    if (raft.reads == ReadMode::lease && !has(Feature::leases)) raft.reads = ReadMode::index;
+    if (raft.reads == ReadMode::index && !has(Feature::read_index)) raft.reads = ReadMode::log;
+    leave_out_steps(scenario);
+    allow_idle_rot(scenario);
+    std::set<std::string> changes = lengthen_timeouts(scenario);
     if (adapter_.needs(WW_NEEDS_ORDERED_LINKS))
         changes.insert(fmt::format(
             "messages that arrive late or twice are dropped: {} needs ordered links", title()));
     return changes;
+}
+
+// Each becomes a `wait`, so that `always ... for` still takes its time and no block is empty.
+void GuestRaft::leave_out_steps(Scenario& scenario) const {
+    bool has_changed = false;
+    for (Step& step : scenario.steps) {
+        const std::optional<Feature> feature = just_with(step.action);
+        if (!feature || has(*feature)) continue;
+        const auto* watch = std::get_if<Watch>(&step.action);
+        step.action = Wait{watch != nullptr ? watch->lasting.value_or(Duration{}) : Duration{}};
+        has_changed = true;
+    }
+    if (has_changed) label(scenario);
+}
+
+std::set<std::string> GuestRaft::lengthen_timeouts(Scenario& scenario) const {
+    RaftSettings& raft = scenario.setup.raft;
+    std::set<std::string> changes;
+    if (raft.heartbeat < min_heartbeat()) {
+        raft.heartbeat = min_heartbeat();
+        changes.insert(fmt::format("heartbeats are {} apart: {} needs at least that",
+                                   to_text(raft.heartbeat), title()));
+    }
+    const Duration least = min_election_timeout();
+    if (raft.election.min >= least) return changes;
+    const Duration longer = least - raft.election.min;
+    const Duration usual = raft.election.max;
+    raft.election = {least, usual + longer};
+    stretch_deadlines((raft.election.max.us + usual.us - 1) / usual.us, scenario);
+    changes.insert(fmt::format(
+        "election timeouts are {}..{}, and deadlines grow with them: {} needs at least {}",
+        to_text(raft.election.min), to_text(raft.election.max), title(), to_text(least)));
+    return changes;
+}
+
+bool drop_mutation(Scenario& scenario) {
+    if (!scenario.setup.mutation) return false;
+    scenario.setup.mutation.reset();
+    scenario.setup.must.reset();
+    return true;
 }
 
 }  // namespace whitewater::scenarios

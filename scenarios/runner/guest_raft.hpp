@@ -22,17 +22,31 @@ class GuestRaft {
     // Creates its servers. This object must outlive them.
     kv::ConsensusFactory factory();
 
-    // Returns why it can't run the scenario; empty if it can.
+    bool has(Feature feature) const;
+    std::set<Feature> unsupported_features() const;
+    // Returns why it can't run the scenario; empty if it can. A setting alone is no obstacle.
     std::string obstacle(const Scenario& scenario) const;
     // Returns the settings that it can't switch.
     std::set<Setting> fixed_settings() const;
-    std::set<Feature> unsupported_features() const;
     Duration min_election_timeout() const;
-    // Changes the settings that it needs to be different. Returns a sentence for each change.
+    Duration min_heartbeat() const;
+
+    // Makes the setup say what this Raft does, and leaves out the steps that are `just with` a
+    // feature that it lacks. Returns a sentence for each need that affects all runs. run() does
+    // this itself if RunOptions::guest is set, and then also lists the exemptions.
+    std::set<std::string> fit(Scenario& scenario) const;
+    // Calls drop_mutation() and fit().
     std::set<std::string> adapt(Scenario& scenario) const;
 
   private:
+    void leave_out_steps(Scenario& scenario) const;
+    std::set<std::string> lengthen_timeouts(Scenario& scenario) const;
+
     raft::guest::Adapter adapter_;
 };
+
+// Removes a planted bug and the `must` that expects it, so that the scenario tests another Raft for
+// that bug. Returns true if there was one.
+bool drop_mutation(Scenario& scenario);
 
 }  // namespace whitewater::scenarios

@@ -7,6 +7,7 @@
 
 #include "raft/safety/known/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/checks/vacuity_check.hpp"
@@ -31,12 +32,14 @@ constexpr Duration aftermath = seconds(10);
 class Run {
   public:
     Run(const Scenario& scenario, const RunOptions& options)
-        : scenario_(scenario),
+        : fitted_(scenario, options.guest),
+          scenario_(fitted_.scenario()),
           options_(options),
           planted_(scenario.setup.mutation.value_or("")),
           collector_(options.trace == nullptr ? discarded_ : *options.trace),
-          cluster_(settings(scenario, options, collector_, features_)),
-          steps_(scenario, cluster_, options.seed) {
+          cluster_(settings(scenario_, options, collector_, features_)),
+          steps_(scenario_, cluster_, options.seed) {
+        steps_.administrator().avoid(fitted_.lacking());
         for (const FaultKind kind : options.inert) steps_.make_inert(kind);
     }
 
@@ -88,7 +91,7 @@ class Run {
             }
             advance(wake);
         }
-        if (steps_.failure()) result_.findings.push_back(*steps_.failure());
+        if (steps_.failure()) add_of_step(*steps_.failure());
     }
 
     void run_steps() {
@@ -96,7 +99,7 @@ class Run {
         while (true) {
             advance_steps();
             if (has_failed()) return;
-            if (steps_.failure().has_value()) return result_.findings.push_back(*steps_.failure());
+            if (steps_.failure().has_value()) return add_of_step(*steps_.failure());
             if (steps_.is_over() || is_finished()) return;
             if (cluster_.world().now() >= limit) return add_limit_exceeded(limit);
             advance(std::min(steps_.wakes_at(), limit));
@@ -149,6 +152,7 @@ class Run {
             cluster_.step();
         else
             world.advance_to(wake);
+        if (!cluster_.departed().is_empty()) steps_.administrator().restart_members();
         activity_.steps = world.steps();
         activity_.event = world.recorder().last();
         if (options_.watch) options_.watch(cluster_);
@@ -206,6 +210,10 @@ class Run {
         result_.findings.push_back(std::move(finding));
     }
 
+    void add_of_step(const Finding& finding) {
+        if (!fitted_.excuses(finding, steps_.administrator())) result_.findings.push_back(finding);
+    }
+
     void judge() {
         const raft::SafetyChecker& safety = cluster_.safety();
         if (is_aborted()) result_.findings.push_back(options_.abort->finding);
@@ -214,7 +222,7 @@ class Run {
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
         if (result_.findings.empty() && !options_.until) {
-            result_.findings = vacuity.vacuous();
+            for (const Finding& each : vacuity.vacuous()) add_of_step(each);
             if (cluster_.world().steps() == 0)
                 add(Verdict::vacuous, "vacuity_check.nothing_happened",
                     "the run ended before anything happened");
@@ -282,12 +290,14 @@ class Run {
                             "those from before a server was replaced are dropped"});
         if (scenario_.setup.raft.audit && options_.lightest_failure() != raft::Gravity::advice)
             list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
+        fitted_.exempt(steps_.administrator(), list);
         exempt_void(cluster_, list);
         result_.void_reason = void_reason(cluster_);
         result_.skipped = cluster_.safety().skipped();
         exempt_skipped(result_.skipped, list);
     }
 
+    FittedScenario fitted_;
     const Scenario& scenario_;
     const RunOptions& options_;
     Activity& activity_ = activity();

@@ -20,6 +20,8 @@
 
 namespace whitewater::scenarios {
 
+class GuestRaft;
+
 // The death of the process in which a run took place.
 struct Abort {
     std::uint64_t steps = 0;  // events that the world had completed
@@ -53,6 +55,8 @@ struct RunOptions {
     std::optional<raft::Gravity> fail_on{};
     // If set, the run ends just before it would kill its process again, and has that finding.
     std::optional<Abort> abort{};
+    // What the Raft of `consensus` declares, to which each scenario is fitted. Null: it is ours.
+    const GuestRaft* guest = nullptr;
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

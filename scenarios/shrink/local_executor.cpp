@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <exception>
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -27,6 +28,10 @@ void LocalExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bo
     options.until = bounds.time;
     for (const Scenario& scenario : scenarios)
         if (!next(run_here(scenario, options))) return;
+}
+
+bool LocalExecutor::is_applicable(const Scenario& scenario) const {
+    return options_.guest == nullptr || options_.guest->obstacle(scenario).empty();
 }
 
 sim::Trace LocalExecutor::record(const Scenario& scenario) {

@@ -20,6 +20,7 @@ class LocalExecutor : public Executor {
     void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
              const std::function<bool(const RunResult&)>& next) override;
     sim::Trace record(const Scenario& scenario) override;
+    bool is_applicable(const Scenario& scenario) const override;
 
   private:
     RunOptions options_;

@@ -183,7 +183,8 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
         origins.push_back(origin);
     };
     for (std::size_t i = 0; i < drafts.size(); ++i) {
-        if (const std::optional<Scenario> scenario = checked(drafts[i])) {
+        const std::optional<Scenario> scenario = checked(drafts[i]);
+        if (scenario && executor_.is_applicable(*scenario)) {
             const std::uint64_t hash = hash_text(print(with_seed(*scenario, 1)));
             add(*scenario, hash, i);
             for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)

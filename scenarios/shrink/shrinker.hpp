@@ -39,6 +39,8 @@ class Executor {
     virtual sim::Trace record(const Scenario& scenario) = 0;
     // Returns true if the user wants the shortest scenario that was found so far.
     virtual bool is_interrupted() { return false; }
+    // Returns false if the scenario asks for something that the Raft under test lacks.
+    virtual bool is_applicable(const Scenario&) const { return true; }
 };
 
 struct Shrunk {

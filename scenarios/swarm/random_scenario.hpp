@@ -21,6 +21,7 @@ struct Swarm {
     std::set<Setting> fixed;      // these keep the value that they have in `base`
     Duration min_election;        // the shortest election timeout that the Raft can work with
     std::set<Feature> missing{};  // those that the Raft lacks
+    Duration min_heartbeat{};     // REQUIRES: at most a third of `min_election`
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step

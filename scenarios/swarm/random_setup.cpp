@@ -44,13 +44,13 @@ class SetupDraw {
 
     Setup draw() {
         const Draws nodes = draws_["nodes"];
-        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(1, 7));
+        const std::uint32_t fewest = lacks(Feature::single_voter) ? 2 : 1;
+        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(fewest, 7));
         draw_rows(Among::all, draws_);
         if (swarm_.base.steps.empty()) draw_limits();  // steps may expect that operations succeed
         if (uses(Feature::snapshots, draws_, swarm_) && !is_fixed(Setting::raft_snapshot_every))
             draw_rows(Among::with_snapshots, draws_["snapshots"]);
-        if (uses(Feature::learners, draws_, swarm_) && setup_.machines() + 5 <= max_nodes)
-            draw_rows(Among::with_other_servers, draws_);
+        draw_other_servers();
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_rows(Among::unreliable, draws_);
         draw_leases();
@@ -70,6 +70,7 @@ class SetupDraw {
 
   private:
     bool is_fixed(Setting setting) const { return swarm_.fixed.contains(setting); }
+    bool lacks(Feature feature) const { return swarm_.missing.contains(feature); }
 
     template <class T>
     void set(Setting setting, T& value, const T& drawn) const {
@@ -85,6 +86,15 @@ class SetupDraw {
         }
     }
 
+    void draw_other_servers() {
+        const bool are_used =
+            uses(Feature::membership, draws_, swarm_) || uses(Feature::learners, draws_, swarm_);
+        if (!are_used || setup_.machines() + 5 > max_nodes) return;
+        draw_rows(Among::with_other_servers, draws_);
+        if (lacks(Feature::learners)) setup_.learners = swarm_.base.setup.learners;
+        if (lacks(Feature::membership)) setup_.spares = swarm_.base.setup.spares;
+    }
+
     void draw_limits() {
         RaftSettings& raft = setup_.raft;
         const std::uint64_t clients = std::max(setup_.clients, 1U);
@@ -98,8 +108,9 @@ class SetupDraw {
     // Leases need CheckQuorum, and clocks within their bound.
     void draw_leases() {
         RaftSettings& raft = setup_.raft;
-        const bool is_free =
-            !is_fixed(Setting::raft_check_quorum) && !is_fixed(Setting::clock_drift);
+        const bool cannot_switch = lacks(Feature::check_quorum) || lacks(Feature::no_check_quorum);
+        const bool is_free = (cannot_switch || !is_fixed(Setting::raft_check_quorum)) &&
+                             !is_fixed(Setting::clock_drift);
         if (is_free && uses(Feature::leases, draws_, swarm_))
             set(Setting::raft_reads, raft.reads, ReadMode::lease);
         if (raft.reads != ReadMode::lease) return;
@@ -139,6 +150,7 @@ class SetupDraw {
         raft.election = {election, two_digits(election * draws_["spread"].between(18, 30) / 10)};
         raft.heartbeat = two_digits(election / draws_["heartbeats"].between(3, 6));
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);
+        raft.heartbeat = std::max(raft.heartbeat, swarm_.min_heartbeat);
         setup_.attempt = two_digits(std::max(trip * 4, election * draws_["attempt"].between(0, 2)));
         setup_.timeout = two_digits(setup_.attempt * 4 + election * 8);
     }

@@ -38,7 +38,7 @@ class FaultDraw {
 
     // `all` are the draws of the whole scenario.
     void add_requests(const Draws& all, const Swarm& swarm) {
-        if (uses(Feature::learners, all, swarm)) add_churn();
+        if (uses(Feature::membership, all, swarm)) add_churn(swarm);
         if (uses(Feature::joint_consensus, all, swarm)) add("members", 2, "members any");
         if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
         if (uses(Feature::transfers, all, swarm)) add("late transfer", 3, "hold timeout_now 100%");
@@ -122,9 +122,10 @@ class FaultDraw {
     }
 
     // Changes go wrong when they reach only some servers before the next leader makes others.
-    void add_churn() {
+    void add_churn(const Swarm& swarm) {
         add("one member", 1, "members by one");
-        add("with learners", 4, "partition leader learners");
+        if (!swarm.missing.contains(Feature::learners))
+            add("with learners", 4, "partition leader learners");
         if (!draws_["rivals"].one_in(3)) return;
         add_often("members by one", timeout_ / 2);
         add_often("drop append_entries 50%..90%", timeout_);

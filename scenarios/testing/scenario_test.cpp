@@ -141,13 +141,14 @@ void use_raft(const ww_raft& raft) {
     guest() = std::make_unique<scenarios::GuestRaft>(raft);
     run_options().consensus = guest()->factory();
     run_options().raft = guest()->title();
+    run_options().guest = guest().get();
 }
 
 std::string obstacle(Scenario& scenario) {
     if (guest() == nullptr) return {};
     std::string reason = guest()->obstacle(scenario);
     if (reason.empty()) {
-        guest()->adapt(scenario);
+        drop_mutation(scenario);
         return reason;
     }
     RunResult left_out;
@@ -162,6 +163,8 @@ scenarios::Swarm swarm() {
     if (guest() == nullptr) return supported;
     supported.fixed = guest()->fixed_settings();
     supported.missing = guest()->unsupported_features();
+    supported.min_election = guest()->min_election_timeout();
+    supported.min_heartbeat = guest()->min_heartbeat();
     return supported;
 }
 

@@ -130,6 +130,7 @@ FaultStep parse_fault(Cursor& line, std::string_view statement) {
     FaultStep step = parse_any_fault(line, statement);
     if (!step.lasting && may_have_duration(step)) step.lasting = parse_optional_for(line);
     step.is_precaution = parse_precaution(line);
+    step.just_with = parse_just_with(line);
     return step;
 }
 

@@ -31,6 +31,8 @@ std::optional<Duration> parse_optional_for(Cursor& line);
 
 // Reads "just in case" if "just" comes next. Returns true if it was there.
 bool parse_precaution(Cursor& line);
+// Takes "just with FEATURE" if it follows.
+std::optional<Feature> parse_just_with(Cursor& line);
 
 // Reads the drift of a clock: a percentage or a range, from -50% to 50%.
 Range<Ratio> parse_drifts(Cursor& line);

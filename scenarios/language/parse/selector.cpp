@@ -244,10 +244,16 @@ std::optional<Duration> parse_optional_for(Cursor& line) {
 }
 
 bool parse_precaution(Cursor& line) {
-    if (!line.accept("just")) return false;
+    if (line.is("with", 1) || !line.accept("just")) return false;
     line.expect("in", "crash leader just in case");
     line.expect("case", "crash leader just in case");
     return true;
+}
+
+std::optional<Feature> parse_just_with(Cursor& line) {
+    if (!line.is("with", 1) || !line.accept("just")) return std::nullopt;
+    line.take();
+    return line.word<Feature>();
 }
 
 }  // namespace whitewater::scenarios

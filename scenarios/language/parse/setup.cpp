@@ -59,6 +59,12 @@ struct ValueReader {
         line.expect("seeds", "within 1000 seeds");
     }
     void operator()(InitialLogs*) const {}  // see parse_log()
+    void operator()(Requirements* value) const {
+        std::set<Feature>& features = value->emplace();
+        if (line.accept("nothing")) return;
+        do features.insert(line.word<Feature>());
+        while (!line.at_end());
+    }
     template <class Enum>
     void operator()(Enum* value) const {
         *value = line.word<Enum>();

@@ -26,6 +26,7 @@ Expect parse_expect(Cursor& line) {
     Expect expect{parse_condition(line, {})};
     if (line.is("within")) line.fail_here("'expect' doesn't wait; write 'await ... within 2s'");
     if (line.is("for")) line.fail_here("'expect' checks only now; write 'always ... for 2s'");
+    expect.condition.just_with = parse_just_with(line);
     return expect;
 }
 
@@ -42,6 +43,9 @@ Await parse_await(Cursor& line) {
     }
     line.expect("within", "within 2s");
     await.within = line.duration();
+    if (await.name && line.is("just"))
+        line.fail_here("later steps need this name, so no Raft can leave the step out");
+    await.condition.just_with = parse_just_with(line);
     line.expect_end();
     if (await.name && !line.failed()) line.scope().bind(*await.name, {as.line});
     return await;
@@ -107,6 +111,7 @@ Watch parse_watch(Cursor& line, Watch::Demand demand) {
     watch.demand = demand;
     watch.condition = parse_condition(line, {"for"});
     watch.lasting = parse_optional_for(line);
+    watch.condition.just_with = parse_just_with(line);
     line.expect_end({"for"});
     return watch;
 }

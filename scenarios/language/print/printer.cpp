@@ -148,24 +148,21 @@ std::string print(const Scenario& scenario) {
 
 namespace {
 
-template <class T>
-std::string without_precaution(T action) {
-    action.is_precaution = false;
-    return print(Action(std::move(action)));
-}
-
 // Returns the step's text without the parts that don't change what happens.
 std::string cause_of(const Step& step) {
-    const auto* fault = std::get_if<FaultStep>(&step.action);
-    if (fault != nullptr && fault->is_precaution) return without_precaution(*fault);
-    const auto* load = std::get_if<Load>(&step.action);
-    if (load != nullptr && load->is_precaution) return without_precaution(*load);
-    const auto* operation = std::get_if<ClientOperation>(&step.action);
-    if (operation == nullptr) return step.text;
-    ClientOperation alone = *operation;
-    alone.outcomes.clear();
-    alone.name.clear();
-    return print(Action(alone));
+    Action alone = step.action;
+    std::visit(
+        [](auto& one) {
+            if constexpr (requires { one.is_precaution; }) one.is_precaution = false;
+            if constexpr (requires { one.just_with; }) one.just_with.reset();
+            if constexpr (requires { one.condition; }) one.condition.just_with.reset();
+        },
+        alone);
+    if (auto* operation = std::get_if<ClientOperation>(&alone)) {
+        operation->outcomes.clear();
+        operation->name.clear();
+    }
+    return alone == step.action ? step.text : print(alone);
 }
 
 }  // namespace

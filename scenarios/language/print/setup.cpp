@@ -33,6 +33,13 @@ struct ValuePrinter {
         return fmt::format("violate {} within {} seeds", properties, must->seeds);
     }
     std::string operator()(const InitialLogs*) const { return ""; }  // see log_phrase()
+    std::string operator()(const Requirements* value) const {
+        if (!*value) return "";
+        std::string words;
+        for (const Feature feature : **value)
+            words += fmt::format("{}{}", words.empty() ? "" : " ", word_for(feature));
+        return words.empty() ? "nothing" : words;
+    }
     template <class T>
     std::string operator()(const T* value) const {
         if constexpr (std::is_enum_v<T>)

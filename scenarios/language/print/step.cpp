@@ -1,6 +1,7 @@
 // Prints steps. Faults and administration have files of their own.
 #include <fmt/format.h>
 
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/base/overloaded.hpp"
@@ -66,16 +67,7 @@ Phrase load_phrase(const Load& load) {
     return {"load", std::move(body), load.is_precaution ? precaution : ""};
 }
 
-}  // namespace
-
-std::string joined(const Phrase& phrase) {
-    std::string text = phrase.statement;
-    if (!phrase.body.empty()) text += " " + phrase.body;
-    if (!phrase.tail.empty()) text += " " + phrase.tail;
-    return text;
-}
-
-Phrase phrase_of(const Action& action) {
+Phrase plain_phrase(const Action& action) {
     return std::visit(Overloaded{
                           [](const Wait& a) {
                               return Phrase{"wait", to_text(a.lasting), ""};
@@ -109,6 +101,23 @@ Phrase phrase_of(const Action& action) {
                           },
                       },
                       action);
+}
+
+}  // namespace
+
+std::string joined(const Phrase& phrase) {
+    std::string text = phrase.statement;
+    if (!phrase.body.empty()) text += " " + phrase.body;
+    if (!phrase.tail.empty()) text += " " + phrase.tail;
+    return text;
+}
+
+Phrase phrase_of(const Action& action) {
+    Phrase phrase = plain_phrase(action);
+    if (const std::optional<Feature> feature = just_with(action))
+        phrase.tail +=
+            fmt::format("{}just with {}", phrase.tail.empty() ? "" : " ", word_for(*feature));
+    return phrase;
 }
 
 std::string print(const Action& action) {

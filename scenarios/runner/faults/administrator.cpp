@@ -88,7 +88,11 @@ void Administrator::submit(const Request& request) {
 bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key key) {
     Request request = random_request(kind, cluster_, key);
     request.lasting = lasting;
+    if (request.kind == Kind::add_learner && lacking_.contains(Feature::learners))
+        request.kind = (request.who & cluster_.configuration().members()).is_empty() ? Kind::add
+                                                                                     : Kind::remove;
     if (request.who.is_empty() || is_fulfilled(request) || !obstacle(request).empty()) return false;
+    if (refuse(request)) return false;
     const bool has_leader = cluster_.leader_count() > 0;
     submit(request);
     return has_leader;
@@ -101,6 +105,20 @@ const char* Administrator::take_snapshot(NodeId id) {
     announce({Kind::snapshot, NodeSet::of(id)}, cluster_);
     cluster_.take_snapshot(id);
     return nullptr;
+}
+
+// A server keeps its disk, so this is as safe as any restart. It may learn of an earlier removal
+// only after it was added again, and then leaves once more.
+void Administrator::restart_members() {
+    sim::World& world = cluster_.world();
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    const NodeSet members =
+        (leader ? cluster_.membership().used_by(*leader) : cluster_.configuration()).members();
+    const NodeSet wanted =
+        (cluster_.departed() & (members | newcomers())) - world.lost_disks().all();
+    if (wanted.is_empty() || world.now() < next_restart_) return;
+    next_restart_ = world.now() + cluster_.settings().raft.heartbeat;
+    cluster_.note_failures([&] { world.inject(sim::OnMachines{wanted, Restart{}}); });
 }
 
 void Administrator::act(std::uint64_t what) {
@@ -133,6 +151,7 @@ bool Administrator::advance(Job& job) {
     }
     if (cluster_.world().now() > job.ends) return end(job, no_leader);
     if (std::string why = obstacle(job); !why.empty()) return end(job, std::move(why));
+    if (const auto feature = refuse(job)) return end(job, std::string(row_of(*feature).if_lacking));
     if (job.kind != Kind::remove)
         for (const NodeId id : (job.who & cluster_.world().lost_disks().all()))
             cluster_.replace(id);
@@ -156,6 +175,8 @@ void Administrator::ask_leaders(Job& job) {
         const Configuration target = target_of(job, current);
         if (!((target.members() - current.members()) & lost).is_empty()) continue;  // see replace()
         if (!target.is_met_by(cluster_.servers() - lost)) continue;
+        if (target.voters().is_empty() || lacking_for(current, target)) continue;
+        removed_ = removed_ | (current.members() - target.members());
         using enum raft::ChangeMembers::Method;
         cluster_.ask(
             id, raft::ChangeMembers{target, job.kind == Kind::members ? joint : single_server});
@@ -189,6 +210,30 @@ std::string Administrator::obstacle(const Request& request) const {
         return about(reused, " had lost its disk, and this Raft needs a spare for that");
     if (target.voters().is_empty()) return "no voter would be left";
     return target.is_met_by(cluster_.servers() - lost) ? "" : "no majority would have intact disks";
+}
+
+// Returns a feature that this change needs and the Raft lacks.
+std::optional<Feature> Administrator::lacking_for(const Configuration& current,
+                                                  const Configuration& target) const {
+    const NodeSet added = target.members() - current.members();
+    const std::pair<Feature, bool> uses[] = {
+        {Feature::reused_ids, !(added & removed_).is_empty()},
+        {Feature::demotion, !(target.learners() & current.voters()).is_empty()},
+        {Feature::single_voter, target.voters().size() == 1}};
+    for (const auto& [feature, is_used] : uses)
+        if (is_used && lacking_.contains(feature)) return feature;
+    return std::nullopt;
+}
+
+// Returns the lacking feature for which the request must be given up, if any, and notes that.
+std::optional<Feature> Administrator::refuse(const Request& request) {
+    if (request.kind == Kind::transfer) return std::nullopt;
+    const Configuration& current = cluster_.configuration();
+    const std::optional<Feature> feature = lacking_for(current, target_of(request, current));
+    if (!feature) return std::nullopt;
+    avoided_.insert(*feature);
+    if (request.step != nullptr) has_refused_a_step_ = true;
+    return feature;
 }
 
 // In a `repeat` block, one round is enough.

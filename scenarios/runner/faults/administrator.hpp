@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
@@ -28,12 +29,21 @@ class Administrator : public sim::Actor {
     ~Administrator() override;
     Administrator(const Administrator&) = delete;
 
+    // Refuses the requests that need one of these features from now on.
+    void avoid(std::set<Feature> lacking) { lacking_ = std::move(lacking); }
+    // Returns the features for whose lack a request was refused.
+    const std::set<Feature>& avoided() const { return avoided_; }
+    bool has_refused_a_step() const { return has_refused_a_step_; }
+
     // Requests without a duration wait for each other. The others begin at once.
     void submit(const Request& request);
     // Draws a request that makes sense now, and submits it. Returns true if a leader got one.
     bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key);
     // Takes a snapshot and returns null, or says why that is impossible: "is down".
     const char* take_snapshot(NodeId id);
+
+    // Restarts the servers that have left the cluster, but are members again or are being added.
+    void restart_members();
 
     bool has_timed_requests() const;
     // Returns the step of the first request that must still take effect; null if there is none.
@@ -59,6 +69,9 @@ class Administrator : public sim::Actor {
     void ask_leaders(Job& job);
     bool is_fulfilled(const Request& request) const;
     std::string obstacle(const Request& request) const;
+    std::optional<Feature> lacking_for(const raft::Configuration& current,
+                                       const raft::Configuration& target) const;
+    std::optional<Feature> refuse(const Request& request);
     void note_effect(const Job& job);
     bool end(const Job& job, std::string reason);
 
@@ -67,6 +80,11 @@ class Administrator : public sim::Actor {
     std::vector<EmptyStep> empty_;
     std::set<int> effective_lines_;
     bool is_timer_set_ = false;
+    std::set<Feature> lacking_;
+    std::set<Feature> avoided_;
+    bool has_refused_a_step_ = false;
+    Time next_restart_;
+    NodeSet removed_;  // some leader was asked to remove them
 };
 
 }  // namespace whitewater::scenarios

@@ -61,8 +61,12 @@ struct Injector::Planner {
 
     Plan operator()(const OnMachines& on) const {
         const sim::World& world = cluster.world();
-        NodeSet nodes = sets[0];
-        for (const NodeId id : sets[0]) {
+        // A scenario can't know whether a removed server shuts itself down.
+        const NodeSet chosen =
+            std::holds_alternative<Crash>(on.fault) ? sets[0] - cluster.departed() : sets[0];
+        if (chosen.is_empty()) return std::vector<sim::Fault>();
+        NodeSet nodes = chosen;
+        for (const NodeId id : chosen) {
             const char* problem = objection(on.fault, world, id);
             if (problem == nullptr) continue;
             nodes.erase(id);

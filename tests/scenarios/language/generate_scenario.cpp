@@ -166,8 +166,11 @@ Action Generator::any_action() {
             return await();
         case 3:
             return let();
-        case 4:
-            return Expect{condition()};
+        case 4: {
+            Expect expect{condition()};
+            if (maybe()) expect.condition.just_with = any_word<Feature>();
+            return expect;
+        }
         case 5:
             return Watch{any_word<Watch::Demand>(), condition(), maybe_for()};
         case 6:
@@ -185,6 +188,7 @@ Action Generator::any_action() {
         default: {
             FaultStep step = fault();
             step.is_precaution = maybe();
+            if (maybe()) step.just_with = any_word<Feature>();
             return step;
         }
     }

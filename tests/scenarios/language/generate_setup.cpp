@@ -50,6 +50,10 @@ struct ValueDraw {
         must.seeds = between(1, 1000);
     }
     void operator()(InitialLogs*) const {}  // they depend on the number of machines
+    void operator()(Requirements* value) const {
+        value->emplace();
+        while (maybe()) (*value)->insert(any_word<Feature>());
+    }
     template <class Enum>
     void operator()(Enum* value) const {
         *value = any_word<Enum>();

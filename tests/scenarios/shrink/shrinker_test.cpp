@@ -6,6 +6,7 @@
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "scenarios/shrink/simpler.hpp"
+#include "tests/scenarios/adapters/declared.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {
@@ -51,6 +52,17 @@ INSTANTIATE_TEST_SUITE_P(Shrinker, ShrinksABug,
                          ::testing::Values("apply_before_commit", "no_dedup", "vote_before_persist",
                                            "count_stale_votes", "session_outside_state"),
                          [](const auto& bug) { return std::string(bug.param); });
+
+TEST(Shrinker, KeepsWhatTheRaftNeeds) {
+    const Scenario original = scenario_in("nodes 5\nwait 1s\nexpect leaders = 2\n");
+    LocalExecutor ours;
+    EXPECT_EQ(Shrinker(ours).shrink(original).value().scenario.setup.nodes, 1U);
+    const GuestRaft guest(declaring(0, WW_NEEDS_TWO_VOTERS));
+    RunOptions options;
+    options.guest = &guest;
+    LocalExecutor other(options);
+    EXPECT_EQ(Shrinker(other).shrink(original).value().scenario.setup.nodes, 3U);
+}
 
 // Fails in a way that needs two of these faults, one operation, and a changed setting.
 const char* const with_much_else = R"(nodes      5

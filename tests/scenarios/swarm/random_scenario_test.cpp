@@ -30,6 +30,22 @@ TEST(Swarm, FindsNoBugInACorrectRaft) {
     EXPECT_FALSE(failing) << print(*failing) << run_here(*failing, {}).findings.front().sentence;
 }
 
+TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
+    Swarm swarm;
+    swarm.missing = {Feature::learners, Feature::single_voter};
+    swarm.min_heartbeat = milliseconds(100);
+    swarm.min_election = milliseconds(300);
+    int with_changes = 0;
+    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+        const Scenario scenario = random_scenario(seed, swarm);
+        for (const Feature feature : swarm.missing)
+            EXPECT_FALSE(features_of(scenario).contains(feature)) << print(scenario);
+        EXPECT_GE(scenario.setup.raft.heartbeat, swarm.min_heartbeat);
+        if (print(scenario).find("by one") != std::string::npos) ++with_changes;
+    }
+    EXPECT_GT(with_changes, 30);
+}
+
 TEST(Swarm, DrawsManyKindsOfClusters) {
     std::set<std::uint32_t> sizes;
     std::uint64_t idle = 0;

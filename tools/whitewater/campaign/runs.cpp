@@ -46,12 +46,13 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     const scenarios::GuestRaft& raft = options.guest->raft();
     if (const std::string obstacle = raft.obstacle(swarm.base); !obstacle.empty())
         return about(file.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
-    raft.adapt(swarm.base);
+    drop_mutation(swarm.base);
     swarm.fixed.merge(raft.fixed_settings());
     swarm.missing = raft.unsupported_features();
     // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
     // timeouts.
     swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));
+    swarm.min_heartbeat = raft.min_heartbeat();
     return swarm;
 }
 
@@ -97,11 +98,9 @@ Task Runs::task() const {
         const RunId run = plan_.at(assignment.seed);
         std::vector<Scenario> only;
         only.push_back(scenario(run));
-        scenarios::Setup promised = only.front().setup;
-        if (options_.guest &&
-            options_.guest->raft().fixed_settings().contains(scenarios::Setting::raft_check_quorum))
-            promised.raft.check_quorum = false;
-        scenarios::CostMeter meter(promised);
+        Scenario fitted = only.front();
+        if (options_.guest) options_.guest->raft().fit(fitted);
+        scenarios::CostMeter meter(fitted.setup);
         ScenarioTask task{run_options(options_)};
         if (is_measured(run)) task.options.recording = &meter;
         Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});

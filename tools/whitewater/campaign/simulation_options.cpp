@@ -117,6 +117,7 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
     if (options.guest != nullptr) {
         run.consensus = options.guest->factory();
         run.raft = options.guest->title_and_hash();
+        run.guest = &options.guest->raft();
     }
     return run;
 }

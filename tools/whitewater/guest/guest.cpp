@@ -83,10 +83,15 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
     std::set<std::string> changes;
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
         const std::string reason = raft_.obstacle(scenario);
-        if (reason.empty()) changes.merge(raft_.adapt(scenario));
-        if (!reason.empty())
+        if (!reason.empty()) {
             left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
-        return !reason.empty();
+            return true;
+        }
+        if (drop_mutation(scenario))
+            changes.insert(fmt::format("no bug is planted in {}, so it must pass", title()));
+        scenarios::Scenario fitted = scenario;  // each run fits it again
+        changes.merge(raft_.fit(fitted));
+        return false;
     });
     for (const std::string& change : changes) print_err("{}\n", change);
     return left_out;

@@ -37,8 +37,8 @@ class Guest {
     // Creates its servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 
-    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Gives the
-    // others the settings that it needs, and prints what was changed.
+    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Removes
+    // the planted bugs of the others, and prints what changes for them.
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:

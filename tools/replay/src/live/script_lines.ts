@@ -12,7 +12,7 @@ export function newLine(text: string): Line {
 }
 
 const setupWords = new Set(['nodes', 'learners', 'spares', 'clients', 'client', 'limit', 'seed',
-  'raft', 'network', 'liveness', 'closing', 'mutation', 'must']);
+  'raft', 'network', 'liveness', 'closing', 'mutation', 'must', 'requires']);
 
 export function isSetup(code: string): boolean {
   const [first, second] = code.split(/\s+/, 2);

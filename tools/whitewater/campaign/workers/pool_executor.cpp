@@ -60,6 +60,10 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
     }
 }
 
+bool PoolExecutor::is_applicable(const Scenario& scenario) const {
+    return options_.guest == nullptr || options_.guest->raft().obstacle(scenario).empty();
+}
+
 sim::Trace PoolExecutor::record(const Scenario& scenario) {
     const Bytes binary = trace_alone(scenario, options_);
     return binary.empty() ? sim::Trace() : trace_in(binary);

@@ -26,6 +26,7 @@ class PoolExecutor : public scenarios::Executor {
              const std::function<bool(const scenarios::RunResult&)>& next) override;
     sim::Trace record(const scenarios::Scenario& scenario) override;
     bool is_interrupted() override { return options_.is_interrupted(); }
+    bool is_applicable(const scenarios::Scenario& scenario) const override;
 
   private:
     const SimulationOptions& options_;

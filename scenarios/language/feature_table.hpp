@@ -1,0 +1,93 @@
+// What a scenario can require of a Raft. Our own has all of it.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string_view>
+
+namespace whitewater::scenarios {
+
+enum class Feature {
+    snapshots,
+    membership,
+    learners,
+    joint_consensus,
+    transfers,
+    leases,
+    replacement,  // a machine is wiped, and added later
+    read_index,
+    demotion,
+    reused_ids,
+    single_voter,
+    // Settings that the Raft obeys.
+    pre_vote,
+    no_pre_vote,
+    check_quorum,
+    no_check_quorum,
+    batch,
+    inflight,
+    chunk,
+    keep,
+    // Behavior that Raft doesn't promise.
+    majorities,
+    members_on_append,
+    noop,
+    stickiness,
+    handover,
+    catch_up,
+    refusals,
+    own_raft,
+};
+
+// The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
+using Requirements = std::optional<std::set<Feature>>;
+
+struct FeatureRow {
+    Feature feature;
+    std::string_view word;
+    std::string_view if_lacking;  // may follow the word "because"
+};
+
+// clang-format off
+inline constexpr FeatureRow feature_rows[] = {
+    {Feature::snapshots, "snapshots", "this Raft takes no snapshots"},
+    {Feature::membership, "membership", "this Raft can't change its members"},
+    {Feature::learners, "learners", "this Raft has no learners"},
+    {Feature::joint_consensus, "joint-consensus", "this Raft has no joint consensus"},
+    {Feature::transfers, "transfers", "this Raft can't transfer leadership"},
+    {Feature::leases, "leases", "this Raft has no leases"},
+    {Feature::replacement, "replacement",
+     "only our own Raft can give a new server the ID of a lost one"},
+    {Feature::read_index, "read-index", "this Raft reads through its log"},
+    {Feature::demotion, "demotion", "this Raft needs that no voter becomes a learner"},
+    {Feature::reused_ids, "reused-ids", "this Raft needs that no removed server is added again"},
+    {Feature::single_voter, "single-voter", "this Raft needs at least two voters"},
+    {Feature::pre_vote, "pre-vote", "this Raft doesn't declare that it can run with pre-vote"},
+    {Feature::no_pre_vote, "no-pre-vote",
+     "this Raft doesn't declare that it can run without pre-vote"},
+    {Feature::check_quorum, "check-quorum",
+     "this Raft doesn't declare that it can run with check-quorum"},
+    {Feature::no_check_quorum, "no-check-quorum",
+     "this Raft doesn't declare that it can run without check-quorum"},
+    {Feature::batch, "batch", "this Raft doesn't declare that it obeys 'batch'"},
+    {Feature::inflight, "inflight", "this Raft doesn't declare that it obeys 'inflight'"},
+    {Feature::chunk, "chunk", "this Raft doesn't declare that it obeys 'chunk'"},
+    {Feature::keep, "keep", "this Raft doesn't declare that it obeys 'keep'"},
+    {Feature::majorities, "majorities", "this Raft's quorums aren't simple majorities"},
+    {Feature::members_on_append, "members-on-append",
+     "this Raft switches configurations when it applies them"},
+    {Feature::noop, "noop", "a Raft need not begin each term with an empty entry"},
+    {Feature::stickiness, "stickiness",
+     "a Raft need not ignore candidates while it hears from a leader"},
+    {Feature::handover, "handover", "a removed leader need not hand over at once"},
+    {Feature::catch_up, "catch-up", "a Raft need not let a server catch up before it votes"},
+    {Feature::refusals, "refusals", "a Raft may forward or queue a command instead of refusing it"},
+    {Feature::own_raft, "own-raft", "only our own Raft is built that way"},
+};
+// clang-format on
+
+constexpr const FeatureRow& row_of(Feature feature) {
+    return feature_rows[static_cast<int>(feature)];
+}
+
+}  // namespace whitewater::scenarios

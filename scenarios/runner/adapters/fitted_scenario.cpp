@@ -1,0 +1,105 @@
+// Lists the settings and steps that another Raft doesn't get.
+#include "scenarios/runner/adapters/fitted_scenario.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <map>
+#include <utility>
+
+#include "scenarios/runner/faults/administrator.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns an exemption such as "setting.batch", for a Raft that lacks the feature.
+Exemption for_lack_of(Feature feature, std::string id, std::string what) {
+    return {std::move(id), std::move(what), std::string(row_of(feature).if_lacking)};
+}
+
+Exemption for_need(Feature feature, std::string what) {
+    return for_lack_of(feature, fmt::format("needs.{}", row_of(feature).word), std::move(what));
+}
+
+}  // namespace
+
+FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
+    : written_(written), guest_(guest) {
+    if (guest == nullptr) return;
+    guest->fit(fitted_.emplace(written));
+    note_settings();
+    note_timeouts();
+    note_steps();
+    if (written.source.is_random && !guest->has(Feature::single_voter))
+        exemptions_.push_back(for_need(Feature::single_voter, "clusters with one voter"));
+}
+
+std::set<Feature> FittedScenario::lacking() const {
+    return guest_ == nullptr ? std::set<Feature>() : guest_->unsupported_features();
+}
+
+void FittedScenario::note_settings() {
+    Setup setup = written_.setup;
+    for (const SettingRow& row : setting_rows(setup)) {
+        const std::optional<Feature> need = feature_for(row);
+        if (!need || guest_->has(*need)) continue;
+        if (!writes(written_, row.setting) && !is_changed(row)) continue;
+        const std::string_view name = row.part().empty() ? row.words : row.part();
+        exemptions_.push_back(
+            for_lack_of(*need, fmt::format("setting.{}", name), fmt::format("'{}'", row.words)));
+        if (!row.uses.guests.only_tunes && need != Feature::read_index)
+            missed_.push_back(exemptions_.back().what);
+    }
+}
+
+void FittedScenario::note_timeouts() {
+    const RaftSettings& asked = written_.setup.raft;
+    const RaftSettings& got = fitted_->setup.raft;
+    const char* reason = "this Raft needs longer timeouts";
+    if (got.election != asked.election)
+        exemptions_.push_back({"setting.election", "'raft election'", reason});
+    if (got.heartbeat != asked.heartbeat)
+        exemptions_.push_back({"setting.heartbeat", "'raft heartbeat'", reason});
+}
+
+void FittedScenario::note_steps() {
+    std::map<Feature, std::vector<std::string>> left_out;
+    for (const Step& step : written_.steps)
+        if (const auto feature = just_with(step.action); feature && !guest_->has(*feature))
+            left_out[*feature].push_back(fmt::format("'{}'", step.cause));
+    for (const auto& [feature, steps] : left_out)
+        exemptions_.push_back(for_lack_of(feature,
+                                          fmt::format("just_with.{}", row_of(feature).word),
+                                          fmt::format("{}", fmt::join(steps, ", "))));
+}
+
+bool FittedScenario::excuses(const Finding& of_step, const Administrator& administrator) {
+    std::string reason;
+    if (administrator.has_refused_a_step())
+        reason = "a step asks for a change of members that this Raft doesn't allow";
+    else if (!missed_.empty() && !written_.setup.requirements)
+        reason = fmt::format(
+            "the scenario may rely on {}, which this Raft didn't get; if it doesn't, write "
+            "'requires nothing'",
+            fmt::join(missed_, " or "));
+    if (reason.empty()) return false;
+    const bool has_failed = of_step.verdict != Verdict::vacuous;
+    exemptions_.push_back(
+        {has_failed ? "step.failed" : "step.no_effect",
+         fmt::format(fmt::runtime(has_failed ? "the failure of line {} and the steps after it"
+                                             : "that line {} had no effect"),
+                     of_step.where.line),
+         std::move(reason)});
+    return true;
+}
+
+void FittedScenario::exempt(const Administrator& administrator,
+                            std::vector<Exemption>& list) const {
+    list.insert(list.end(), exemptions_.begin(), exemptions_.end());
+    for (const Feature feature : administrator.avoided())
+        list.push_back(for_need(feature, "some changes of members"));
+}
+
+}  // namespace whitewater::scenarios

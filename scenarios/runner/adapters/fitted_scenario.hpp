@@ -1,0 +1,47 @@
+// A scenario as the Raft under test runs it, and what doesn't count because of that.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/exemption.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+class Administrator;
+class GuestRaft;
+
+class FittedScenario {
+  public:
+    // `guest` is null for our own Raft, which runs each scenario as it is written. Both arguments
+    // must outlive this object.
+    FittedScenario(const Scenario& written, const GuestRaft* guest);
+
+    const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
+    std::set<Feature> lacking() const;
+
+    // Returns true, and notes an exemption, if a step that failed or had no effect says nothing
+    // about this Raft. That is so if the administrator had to refuse the request of a step. It is
+    // also so if the Raft didn't get a setting, and no line `requires` says whether that matters.
+    bool excuses(const Finding& of_step, const Administrator& administrator);
+
+    // Adds everything that didn't count.
+    void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
+
+  private:
+    void note_settings();
+    void note_timeouts();
+    void note_steps();
+
+    const Scenario& written_;
+    const GuestRaft* guest_;
+    std::optional<Scenario> fitted_;
+    std::vector<Exemption> exemptions_;
+    std::vector<std::string> missed_;  // the settings on which steps may rely: "raft pre-vote"
+};
+
+}  // namespace whitewater::scenarios

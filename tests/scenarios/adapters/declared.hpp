@@ -1,0 +1,38 @@
+// Our own Raft under the declarations of an adapter, to test what the runner makes of those.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+inline constexpr std::uint64_t all_changes =
+    WW_SUPPORTS_MEMBERSHIP | WW_SUPPORTS_LEARNERS | WW_SUPPORTS_JOINT_CONSENSUS;
+
+// Returns an adapter without functions.
+inline ww_raft declaring(std::uint64_t supports, std::uint64_t needs = 0) {
+    ww_raft raft{};
+    raft.struct_size = sizeof raft;
+    raft.name = "declared";
+    raft.supports = supports;
+    raft.needs = needs;
+    return raft;
+}
+
+inline RunResult run_as(const ww_raft& raft, const Scenario& scenario, RunOptions options = {}) {
+    const GuestRaft guest(raft);
+    options.guest = &guest;
+    return run(scenario, options);
+}
+
+// Returns the IDs of the exemptions, each with a space after it.
+inline std::string exempt(const RunResult& result) {
+    std::string ids;
+    for (const Exemption& each : result.exemptions) ids += each.id + " ";
+    return ids;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,156 @@
+// A scenario is skipped only for what it requires, and the rest is obeyed or named.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "tests/scenarios/adapters/declared.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+bool runs(const ww_raft& raft, const std::string& text) {
+    return GuestRaft(raft).obstacle(scenario_of(text + "\nwait 1s\n")).empty();
+}
+
+Setup fitted_setup(const ww_raft& raft, const std::string& text) {
+    Scenario scenario = scenario_of(text + "\nwait 1s\n");
+    GuestRaft(raft).fit(scenario);
+    return scenario.setup;
+}
+
+TEST(Requirements, ASettingAloneSkipsNothing) {
+    for (const char* line : {"raft pre-vote off check-quorum on", "raft audit on chunk 1B",
+                             "raft snapshot-every 5 reads lease", "mutation no_dedup"})
+        EXPECT_TRUE(runs(declaring(0), line)) << line;
+}
+
+TEST(Requirements, SkipARaftThatLacksOne) {
+    EXPECT_FALSE(runs(declaring(0), "requires pre-vote"));
+    EXPECT_FALSE(runs(declaring(0), "requires no-pre-vote"));
+    EXPECT_TRUE(runs(declaring(WW_SUPPORTS_PRE_VOTE), "requires pre-vote no-pre-vote"));
+    EXPECT_TRUE(runs(declaring(WW_ALWAYS_PRE_VOTE), "requires pre-vote"));
+    EXPECT_FALSE(runs(declaring(WW_ALWAYS_PRE_VOTE), "requires pre-vote no-pre-vote"));
+    EXPECT_TRUE(runs(declaring(WW_NEVER_CHECK_QUORUM), "requires no-check-quorum"));
+    EXPECT_FALSE(runs(declaring(WW_NEVER_CHECK_QUORUM), "requires check-quorum"));
+    EXPECT_FALSE(runs(declaring(WW_APPLIES_MEMBERS), "requires members-on-append"));
+    EXPECT_TRUE(runs(declaring(0), "requires members-on-append majorities"));
+    EXPECT_FALSE(runs(declaring(1023), "requires own-raft"));
+    EXPECT_FALSE(runs(declaring(1023), "log n1 terms 1"));
+}
+
+TEST(Requirements, FollowFromTheSteps) {
+    const ww_raft voters_only = declaring(WW_SUPPORTS_MEMBERSHIP);
+    EXPECT_TRUE(runs(voters_only, "chaos for 1s\n  members by one every 100ms"));
+    EXPECT_FALSE(runs(voters_only, "spares 1\nadd n6 as learner"));
+    const std::pair<std::uint64_t, const char*> violations[] = {
+        {WW_NEEDS_NEW_IDS, "remove n2\nadd n2"},
+        {WW_NEEDS_NEW_IDS, "members n1..n3\nmembers n2..n4"},
+        {WW_NEEDS_NO_DEMOTION, "spares 1\nadd n6\nadd n6 as learner"},
+        {WW_NEEDS_TWO_VOTERS, "nodes 1"},
+        {WW_NEEDS_TWO_VOTERS, "nodes 3\nremove n1\nremove n2"}};
+    const std::uint64_t all = WW_NEEDS_NEW_IDS | WW_NEEDS_NO_DEMOTION | WW_NEEDS_TWO_VOTERS;
+    for (const auto& [need, text] : violations) {
+        EXPECT_FALSE(runs(declaring(all_changes, need), text)) << text;
+        EXPECT_TRUE(runs(declaring(all_changes, all - need), text)) << text;
+    }
+}
+
+TEST(Settings, AreObeyedOrNamed) {
+    const Scenario scenario = scenario_of(
+        "nodes 3\nraft batch 1 inflight 1 pre-vote on audit off\nawait leader within 5s\n");
+    ww_raft raft = declaring(0);
+    EXPECT_EQ(exempt(run_as(raft, scenario)), "setting.pre-vote setting.batch setting.inflight ");
+    raft.supports = WW_ALWAYS_PRE_VOTE;
+    raft.obeys = WW_OBEYS_BATCH;
+    EXPECT_EQ(exempt(run_as(raft, scenario)), "setting.inflight ");
+    EXPECT_TRUE(GuestRaft(raft).fixed_settings().contains(Setting::raft_inflight));
+    EXPECT_FALSE(GuestRaft(raft).fixed_settings().contains(Setting::raft_batch));
+}
+
+TEST(Settings, TellWhatTheRaftDoesOrElseWhatDemandsLess) {
+    const char* off = "raft pre-vote off check-quorum off";
+    EXPECT_TRUE(fitted_setup(declaring(WW_ALWAYS_PRE_VOTE), off).raft.pre_vote);
+    EXPECT_TRUE(fitted_setup(declaring(WW_ALWAYS_CHECK_QUORUM), off).raft.check_quorum);
+    EXPECT_FALSE(fitted_setup(declaring(WW_SUPPORTS_PRE_VOTE), off).raft.pre_vote);
+    EXPECT_TRUE(fitted_setup(declaring(WW_SUPPORTS_PRE_VOTE), "").raft.pre_vote);
+    EXPECT_FALSE(fitted_setup(declaring(WW_NEVER_PRE_VOTE), "").raft.pre_vote);
+    EXPECT_FALSE(fitted_setup(declaring(0), "").raft.pre_vote);
+    EXPECT_FALSE(fitted_setup(declaring(0), "").raft.check_quorum);
+}
+
+TEST(Settings, GiveASlowRaftLongerTimeoutsAndDeadlines) {
+    ww_raft raft = declaring(0);
+    raft.min_heartbeat_interval_ms = 500;
+    EXPECT_EQ(fitted_setup(raft, "").raft.heartbeat, milliseconds(500));
+    const RunResult result = run_as(raft, scenario_of("nodes 3\nawait leader within 1s\n"));
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_GT(result.figures.ended, Time{} + milliseconds(1'500));
+    EXPECT_EQ(exempt(result), "setting.election setting.heartbeat ");
+}
+
+// Only a Raft with CheckQuorum passes.
+const std::string steps_down = "elect n1\nisolate n1\nawait n1 is follower within 2s\n";
+
+TEST(AFailedStep, IsExcusedIfItMayRelyOnASettingThatTheRaftDidNotGet) {
+    const RunResult result = run_as(declaring(WW_NEVER_CHECK_QUORUM),
+                                    scenario_of("raft check-quorum on\n" + steps_down));
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_EQ(exempt(result), "setting.check-quorum step.failed ");
+    EXPECT_TRUE(result.figures.recovery);
+}
+
+TEST(AFailedStep, CountsOtherwise) {
+    for (const char* setup : {"", "raft batch 1\n", "raft check-quorum off\n",
+                              "raft check-quorum on\nrequires nothing\n"})
+        EXPECT_EQ(run_as(declaring(WW_NEVER_CHECK_QUORUM), scenario_of(setup + steps_down)).verdict,
+                  Verdict::liveness)
+            << setup;
+}
+
+TEST(JustWith, LeavesAStepOutOnlyForARaftThatLacksTheFeature) {
+    const Scenario scenario = scenario_of(
+        "elect n1\nalways leaders = 0 for 3s just with pre-vote\ncrash all just with pre-vote\n"
+        "expect leaders = 1\n");
+    EXPECT_EQ(run(scenario, {}).verdict, Verdict::expectation);
+    EXPECT_EQ(run_as(declaring(WW_ALWAYS_PRE_VOTE), scenario).verdict, Verdict::expectation);
+    const RunResult result = run_as(declaring(0), scenario);
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_GT(result.figures.ended, Time{} + seconds(3));
+    EXPECT_EQ(exempt(result), "just_with.pre-vote ");
+}
+
+TEST(Rot, MayFindNothingOnTheDiskOfAnotherRaft) {
+    const Scenario scenario = scenario_of("disk n1 rots log\nawait leader within 5s\n");
+    EXPECT_EQ(run(scenario, {}).verdict, Verdict::vacuous);
+    EXPECT_EQ(run_as(declaring(0), scenario).verdict, Verdict::passed);
+}
+
+TEST(APlantedBug, TakesItsMustWithIt) {
+    Scenario planted = in_library("bugs/no_dedup");
+    EXPECT_TRUE(drop_mutation(planted));
+    EXPECT_FALSE(planted.setup.mutation || planted.setup.must);
+    Scenario own_bug = scenario_of("must violate durability within 5 seeds\nwait 1s\n");
+    EXPECT_FALSE(drop_mutation(own_bug));
+    EXPECT_TRUE(own_bug.setup.must);
+}
+
+TEST(APlantedBug, HasScenariosThatPassWithoutIt) {
+    int files = 0;
+    for (const std::string folder : {"bugs/", "bug_demos/"})
+        for (const auto& entry : std::filesystem::directory_iterator(
+                 testing::project_file("scenarios/library/" + folder))) {
+            if (entry.path().extension() != ".scenario") continue;
+            ++files;
+            Scenario scenario = in_library(folder + entry.path().stem().string());
+            ASSERT_TRUE(drop_mutation(scenario)) << entry.path();
+            RunOptions options;
+            options.seed = scenario.setup.seed;
+            const RunResult result = run(scenario, options);
+            EXPECT_EQ(result.verdict, Verdict::passed) << entry.path() << complaint(result);
+        }
+    EXPECT_GT(files, 100);
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
