@@ -13,6 +13,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// The clock of a Raft that counts ticks is set forward this often, and up to this many times.
+constexpr Duration tick_pause = microseconds(200);
+constexpr std::size_t most_ticks = 1'000;
+
 // Sets the cause of the events that follow, until it is destroyed.
 class CausedBy {
   public:
@@ -46,7 +50,8 @@ Campaign::Campaign(kv::Cluster& cluster, const Setup& setup, NodeId candidate, D
     : cluster_(cluster),
       setup_(setup),
       candidate_(candidate),
-      deadline_(cluster.world().now() + within),
+      began_(cluster.world().now()),
+      deadline_(began_ + within),
       cause_(cluster.world().current_cause()),
       can_catch_up_(!is_behind() || knows_leader(reachable())),
       pause_(round_of(setup)) {}
@@ -63,7 +68,7 @@ bool Campaign::advance() {
         end();
         return true;
     }
-    if (can_catch_up_ && is_behind()) {
+    if ((can_catch_up_ && is_behind()) || is_outranked()) {
         end();
     } else {
         if (faults_.empty()) begin();
@@ -84,6 +89,13 @@ bool Campaign::leads() const {
     for (const NodeId id : reachable())
         if (cluster_.view(id).term > term) return false;
     return true;
+}
+
+// Returns true if the candidate has won a while ago, but another node is in a later term. Some
+// Rafts don't answer a leader of an earlier term, so only a request for a vote can tell it that.
+bool Campaign::is_outranked() const {
+    return role_ == raft::Role::leader &&
+           cluster_.world().now() >= since_ + setup_.raft.election.max;
 }
 
 // Returns the running nodes that can exchange messages with the candidate, and the candidate.
@@ -116,7 +128,8 @@ bool Campaign::is_behind() const {
 
 bool Campaign::knows_leader(NodeSet voters) const {
     for (const NodeId id : voters)
-        if (id != candidate_ && cluster_.view(id).leader != nobody) return true;
+        if (id != candidate_ && (cluster_.view(id).leader != nobody || cluster_.is_leader(id)))
+            return true;
     return false;
 }
 
@@ -154,20 +167,37 @@ void Campaign::end(std::vector<std::uint64_t>& faults) {
     for (const std::uint64_t fault : std::exchange(faults, {})) world.undo(fault);
 }
 
-// Sets the candidate's clock forward until it reacts. A Raft that counts ticks may not react before
-// its timeout expires by itself. If the election fails, the next try comes after a longer pause, in
-// case messages take longer than the setup says. An election in progress gets the time that it
-// needs: another timeout would start a new term.
+// Sets the candidate's clock forward. If the election fails, the next try comes after a longer
+// pause, in case messages take longer than the setup says. An election in progress gets the time
+// that it needs: another timeout would start a new term.
 void Campaign::expire_election_timeout() {
-    sim::World& world = cluster_.world();
+    const Time now = cluster_.world().now();
+    if (!clock_steps_.empty() && ignores_clock_steps()) {
+        next_try_ = now + tick_pause;
+        return step_clock();
+    }
     const bool stands = role_ == raft::Role::pre_candidate || role_ == raft::Role::candidate;
-    if (stands && world.now() < since_ + pause_) {
+    if (stands && now < since_ + pause_) {
         next_try_ = since_ + pause_;
         return;
     }
-    next_try_ = world.now() + pause_;
+    next_try_ = now + pause_;
     pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(setup_);
-    if (setup_.raft.reads == ReadMode::lease) return;  // a lease may rely on this clock
+    // A lease may rely on this clock, but only until the candidate's own timeout has expired.
+    const bool is_late = now >= began_ + setup_.raft.election.max * 2;
+    if (setup_.raft.reads != ReadMode::lease || (stands && is_late)) step_clock();
+}
+
+// A Raft that counts ticks takes a step of any size for one tick, so it needs many. A step that
+// starts an election changes the role or the term, unless the candidate only asks for pre-votes.
+bool Campaign::ignores_clock_steps() const {
+    const bool may_stand = role_ == raft::Role::follower || role_ == raft::Role::candidate;
+    return may_stand && cluster_.membership().used_by(candidate_).voters().contains(candidate_) &&
+           clock_steps_.size() < most_ticks;
+}
+
+void Campaign::step_clock() {
+    sim::World& world = cluster_.world();
     if (!world.is_up(candidate_) || world.is_paused(candidate_) || cluster_.is_leader(candidate_))
         return;
     const CausedBy step(world, cause_);

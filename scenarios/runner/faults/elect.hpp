@@ -41,16 +41,20 @@ class Campaign {
     NodeSet reachable() const;
     NodeSet ahead_among(NodeSet voters) const;
     bool leads() const;
+    bool is_outranked() const;
     bool is_behind() const;
     bool knows_leader(NodeSet voters) const;
     std::string log_ends(NodeSet ahead) const;
     void begin();
     void expire_election_timeout();
+    bool ignores_clock_steps() const;
+    void step_clock();
     void end(std::vector<std::uint64_t>& faults);
 
     kv::Cluster& cluster_;
     const Setup& setup_;
     NodeId candidate_;
+    Time began_;
     Time deadline_;
     sim::Seq cause_;                     // the step
     bool can_catch_up_;                  // some leader can send it the entries that it lacks
