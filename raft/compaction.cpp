@@ -89,7 +89,7 @@ void Raft::send_chunk(Leader& leading, NodeId to, std::uint64_t size) {
 void Raft::handle_install_snapshot_reply(NodeId from, const InstallSnapshotReply& m) {
     update_term(m.term);
     Leader* leading = accept_reply(from, m.term);
-    if (leading == nullptr) return;
+    if (leading == nullptr || drop_reply_of_earlier_life(*leading, from, m.read_round)) return;
     if (m.read_round > leading->round) return drop(from, DropReason::malformed);
 
     Progress& receiver = leading->followers[from.value];

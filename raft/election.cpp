@@ -108,7 +108,7 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
         const Token after = m.kind == VoteKind::vote ? hard_state_token() : Token{};
         send<RequestVoteReply>(from, after) = {m.kind, hard_state_.term, VoteAnswer::refused};
         out_->messages.back().refusal = refusal;
-        return;
+        return react_to_refusal(from, m, refusal);
     }
     const RequestVoteReply granted{m.kind, m.term, VoteAnswer::granted};
     if (m.kind == VoteKind::pre_vote) {
@@ -129,6 +129,27 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
     // voter that crashed and forgot its vote could vote again in the same term.
     send<RequestVoteReply>(from, hard_state_token()) = granted;
     promise(Promise::Kind::vote);
+}
+
+// An election ends once the server with the best log stands, and the others let it. During a change
+// of members, neither is certain, because servers disagree on who the voters are:
+//
+// - The best log may be that of a learner that has missed its promotion. A candidate that counts it
+//   as a voter then needs a vote that it must never get. So a server that isn't a voter stands once
+//   if it has refused a vote because of its log, and hears nothing better for an election timeout.
+//   That is as safe as any election. It needs a majority of the latest configuration in its log,
+//   each voter compares the logs as always, and its own vote doesn't count. The argument of §3.6.3
+//   never uses that the winner is a voter. Once its first entry is committed, the voters' logs are
+//   as good as its own, and it retires (§4.2.2).
+// - A voter doesn't ask a server that it doesn't know as a voter, so that one never learns its term
+//   in time. If that one has the better log, the voter waits for its next attempt.
+void Raft::react_to_refusal(NodeId candidate, const RequestVote& m, Refusal refusal) {
+    const bool must_stand = refusal == Refusal::log_behind && !may_stand();
+    const bool must_wait = m.last > log_.last() && !configuration().voters().contains(candidate);
+    if (!must_stand && !must_wait) return;
+    draw_election_timeout();
+    restart_election_timer();
+    blocks_candidate_ = must_stand;
 }
 
 // A lease relies on more than §4.2.3: the server must stay silent even if it has restarted or heard

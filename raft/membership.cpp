@@ -60,12 +60,23 @@ bool Raft::have_caught_up(const Leader& leading, NodeSet learners) const {
     return true;
 }
 
-// A server that returns starts with a new Progress, because it may have a new disk.
+// A server that returns starts with a new Progress, because it may have a new disk. Replies from
+// before its removal may still be on their way, so a new round tells the later ones apart.
 void Raft::append_configuration(Leader& leading, const Configuration& next) {
-    add_followers(leading, next.members() - configuration().members());
+    const NodeSet added = next.members() - configuration().members();
+    if (!added.is_empty()) next_round(leading);
+    add_followers(leading, added);
     if (peers_.is_empty()) leading.heartbeat_due = now_ + settings_.heartbeat;
     append_to_log({hard_state_.term, EntryKind::configuration, next.bytes()});
     if (peers_.is_empty()) leading.heartbeat_due = LocalTime::never();
+}
+
+// Drops a reply and returns true if it answers a request from before its sender was added. It may
+// acknowledge entries that went with an old disk, and the leader would never send them again.
+bool Raft::drop_reply_of_earlier_life(const Leader& leading, NodeId from, std::uint64_t round) {
+    if (round >= leading.followers[from.value].first_round()) return false;
+    drop(from, DropReason::stale_reply);
+    return true;
 }
 
 // §4.3. Any leader does this at its next heartbeat, even if another one began the change.
@@ -103,7 +114,7 @@ void Raft::use_latest_configuration() {
 // committed, it may have the only log that can win.
 bool Raft::may_stand() const {
     if (log_.last() < settings_.joins_after) return false;
-    if (configuration().voters().contains(settings_.self)) return true;
+    if (configuration().voters().contains(settings_.self) || blocks_candidate_) return true;
     const Index changed = configurations_.latest().id.index;
     return changed > commit_ &&
            configurations_.at(previous(changed)).configuration.voters().contains(settings_.self);

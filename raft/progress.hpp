@@ -82,14 +82,16 @@ class Progress {
 
     Progress() = default;
     // Starts with a new leader that was elected at `elected` and whose log ends before `next`.
-    Progress(Index next, LocalTime elected, InflightWindow inflight)
-        : next_(next), heard_(elected), inflight_(std::move(inflight)) {}
+    // For a server that is added later, `first_round` is the read round that begins then.
+    Progress(Index next, LocalTime elected, InflightWindow inflight, std::uint64_t first_round = 0)
+        : next_(next), heard_(elected), first_round_(first_round), inflight_(std::move(inflight)) {}
 
     Index match() const { return match_; }  // the follower has the leader's log up to here, on disk
     Index next() const { return next_; }    // the next entry to send
     State state() const { return state_; }
     LocalTime heard() const { return heard_; }                  // the time of its last reply
     std::uint64_t round_acked() const { return round_acked_; }  // the last read round it answered
+    std::uint64_t first_round() const { return first_round_; }
     std::size_t inflight() const { return inflight_.size(); }
 
     bool may_send() const {
@@ -139,6 +141,7 @@ class Progress {
     bool probe_sent_ = false;
     bool has_needed_snapshot_ = false;
     LocalTime heard_;
+    std::uint64_t first_round_ = 0;
     std::uint64_t round_acked_ = 0;
     InflightWindow inflight_;
     Snapshot snapshot_;  // empty in the other states

@@ -241,11 +241,13 @@ void Raft::set_clock(LocalTime now) {
 //     become_candidate                 it gives the others time to answer its election
 //     become_follower                  a leader stepped down, and leaders have no election timer
 //     handle_request_vote_request      it granted its vote; being asked is not enough
+//     react_to_refusal                 it may have to stand, or waits for a better candidate
 //     accept_leader                    the current leader is alive
 //
 // A new term brings a new timeout but doesn't restart the timer.
 void Raft::restart_election_timer() {
     election_due_ = now_ + election_timeout_;
+    blocks_candidate_ = false;
 }
 
 // Draws a random timeout, so that split votes are rare and don't repeat (§3.4). The draw depends on

@@ -119,6 +119,7 @@ class Raft {
     void become_leader();
     void handle_request_vote_request(NodeId from, const RequestVote& m);
     void handle_request_vote_reply(NodeId from, const RequestVoteReply& m);
+    void react_to_refusal(NodeId candidate, const RequestVote& m, Refusal refusal);
     bool ignores(NodeId candidate, const RequestVote& m) const;
     bool hears_current_leader(NodeId candidate, const RequestVote& m) const;
     Refusal refusal_of_vote(NodeId candidate, const RequestVote& m) const;
@@ -168,6 +169,7 @@ class Raft {
     bool is_settled(const Leader& leading) const;
     bool have_caught_up(const Leader& leading, NodeSet learners) const;
     void append_configuration(Leader& leading, const Configuration& next);
+    bool drop_reply_of_earlier_life(const Leader& leading, NodeId from, std::uint64_t round);
     void leave_joint_configuration(Leader& leading);
     void retire(Leader& leading);
     void use_latest_configuration();
@@ -183,6 +185,7 @@ class Raft {
     ConfigurationLog configurations_;
     NodeSet peers_;  // the other members
     bool is_learner_ = false;
+    bool blocks_candidate_ = false;  // see react_to_refusal()
 
     HardState hard_state_;
     Log log_;

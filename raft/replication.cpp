@@ -43,7 +43,8 @@ void Raft::add_followers(Leader& leading, NodeSet added) {
     const InflightWindow window(settings_.inflight, settings_.inflight_bytes);
     for (NodeId peer : added) {
         while (leading.followers.size() <= peer.value) leading.followers.emplace_back();
-        leading.followers[peer.value] = Progress(next(log_.last().index), now_, window);
+        leading.followers[peer.value] =
+            Progress(next(log_.last().index), now_, window, leading.round);
     }
 }
 
@@ -134,7 +135,7 @@ void Raft::handle_append_entries_reply(NodeId from, const AppendEntriesReply& m)
     update_term(m.term);
     if (m.outcome == AppendOutcome::stale_term) return;
     Leader* leading = accept_reply(from, m.term);
-    if (leading == nullptr) return;
+    if (leading == nullptr || drop_reply_of_earlier_life(*leading, from, m.read_round)) return;
     if (m.read_round > leading->round || m.match > log_.last().index)
         return drop(from, DropReason::malformed);
 

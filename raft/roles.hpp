@@ -9,7 +9,8 @@
 
 namespace whitewater::raft {
 
-// Learners and servers outside of the cluster are followers that never time out.
+// Learners and servers outside of the cluster are followers that have no election timer, unless a
+// candidate needs them.
 struct Follower {
     NodeId leader;    // nobody: the leader of this term is still unknown
     LocalTime heard;  // the time of the leader's last message; meaningless without a leader

@@ -78,7 +78,6 @@ struct Host {
     World::Program program;
     std::unique_ptr<Process> process;  // null while down
     std::uint64_t incarnation = 0;
-    Seq replaced_at = 0;  // earlier messages from this address are from another machine
     bool is_up = false;
     bool is_paused = false;
 

@@ -62,7 +62,6 @@ void World::replace_machine(NodeId id, std::span<const Bytes> files,
     s.wipe(host);
     s.destroy_crashed();
     s.lost_disks.remove(id);
-    host.replaced_at = recorder().last();
     between();
     s.first_boot(host, files);
 }
@@ -176,10 +175,6 @@ void World::heal_everything() {
 
 const LostDisks& World::lost_disks() const {
     return state_->lost_disks;
-}
-
-NodeSet World::silenced() const {
-    return state_->silenced;
 }
 
 Time World::delays_end() const {

@@ -94,8 +94,8 @@ class World {
     // Adds a machine and starts its program now. Its disk already holds `files`, by number. Clock
     // faults don't affect clients.
     void add_machine(NodeId id, Program program, std::span<const Bytes> files = {});
-    // Starts a new machine in place of one that has lost its disk. Nobody accepts messages of the
-    // old one anymore. Calls `between` when the old one has stopped.
+    // Starts a new machine in place of one that has lost its disk. Packets of the old one may
+    // still arrive. Calls `between` when the old one has stopped.
     void replace_machine(NodeId id, std::span<const Bytes> files,
                          const std::function<void()>& between);
     bool is_up(NodeId id) const;  // running or paused, not crashed
@@ -150,8 +150,6 @@ class World {
     // pending crashes. Machines that are down stay down, and lost disks stay lost.
     void heal_everything();
     const LostDisks& lost_disks() const;
-    // Returns the replaced machines of which a packet was dropped because it was sent before that.
-    NodeSet silenced() const;
     // Returns when the last sync or message that a fault has delayed is done, but at least now().
     Time delays_end() const;
 

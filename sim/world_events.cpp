@@ -37,10 +37,6 @@ void World::State::deliver(const Event& event) {
     Host* const host = hosts[event.node].get();
     if (!network.is_connected(from, packet.to)) return drop(event.slot, DropCause::cut);
     if (host == nullptr || !host->is_up) return drop(event.slot, DropCause::down);
-    if (packet.sent < hosts[from.value]->replaced_at) {
-        silenced.insert(from);
-        return drop(event.slot, DropCause::down);
-    }
     if (packet.sent_checksum && !host->process->verifies_messages_from(from) &&
         checksum(packet.bytes) != *packet.sent_checksum)
         return drop(event.slot, DropCause::rule);

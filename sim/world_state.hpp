@@ -177,7 +177,6 @@ struct World::State : Timeline {
     // Ended faults whose effects outlasted them, with the times at which they ended.
     std::map<std::uint64_t, std::pair<ActiveFault, Time>> aftermath;
     LostDisks lost_disks;
-    NodeSet silenced;  // see World::silenced()
     Time delays_end;
 };
 

@@ -60,6 +60,7 @@ class Elections {
     // The uptime at the last message from its leader, or from each follower.
     std::array<Duration, max_nodes + 1> heard_{};
     Duration heard_any_leader_;
+    bool blocks_candidate_ = false;  // it isn't a voter, but has refused a vote because of its log
 
     Duration timeout_;  // with which the election timer last started
     Term timeout_term_;

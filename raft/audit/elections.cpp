@@ -33,16 +33,39 @@ void starts_elections(const Step& step) {
         has_pre_vote ? "did not ask everybody for a pre-vote" : "did not ask everybody for a vote");
 }
 
+// Returns the request if the server has refused it.
+const RequestVote* refused_request(const Step& step) {
+    const auto* reply = step.reply<RequestVoteReply>();
+    const bool has_refused = reply != nullptr && reply->answer == VoteAnswer::refused;
+    return has_refused ? step.got<RequestVote>() : nullptr;
+}
+
+bool has_vote_for(const Step& step, const RequestVote& request) {
+    const State& voter = step.before;
+    const bool is_free = voter.vote == nobody || voter.vote == step.from;
+    return request.term > voter.term || (request.term == voter.term && is_free);
+}
+
+bool has_refused_for_its_log(const Step& step) {
+    const RequestVote* request = refused_request(step);
+    return request != nullptr && has_vote_for(step, *request) &&
+           request->last >= step.settings.joins_after;
+}
+
+// Such a candidate doesn't hear of this server's elections.
+bool has_refused_a_better_stranger(const Step& step) {
+    const RequestVote* request = refused_request(step);
+    return request != nullptr && request->last > step.after.last && !step.after.leads() &&
+           !step.after.configuration.voters().contains(step.from);
+}
+
 // Figure 3.1, RequestVote.
 void answers_candidates(const Step& step, const RequestVote& request) {
     const Rule rule{step, "answers_candidates"};
     const auto* reply = step.reply<RequestVoteReply>();
     if (reply == nullptr || reply->kind != request.kind) rule.fail("no_answer", "did not answer");
-    const State& voter = step.before;
-    const bool is_free = voter.vote == nobody || voter.vote == step.from;
-    const bool has_vote = request.term > voter.term || (request.term == voter.term && is_free);
-    const bool is_deserved =
-        has_vote && request.last >= std::max(voter.last, step.settings.joins_after);
+    const bool is_deserved = has_vote_for(step, request) &&
+                             request.last >= std::max(step.before.last, step.settings.joins_after);
     rule.require((reply->answer == VoteAnswer::granted) == is_deserved,
                  is_deserved ? "refused" : "granted",
                  is_deserved ? "refused a good candidate" : "granted a vote that it must refuse");
@@ -107,16 +130,20 @@ void Elections::check_quorum(const Step& step) const {
 // them.
 void Elections::timer(const Step& step) {
     const Rule rule{step, "timer"};
-    const bool needs_timer = step.after.leads() ? !step.peers().is_empty() : step.may_stand();
-    rule.require((step.after.deadline != LocalTime::never()) == needs_timer,
-                 needs_timer ? "missing" : "needless",
-                 needs_timer ? "had no timer" : "had a needless timer");
-    if (!needs_timer) return;
     const bool has_new_job =
         step.before.leads() != step.after.leads() || step.before.deadline == LocalTime::never() ||
         (step.after.role == Role::candidate && step.after.term > step.before.term);
     const bool restarts = step.input == nullptr || has_new_job || step.has_timed_out() ||
-                          step.has_heard_leader() || step.has_granted_vote();
+                          step.has_heard_leader() || step.has_granted_vote() ||
+                          has_refused_a_better_stranger(step);
+    blocks_candidate_ =
+        (blocks_candidate_ && !restarts) || (has_refused_for_its_log(step) && !step.may_stand());
+    const bool needs_timer =
+        step.after.leads() ? !step.peers().is_empty() : step.may_stand() || blocks_candidate_;
+    rule.require((step.after.deadline != LocalTime::never()) == needs_timer,
+                 needs_timer ? "missing" : "needless",
+                 needs_timer ? "had no timer" : "had a needless timer");
+    if (!needs_timer) return;
     const Duration left = step.after.deadline - step.now;
     if (!restarts) {
         rule.require(step.after.deadline == step.before.deadline, "moved", "moved its timer");

@@ -41,7 +41,12 @@ void Membership::check(const Step& step) {
         changes_members(step, *request);
     else
         leaves_joint(step);
-    for (const NodeId id : step.new_peers()) learners_.erase(id);
+    for (const NodeId id : step.new_peers()) {
+        learners_.erase(id);
+        Rule{step, "changes_members"}.require(
+            step.was_elected() || step.raft.progress(id)->first_round() > step.before.read_round,
+            "earlier_life", "would count what a new member had answered before it was added");
+    }
     if (step.answer_of_follower() != nullptr && now.learners().contains(step.from))
         learners_[step.from].answered(step.raft.progress(step.from)->match(), step.after.last.index,
                                       step.now);

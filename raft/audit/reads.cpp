@@ -59,9 +59,10 @@ void Reads::read_rounds(const Step& step) const {
     const Rule rule{step, "read_rounds"};
     const std::uint64_t round = step.before.read_round;
     const bool is_needed = !waiting_.empty() && waiting_.back().round > round;
-    const bool is_free = step.has_appended_command() || step.has_timed_out();
+    const bool adds_member = !step.was_elected() && !step.new_peers().is_empty();
+    const bool is_free = step.has_appended_command() || step.has_timed_out() || adds_member;
     const bool is_due = (is_needed && (is_free || is_confirmed(step, round))) ||
-                        (wants_lease_ && step.has_timed_out());
+                        (wants_lease_ && step.has_timed_out()) || adds_member;
     if (step.after.read_round == round)
         return rule.require(!is_due, "delayed", "let reads wait for a round");
     const bool is_retry = !waiting_.empty() && step.has_timed_out();

@@ -29,6 +29,12 @@ std::string occasion_of(const Step& step) {
     return std::visit(describe, *step.message);
 }
 
+// Returns true if the server leads, and a reply answers what it has sent to a current follower.
+bool is_current(const Step& step, Term term, std::uint64_t round) {
+    return step.after.leads() && step.peers().contains(step.from) && term == step.after.term &&
+           round >= step.raft.progress(step.from)->first_round();
+}
+
 }  // namespace
 
 State State::of(const Raft& raft) {
@@ -49,16 +55,15 @@ State State::of(const Raft& raft) {
 
 const AppendEntriesReply* Step::answer_of_follower() const {
     const auto* m = got<AppendEntriesReply>();
-    const bool counts = m != nullptr && after.leads() && peers().contains(from) &&
-                        m->term == after.term && m->outcome != AppendOutcome::stale_term;
+    const bool counts = m != nullptr && m->outcome != AppendOutcome::stale_term &&
+                        is_current(*this, m->term, m->read_round);
     return counts ? m : nullptr;
 }
 
 std::optional<std::uint64_t> Step::round_of_follower() const {
     if (const AppendEntriesReply* m = answer_of_follower()) return m->read_round;
     const auto* m = got<InstallSnapshotReply>();
-    if (m != nullptr && after.leads() && peers().contains(from) && m->term == after.term)
-        return m->read_round;
+    if (m != nullptr && is_current(*this, m->term, m->read_round)) return m->read_round;
     return std::nullopt;
 }
 
