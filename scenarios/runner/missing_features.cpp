@@ -10,6 +10,7 @@
 #include "raft/consensus.hpp"  // for tools/dev/unite
 #include "raft/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -22,6 +23,11 @@ bool tests_a_rate(const Step& step) {
     return fired != nullptr &&
            (fired->fault == FaultKind::loss || fired->fault == FaultKind::latency ||
             fired->fault == FaultKind::duplication || fired->fault == FaultKind::reorder);
+}
+
+bool names_liveness(std::string_view word) {
+    return word == scenarios::name_of(Verdict::liveness) ||
+           std::find(recovery_ids.begin(), recovery_ids.end(), word) != recovery_ids.end();
 }
 
 }  // namespace
@@ -38,11 +44,14 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
     if (setup.must) {
         std::vector<std::string> checks = setup.must->alternatives;
         std::erase(checks, scenarios::name_of(Verdict::liveness));
-        checks.insert(checks.begin(), setup.must->property);
+        if (!names_liveness(setup.must->property))
+            checks.insert(checks.begin(), setup.must->property);
         for (const std::string& name : checks)
             if (!raft::check_named(name))
-                report(setup.must->at, fmt::format("nothing called '{}' is checked; known: {}",
-                                                   name, fmt::join(raft::check_names(), " ")));
+                report(
+                    setup.must->at,
+                    fmt::format("nothing called '{}' is checked; known: {} liveness {}", name,
+                                fmt::join(raft::check_names(), " "), fmt::join(recovery_ids, " ")));
     }
     const auto rate = std::find_if(scenario.steps.begin(), scenario.steps.end(), tests_a_rate);
     if (rate != scenario.steps.end())

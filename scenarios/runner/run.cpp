@@ -115,8 +115,7 @@ class Run {
     // After the steps, the cluster must recover.
     void check_liveness() {
         steps_.stop_everything();
-        const bool is_strict =
-            options_.fail_on ? *options_.fail_on == raft::Gravity::advice : options_.raft.empty();
+        const bool is_strict = options_.lightest_failure() == raft::Gravity::advice;
         std::optional<LivenessPhase> phase;
         cluster_.note_failures([&] {
             phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed,
@@ -285,9 +284,6 @@ class Run {
         std::vector<Exemption>& list = result_.exemptions;
         if (scenario_.setup.liveness == LivenessScope::off)
             list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
-        if (const NodeSet replaced = cluster_.world().silenced(); !replaced.is_empty())
-            list.push_back({"recovery.earlier_life", "late packets of " + list_of(replaced),
-                            "those from before a server was replaced are dropped"});
         if (scenario_.setup.raft.audit && options_.lightest_failure() != raft::Gravity::advice)
             list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
         fitted_.exempt(steps_.administrator(), list);
@@ -339,6 +335,15 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         return std::find(must.alternatives.begin(), must.alternatives.end(), name) !=
                must.alternatives.end();
     };
+    if (!raft::check_named(must.property)) {
+        if (result.findings.empty()) return MustResult::inconclusive;
+        const Finding& first = result.findings.front();
+        if (first.id == must.property || name_of(first.verdict) == must.property)
+            return MustResult::expected;
+        return may_be_first(first.name) || may_be_first(name_of(first.verdict))
+                   ? MustResult::inconclusive
+                   : MustResult::unexpected;
+    }
     const bool wants_property = is_property(*raft::check_named(must.property));
     // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
     for (const Finding& finding : result.findings) {

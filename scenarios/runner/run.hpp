@@ -132,7 +132,8 @@ RunResult run_twice(const Scenario& scenario, const RunOptions& options);
 std::optional<std::string> first_difference(const sim::Trace& first, const sim::Trace& second);
 
 // The result of one run of a scenario with `must violate P or Q`. If P is a property, broken rules
-// don't count. If P is a rule, broken properties don't count.
+// don't count. If P is a rule, broken properties don't count. P can also be `liveness`, or the ID
+// of a failure of the liveness phase.
 enum class MustResult : std::uint8_t {
     expected,      // P was violated first
     inconclusive,  // nothing was violated, or an alternative was violated first; try other seeds

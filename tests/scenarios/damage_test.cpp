@@ -87,29 +87,25 @@ TEST(LostDisks, OfAMajorityMakeChecksVoid) {
 }
 
 // Only n3 has the promotion. It needs the vote of n4, whose log is better. n1 needs that of n3.
-TEST(LostDisks, MakeChecksVoidIfTheRestNeedALearnerThatMissedItsPromotion) {
-    const std::string steps =
+TEST(LostDisks, LeaveChecksInForceIfTheRestNeedALearnerThatMissedItsPromotion) {
+    const TracedRun run(
         "nodes 3\nlearners 1\nelect n3\nawait converged within 2s\nisolate n3\n"
         "promote n4 for 10ms\nwait 20ms\ndrop append_entries from n2 to n1\n"
-        "elect n2\nwait 50ms\n";
-    const TracedRun run(steps +
-                        "wipe n2\nheal\nawait leaders = 0 within 2s\nnever leader for 10s\n");
+        "elect n2\nwait 50ms\nwipe n2\n");
     EXPECT_EQ(complaint(run.result), "");
-    EXPECT_EQ(run.result.void_reason,
-              "no majority has intact disks (wiped: n2) without a learner that doesn't know of its "
-              "promotion");
-    EXPECT_EQ(void_reason(run.trace), run.result.void_reason);
-    EXPECT_TRUE(play(steps + "crash n2\n").figures.recovery.has_value());
+    EXPECT_EQ(run.result.void_reason, "");
+    EXPECT_EQ(void_reason(run.trace), "");
+    EXPECT_TRUE(run.result.figures.recovery.has_value());
 }
 
 // The message that takes the promotion from n4 is still on its way when the steps end.
-TEST(LostDisks, MakeChecksVoidIfALearnerForgetsItsPromotionInTheLivenessPhase) {
+TEST(LostDisks, LeaveChecksInForceIfALearnerForgetsItsPromotionInTheLivenessPhase) {
     const RunResult result = play(
         "nodes 3\nlearners 1\nelect n3\nawait converged within 2s\nisolate n3 from n1 n2\n"
         "promote n4 for 10ms\nwait 20ms\nisolate n3\n"
         "drop append_entries from n2 to n1 just in case\nelect n2\nwipe n2\n");
     EXPECT_EQ(complaint(result), "");
-    EXPECT_NE(result.void_reason, "");
+    EXPECT_TRUE(result.figures.recovery.has_value());
 }
 
 TEST(LostDisks, LeaveChecksInForceIfAPromotionCanBeCompleted) {

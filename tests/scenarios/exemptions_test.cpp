@@ -61,7 +61,7 @@ TEST(Exemptions, NameLostDisks) {
     EXPECT_EQ(exemptions_of(start + "wipe n2 n3\n"), "void.lost_disks");
     EXPECT_EQ(exemptions_of(open_promotion + "drop append_entries from n2 to n1\nelect n2\n"
                                              "wait 50ms\nwipe n2\nheal\nwait 1s\n"),
-              "recovery.lost_disk void.unaware_learner");
+              "recovery.lost_disk");
 }
 
 TEST(Exemptions, NameWhatTheScenarioLeavesOut) {
@@ -70,7 +70,7 @@ TEST(Exemptions, NameWhatTheScenarioLeavesOut) {
 }
 
 TEST(Exemptions, SayWhenTheCoreIsEverybody) {
-    EXPECT_EQ(exemptions_of("liveness core\n" + open_promotion), "recovery.members_changing");
+    EXPECT_EQ(exemptions_of("liveness core\n" + open_promotion), "recovery.outside_core");
     RunOptions options;
     options.consensus = [](const raft::Settings& settings) {
         return std::make_unique<LateRaft>(settings);
@@ -103,12 +103,6 @@ TEST(Exemptions, NameARemovedServerThatWasStopped) {
     EXPECT_EQ(
         exemptions_of("nodes 3\nraft pre-vote off\nelect n1\nisolate n3\nremove n3\nwait 1s\n"),
         "recovery.removed_server");
-}
-
-TEST(Exemptions, NameAServerWhoseLatePacketsWereDropped) {
-    EXPECT_EQ(exemptions_of("nodes 3\nelect n1\nhold any from n3 to n1\nwait 100ms\nremove n3\n"
-                            "wait 1s\nwipe n3\nadd n3\nwait 1s\nrelease\nwait 1s\n"),
-              "recovery.earlier_life");
 }
 
 TEST(Exemptions, NameKnownFindings) {

@@ -126,6 +126,15 @@ TEST(Library, AnUnknownMutationOrPropertyIsRefused) {
             .empty());
 }
 
+TEST(Library, MustViolateTakesLivenessAndTheIdsOfItsPhase) {
+    const auto errors_for = [](const std::string& word) {
+        return missing_features(scenario_of("must violate " + word + " within 9 seeds\nheal\n"));
+    };
+    EXPECT_TRUE(errors_for("liveness").empty());
+    EXPECT_TRUE(errors_for("recovery.no_leader or liveness").empty());
+    EXPECT_EQ(errors_for("recovery.no_luck").size(), 1U);
+}
+
 TEST(Overrides, ChangeOnlyTheNamedSettings) {
     Scenario scenario = scenario_of("nodes 3\nclients 2\nnetwork loss 1%\nwait 1s\n");
     ASSERT_TRUE(

@@ -37,12 +37,17 @@ std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
     return cluster.membership().used_by(*leader).members() | NodeSet::of(*leader);
 }
 
-NodeSet voters_with_old_configurations(const kv::Cluster& cluster) {
-    const NodeSet voters = cluster.configuration().voters();
-    NodeSet behind;
-    for (const NodeId id : voters)
-        if (cluster.membership().used_by(id).voters() != voters) behind.insert(id);
-    return behind;
+// Adds random servers with intact disks to `core`, until it has a majority of each configuration
+// that a future leader may have. Adds none that it could do without.
+NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
+    NodeSet undecided =
+        cluster.membership().possible_members() - cluster.world().lost_disks().all() - core;
+    while (!undecided.is_empty()) {
+        const NodeSet one = sim::choose_nodes(undecided, 1, key);
+        undecided = undecided - one;
+        if (!cluster.membership().is_met_by(core | undecided)) core = core | one;
+    }
+    return core;
 }
 
 }  // namespace
@@ -52,17 +57,11 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
+      core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
       limit_(setup, cluster, patience),
       clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8)) {
-    // Without PreVote, a voter with an old configuration raises its term, and some candidates don't
-    // hear of it. They get its vote only if they time out twice before it does, which is rare.
-    if (const NodeSet behind = voters_with_old_configurations(cluster_);
-        !has_pre_vote_ && !behind.is_empty())
-        limit_.extend(
-            "old_configuration", 4,
-            fmt::format("PreVote is off and the configuration of {} is old", list_of(behind)));
-    prepare(setup, seed);
+    prepare(setup);
     clients_.start();
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");
     limit_.extend("turns", clients_.turns() - 1, "sessions expire so soon that clients take turns");
@@ -74,6 +73,10 @@ void LivenessPhase::allow(const char* variant, std::string what, std::string rea
 
 std::vector<Exemption> LivenessPhase::exemptions() const {
     std::vector<Exemption> all = exemptions_;
+    const NodeSet outside = cluster_.configuration().members() - required_;
+    if (has_core_ && !outside.is_empty())
+        all.push_back({"recovery.outside_core", "the recovery of " + list_of(outside),
+                       "`liveness core` runs only a majority"});
     if (!ever_stopped_.is_empty())
         all.push_back({"recovery.removed_server",
                        fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
@@ -83,42 +86,39 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
 }
 
 // Returns the servers that keep running with `liveness core`, and crashes the others.
-NodeSet LivenessPhase::choose_core(std::uint64_t seed) {
+NodeSet LivenessPhase::choose_core() {
     if (administrator_.open_requests() > 0)
         allow("requests_given_up", "the open requests", "`liveness core` gives them up");
     administrator_.give_up();
-    // During a change, no quorum is sure to suffice: a learner that doesn't know of its promotion
-    // can refuse each candidate, but never stands itself.
-    const char* demand = "recovery with only a majority";
-    if (cluster_.membership().is_changing()) {
-        allow("members_changing", demand, "the members were changing, so all servers ran");
-        return cluster_.servers();
-    }
+    // A server that never learns of a commit goes on with a configuration that nobody else has.
     if (applies_changes_late(cluster_)) {
-        allow("late_configuration", demand,
+        allow("late_configuration", "recovery with only a majority",
               "this Raft switches configurations when it applies them, so all servers ran");
         return cluster_.servers();
     }
-    const NodeSet voters = cluster_.configuration().voters();
-    const NodeSet core =
-        sim::choose_nodes(voters - cluster_.world().lost_disks().all(), raft::majority_of(voters),
-                          Key(seed).with("closing core"));
+    has_core_ = true;
+    const NodeSet core = with_majorities({}, cluster_, core_key_);
     const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
     if (!rest.is_empty()) cluster_.world().inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
-    if (const NodeSet outside = cluster_.configuration().members() - core; !outside.is_empty())
-        allow("outside_core", "the recovery of " + list_of(outside),
-              "`liveness core` runs only a majority");
     return core;
 }
 
-void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
+// A leader may go on with a change that it was asked for earlier, and then need other servers.
+void LivenessPhase::widen_core() {
+    if (cluster_.membership().is_met_by(required_)) return;
+    const NodeSet added = with_majorities(required_, cluster_, core_key_) - required_;
+    required_ = required_ | added;
+    const NodeSet down = added - cluster_.up();
+    if (!down.is_empty()) cluster_.world().inject(sim::OnMachines{down, Restart{}});
+}
+
+void LivenessPhase::prepare(const Setup& setup) {
     sim::World& world = cluster_.world();
     // "closing" is the phase's old name. It is part of the fingerprint of almost every run.
     world.set_cause(cluster_.emitter().emit_step("closing", 0, kv::StepKind::closing));
     cluster_.abandon_operations();
     world.heal_everything();
-    const NodeSet core =
-        setup.liveness == LivenessScope::core ? choose_core(seed) : cluster_.servers();
+    const NodeSet core = setup.liveness == LivenessScope::core ? choose_core() : cluster_.servers();
     const sim::LostDisks& lost = world.lost_disks();
     if (!lost.all().is_empty())
         allow("lost_disk", "the recovery of " + list_of(lost.all()),
@@ -131,6 +131,7 @@ void LivenessPhase::prepare(const Setup& setup, std::uint64_t seed) {
 
 // A leader that appends nothing by itself can't commit or change anything until a client writes.
 void LivenessPhase::tend() {
+    if (has_core_) widen_core();
     stop_removed_servers();
     if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
 }
@@ -185,6 +186,10 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
         return {"refused_files",
                 list_of(down) + " refused to start, although no fault had destroyed synced data"};
     const std::string by = "by " + to_text(deadline());
+    if (cluster_.leader_count() == 0 && has_core_ && cluster_.membership().is_changing())
+        return {"no_leader_in_change",
+                by + " the cluster had not elected a leader, although a majority of the old voters "
+                     "and of the new ones was running"};
     if (cluster_.leader_count() == 0)
         return {"no_leader", by + " the cluster had not elected a leader"};
     if (!clients_.lack_only_reads())

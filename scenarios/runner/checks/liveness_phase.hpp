@@ -1,8 +1,10 @@
 // The liveness phase of a run: once all faults are repaired, the cluster must recover in time.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,9 +18,17 @@
 
 namespace whitewater::scenarios {
 
+// The IDs of the phase's findings.
+inline constexpr std::array<std::string_view, 7> recovery_ids{
+    "recovery.refused_files", "recovery.no_leader_in_change",
+    "recovery.no_leader",     "recovery.no_service",
+    "recovery.no_reads",      "recovery.open_request",
+    "recovery.no_convergence"};
+
 // Heals the network, repairs clocks and disks, resumes paused servers, and restarts crashed ones.
-// With `liveness core`, only a random quorum keeps running, and the other servers are crashed. The
-// cluster must then elect a leader, serve a write and a read of each client, and converge.
+// With `liveness core`, only a random majority of each configuration in use keeps running, and the
+// other servers are crashed. The cluster must then elect a leader, serve a write and a read of each
+// client, and converge.
 //
 // A server that has lost its disk may stay down, and is never in the quorum. All other members
 // must start. Open requests of the administrator must take effect, except with `liveness core`.
@@ -52,13 +62,16 @@ class LivenessPhase {
     std::pair<const char*, std::string> what_is_missing() const;
     void allow(const char* variant, std::string what, std::string reason);
     NodeSet missing_members() const;
-    NodeSet choose_core(std::uint64_t seed);
-    void prepare(const Setup& setup, std::uint64_t seed);
+    NodeSet choose_core();
+    void widen_core();
+    void prepare(const Setup& setup);
     void restart_stopped(NodeSet wanted);
 
     kv::Cluster& cluster_;
     Administrator& administrator_;
     bool has_pre_vote_;
+    Key core_key_;
+    bool has_core_ = false;  // only a majority runs
     Time began_;
     RecoveryLimit limit_;
     RecoveryClients clients_;

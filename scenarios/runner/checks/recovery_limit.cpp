@@ -38,7 +38,7 @@ RecoveryLimit::RecoveryLimit(const Setup& setup, const kv::Cluster& cluster, Pat
       time_per_chunk_(time_per_chunk(setup)) {
     add("delays", cluster.world().delays_end() - began_, "a fault still delayed messages or syncs");
     if (patience == Patience::generous)
-        add("backoff", usual_ * 4 + (began_ - Time{}) * 2, "another Raft may back off");
+        add("backoff", usual_ * 4 + (began_ - Time{}) * 2, "a Raft may back off");
 }
 
 void RecoveryLimit::extend(const char* variant, std::size_t count, const std::string& reason) {

@@ -16,28 +16,13 @@ NodeSet intact_despite(const sim::LostDisks& lost) {
     return NodeSet::first(max_nodes) - lost.all();
 }
 
-// Returns the servers that are no voters, as far as they and the committed configuration know.
-NodeSet unaware_of_a_promotion(const kv::Membership& members) {
-    NodeSet unaware;
-    for (const NodeId id : members.possible_members() - members.committed().configuration.voters())
-        if (!members.used_by(id).voters().contains(id)) unaware.insert(id);
-    return unaware;
-}
-
-// A learner never stands. If a lost leader has given it the best log, it also refuses its vote to
-// each candidate that counts it as a voter. So a majority that needs it may never elect anybody.
 std::optional<Exemption> exemption_for(const sim::LostDisks& lost, const kv::Membership& members) {
-    if (lost.all().is_empty()) return {};
-    const NodeSet intact = intact_despite(lost);
-    if (members.is_met_by(intact - unaware_of_a_promotion(members))) return {};
+    if (lost.all().is_empty() || members.is_met_by(intact_despite(lost))) return {};
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
     if (!lost.rotten.is_empty()) causes.push_back("rotten log: " + names_of(lost.rotten));
-    const std::string reason =
-        fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "));
-    if (!members.is_met_by(intact)) return Exemption{"void.lost_disks", void_checks, reason};
-    return Exemption{"void.unaware_learner", void_checks,
-                     reason + " without a learner that doesn't know of its promotion"};
+    return Exemption{"void.lost_disks", void_checks,
+                     fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "))};
 }
 
 std::optional<Exemption> exemption_of(const kv::Cluster& cluster) {

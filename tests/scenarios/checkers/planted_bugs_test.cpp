@@ -59,6 +59,7 @@ TEST(PlantedBugs, ViolateEachCheck) {
         violated.insert(in_library("bugs/" + bug).setup.must.value().property);
         violated.merge(also_violated_by(bug));
     }
+    EXPECT_EQ(violated.erase("liveness"), 1U);
     EXPECT_EQ(violated, Names(raft::check_names().begin(), raft::check_names().end()));
 }
 

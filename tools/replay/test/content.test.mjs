@@ -28,7 +28,8 @@ function simulate({ file, seed }, scenario, trace) {
 const without = (scenario, ...settings) =>
   scenario.split('\n').filter((line) => !settings.includes(line.split(/\s/, 1)[0])).join('\n');
 
-const isViolation = ({ verdict }) => verdict === 'safety' || verdict === 'not linearizable';
+const isViolation = ({ verdict }, scenario) => /^must +violate +liveness/m.test(scenario)
+  ? verdict === 'liveness' : verdict === 'safety' || verdict === 'not linearizable';
 
 test('there are ten runs, and each has its own address', () => {
   assert.equal(runs.length, 10);
@@ -76,7 +77,8 @@ test('the pictures show what the texts say', async () => {
 test('each bug fails, and the same run passes without it', () => {
   for (const { name, run } of bugs) {
     const { findings } = simulate(run, run.scenario);
-    assert.ok(isViolation(findings[0] ?? {}), `${name}: ${findings[0]?.sentence ?? 'passed'}`);
+    assert.ok(isViolation(findings[0] ?? {}, run.scenario),
+      `${name}: ${findings[0]?.sentence ?? 'passed'}`);
     const fixed = simulate(run, without(run.scenario, 'mutation', 'must'));
     assert.equal(fixed.verdict, 'passed', `${name}: ${fixed.findings[0]?.sentence}`);
   }

@@ -166,7 +166,7 @@ function crashText(style: string): string {
 }
 
 // The scenario's own steps are followed by this one in every run.
-const livenessPhaseText = 'liveness phase: all faults end, each client writes once more, ' +
+const livenessPhaseText = 'liveness phase: all faults end, each client writes and reads, ' +
   'and the servers must converge';
 
 function lostText({ a: unsynced, b: survived }: Event): string {

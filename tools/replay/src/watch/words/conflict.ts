@@ -54,9 +54,15 @@ export function howItHappened(run: Run, report: Report, conflict: Conflict): Ste
   }));
 }
 
+// A failure of liveness counts if it is what the scenario wants to show.
 function violationsOf(run: Run, { findings }: Report): Finding[] {
+  const wantsStop = /^must +violate +liveness\b/m.test(run.trace.header.scenario);
+  const isStop = ({ verdict }: Finding) => wantsStop && verdict === 'liveness';
   return findings
-    .filter(({ event, severity }) => severity !== '' && event >= 1 && event <= run.last)
+    .filter((finding) => finding.severity !== '' || isStop(finding))
+    .filter(({ event }) => event >= 1 && event <= run.last)
+    .map((finding) => isStop(finding)
+      ? { ...finding, name: 'liveness', title: 'The cluster is stuck' } : finding)
     .sort((a, b) => a.event - b.event);
 }
 

@@ -1,0 +1,214 @@
+// Tests that the liveness phase accepts the habits of correct Rafts, and notices one that stops.
+#include <gtest/gtest.h>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+// Our Raft with a habit.
+class RaftWithAHabit final : public raft::Consensus {
+  public:
+    struct Habit {
+        std::function<raft::Input(LocalTime, const raft::Input&)> replaces{};
+        std::function<void(NodeId, raft::Effects&)> edits{};
+    };
+
+    RaftWithAHabit(const raft::Settings& settings, Habit habit)
+        : self_(settings.self), server_(kv::our_raft(settings)), habit_(std::move(habit)) {}
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        server_->start(now, disk, effects);
+        if (habit_.edits) habit_.edits(self_, effects);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        server_->step(now, habit_.replaces ? habit_.replaces(now, input) : input, effects);
+        if (habit_.edits) habit_.edits(self_, effects);
+    }
+    raft::Committed committed(raft::Index index) const override {
+        return server_->committed(index);
+    }
+
+  private:
+    NodeId self_;
+    std::unique_ptr<raft::Consensus> server_;
+    Habit habit_;
+};
+
+RunOptions with_habit(const RaftWithAHabit::Habit& habit) {
+    RunOptions options;
+    options.raft = "another Raft";
+    options.consensus = [habit](const raft::Settings& settings) {
+        return std::make_unique<RaftWithAHabit>(settings, habit);
+    };
+    return options;
+}
+
+// Returns the ID of the first finding or else of the first exemption; "" if there is neither.
+std::string first_id(const RunResult& result) {
+    if (!result.findings.empty()) return result.findings.front().id;
+    return result.exemptions.empty() ? "" : result.exemptions.front().id;
+}
+
+bool is_read(const raft::Input& input) {
+    return std::holds_alternative<raft::ReadRequest>(input);
+}
+
+RunOptions ignoring_reads_until(Duration end) {
+    return with_habit({.replaces = [end](LocalTime now, const raft::Input& input) {
+        return is_read(input) && now < LocalTime{} + end ? raft::DeadlinePassed{} : input;
+    }});
+}
+
+TEST(LivenessPhase, LetsEachClientWriteAndRead) {
+    EXPECT_EQ(play("nodes 3\nclients 3\nwait 1s\n").figures.answered, 6U);
+    EXPECT_EQ(play("nodes 3\nclients 3\nraft session-expiry 1\nwait 1s\n").figures.answered, 6U);
+}
+
+TEST(LivenessPhase, FailsARaftThatNeverAnswersARead) {
+    EXPECT_EQ(first_id(play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(3'600)))),
+              "recovery.no_reads");
+}
+
+TEST(LivenessPhase, WritesAgainAfterAReadHasFailed) {
+    const RunResult result = play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(2)));
+    EXPECT_EQ(first_id(result), "");
+    EXPECT_EQ(result.figures.operations, 4U);
+}
+
+TEST(LivenessPhase, GivesAnotherRaftTimeToBackOffAndSaysSo) {
+    RunOptions options = ignoring_reads_until(seconds(400));
+    const RunResult result = play("nodes 1\nlimit 300s\nwait 200s\n", options);
+    EXPECT_EQ(result.verdict, Verdict::passed);
+    EXPECT_EQ(first_id(result), "recovery.backoff");
+    options.fail_on = raft::Gravity::advice;
+    EXPECT_EQ(play("nodes 1\nlimit 300s\nwait 200s\n", options).verdict, Verdict::liveness);
+}
+
+TEST(LivenessPhase, NeedsOnlyTheMembersToRun) {
+    const RunOptions options = with_habit({.edits = [](NodeId self, raft::Effects& effects) {
+        if (self == node(3)) effects.halted = true;
+    }});
+    EXPECT_EQ(first_id(play("nodes 3\nremove n3\nwait 2s\n", options)), "");
+    EXPECT_EQ(first_id(play("nodes 3\nwait 2s\n", options)), "recovery.refused_files");
+}
+
+TEST(LivenessPhase, StopsARemovedServerIfTheRaftLacksPreVoteDespiteTheScenario) {
+    RunOptions options;
+    options.consensus = [](raft::Settings settings) {
+        settings.pre_vote = raft::Switch::off;
+        return kv::our_raft(settings);
+    };
+    const RunResult result = play("nodes 3\nwait 1s\nisolate n3\nremove n3\nwait 3s\n", options);
+    EXPECT_EQ(first_id(result), "recovery.removed_server");
+}
+
+// Only n1 has the promotion of n4.
+const std::string open_promotion =
+    "nodes 3\nlearners 1\nliveness core\nelect n1\nawait converged within 2s\nisolate n1\n"
+    "promote n4 for 1ms\nwait 10ms\n";
+
+TEST(LivenessPhase, KeepsAMajorityOfEachConfigurationDuringAChange) {
+    RunOptions options;
+    NodeSet up;
+    options.watch = [&up](const kv::Cluster& cluster) { up = cluster.up(); };
+    for (; options.seed <= 5; ++options.seed) {
+        EXPECT_EQ(complaint(play(open_promotion, options)), "");
+        EXPECT_EQ(up.size(), 3U);
+    }
+}
+
+// The leader removes n3 by itself, in place of its first read. Then it needs both n1 and n2.
+TEST(LivenessPhase, RestartsTheServersThatALaterConfigurationNeeds) {
+    bool has_asked = false;
+    RunOptions options = with_habit({.replaces = [&](LocalTime, const raft::Input& input) {
+        const bool is_due = is_read(input) && !std::exchange(has_asked, true);
+        return is_due ? raft::ChangeMembers{raft::Configuration(NodeSet::first(2))} : input;
+    }});
+    NodeSet up;
+    options.watch = [&up](const kv::Cluster& cluster) { up = cluster.up(); };
+    int widened = 0;
+    for (; options.seed <= 5; ++options.seed) {
+        has_asked = false;
+        EXPECT_EQ(complaint(play("nodes 3\nliveness core\nwait 1s\n", options)), "");
+        widened += up.size() == 3 ? 1 : 0;
+    }
+    EXPECT_GT(widened, 0);
+}
+
+// Servers that only say what the test tells them to. n1 has won term 2, and appends nothing.
+class IdleLeader : public ::testing::Test {
+  protected:
+    IdleLeader() {
+        for (const NodeId id : cluster.servers()) say(id, raft::ObservationKind::recovered);
+        for (const NodeId id : cluster.servers()) say(id, raft::ObservationKind::appended, {1});
+        say(node(1), raft::ObservationKind::appended, {2});
+        say(node(1), raft::ObservationKind::role_changed);
+    }
+
+    static kv::ClusterSettings silent_pair() {
+        kv::ClusterSettings settings;
+        settings.nodes = 2;
+        settings.raft.election_min = settings.raft.election_max = seconds(10);
+        settings.consensus = [](raft::Settings own) {
+            own.election_min = own.election_max = seconds(100);
+            return kv::our_raft(own);
+        };
+        return settings;
+    }
+
+    void say(NodeId id, raft::ObservationKind kind, raft::Index index = {}) {
+        raft::Observation said;
+        said.kind = kind;
+        said.node = id;
+        said.role = raft::Role::leader;
+        said.term = {2};
+        said.entry = {{1}, index};
+        cluster.on_observation(said);
+    }
+    void wait_for_a_timeout() { cluster.world().advance_to(Time{} + seconds(10)); }
+
+    kv::Cluster cluster{silent_pair()};
+};
+
+TEST_F(IdleLeader, MayStillAppendAnEntryDuringAnElectionTimeout) {
+    say(node(2), raft::ObservationKind::appended, {2});
+    EXPECT_FALSE(cluster.is_converged());
+    wait_for_a_timeout();
+    EXPECT_TRUE(cluster.is_converged());
+    say(node(1), raft::ObservationKind::appended, {3});
+    say(node(2), raft::ObservationKind::appended, {3});
+    EXPECT_FALSE(cluster.is_converged());
+}
+
+TEST_F(IdleLeader, MustPassOnItsLogAndWhatItHasAppliedButCutsNoLongerLog) {
+    wait_for_a_timeout();
+    EXPECT_FALSE(cluster.is_converged());
+    say(node(2), raft::ObservationKind::appended, {2});
+    say(node(2), raft::ObservationKind::appended, {3});
+    EXPECT_TRUE(cluster.is_converged());
+    say(node(1), raft::ObservationKind::applied, {1});
+    EXPECT_FALSE(cluster.is_converged());
+    say(node(2), raft::ObservationKind::applied, {1});
+    EXPECT_TRUE(cluster.is_converged());
+}
+
+TEST(MustViolate, ExpectsAFailureOfLivenessByItsVerdictOrItsId) {
+    const RunResult stuck = play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(3'600)));
+    const auto judge = [](const std::string& what, const RunResult& result) {
+        return judge_must(scenario_of("must violate " + what + " within 1 seeds\nheal\n"), result);
+    };
+    EXPECT_EQ(judge("liveness", stuck), MustResult::expected);
+    EXPECT_EQ(judge("recovery.no_reads", stuck), MustResult::expected);
+    EXPECT_EQ(judge("recovery.no_leader", stuck), MustResult::unexpected);
+    EXPECT_EQ(judge("recovery.no_leader or liveness", stuck), MustResult::inconclusive);
+    EXPECT_EQ(judge("liveness", play("wait 1s\n")), MustResult::inconclusive);
+    EXPECT_EQ(judge("liveness", play("wait 1s\nexpect leaders = 2\n")), MustResult::unexpected);
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
