@@ -8,6 +8,10 @@
 #include <span>
 #include <sstream>
 
+#include "raft/consensus.hpp"
+#include "sim/base/activity.hpp"
+#include "sim/base/check_failure.hpp"
+
 namespace whitewater::raft::guest {
 
 namespace {
@@ -91,6 +95,28 @@ std::string problem_with_switches(const ww_raft& raft) {
     return {};
 }
 
+[[noreturn]] void report_exception(const std::string& what) {
+    const NodeId server = activity().server;
+    throw ConsensusFailure{"exception",
+                           fmt::format("{} threw an exception: {}", name_of(server), what), what,
+                           "uncaught", server};
+}
+
+template <class Call>
+auto guarded(Call call) {
+    try {
+        return call();
+    } catch (const CheckFailure&) {  // these two are ours
+        throw;
+    } catch (const ConsensusFailure&) {
+        throw;
+    } catch (const std::exception& thrown) {
+        report_exception(thrown.what());
+    } catch (...) {
+        report_exception("it is no std::exception");
+    }
+}
+
 }  // namespace
 
 std::string Adapter::problem_with(const ww_raft* given) {
@@ -114,6 +140,14 @@ std::string Adapter::problem_with(const ww_raft* given) {
 
 std::vector<Option> Adapter::options() const {
     return options_of(raft_);
+}
+
+void* Adapter::start(ww_harness& harness, const ww_start& from) const {
+    return guarded([&] { return raft_.start(&harness, &from); });
+}
+
+void Adapter::step(void* server, const ww_event& event) const {
+    guarded([&] { raft_.step(server, &event); });
 }
 
 std::optional<ww_entry> Adapter::first_entry(const std::vector<ww_member>& members) {

@@ -52,6 +52,10 @@ class Adapter {
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
     std::vector<Option> options() const;
 
+    // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.
+    void* start(ww_harness& harness, const ww_start& from) const;
+    void step(void* server, const ww_event& event) const;
+
     // Returns the entry that every disk holds before the first start; nullopt if there is none. The
     // adapter is asked only once for a cluster, so that all its servers get the same bytes.
     std::optional<ww_entry> first_entry(const std::vector<ww_member>& members);

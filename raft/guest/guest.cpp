@@ -116,7 +116,7 @@ void Guest::boot() {
     const ServerCall call(settings_.self, "start");
     begin_call();
     if (from.snapshot.index != 0) restore({from.snapshot.index}, view_of(from.snapshot.state));
-    server_ = adapter_.functions().start(harness_.get(), &from);
+    server_ = adapter_.start(*harness_, from);
     if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
     end_call();
 }
@@ -209,7 +209,7 @@ void Guest::deliver(const Event& event) {
     begin_call();
     if (event.kind == WW_MESSAGE) call_.message = event.message;
     observer_.got_event(event.peer, event.claim);
-    adapter_.functions().step(server_, &out);
+    adapter_.step(server_, out);
     end_call();
 }
 

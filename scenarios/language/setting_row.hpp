@@ -51,15 +51,18 @@ struct MustViolate {
 };
 
 using InitialLogs = std::map<NodeId, std::vector<std::uint64_t>>;
+// The values of the options that an adapter declares, by name. The others have their default.
+using OptionValues = std::map<std::string, std::string>;
 
 enum class Setting;
 
 struct SettingRow {
     // The setting's place in a setup. The type decides how a value is parsed and printed.
-    using Field = std::variant<bool*, std::uint32_t*, std::uint64_t*, Duration*, Range<Duration>*,
-                               Ratio*, Range<Ratio>*, ReadMode*, CrashStyle*, LivenessScope*,
-                               LatencyShape*, std::optional<std::string>*,
-                               std::optional<MustViolate>*, InitialLogs*, Requirements*>;
+    using Field =
+        std::variant<bool*, std::uint32_t*, std::uint64_t*, Duration*, Range<Duration>*, Ratio*,
+                     Range<Ratio>*, ReadMode*, CrashStyle*, LivenessScope*, LatencyShape*,
+                     std::optional<std::string>*, std::optional<MustViolate>*, InitialLogs*,
+                     Requirements*, OptionValues*>;
 
     enum class Form {
         plain,

@@ -83,6 +83,7 @@ struct Setup {
     // The logs that are on disk before the first start, as the terms of their entries.
     InitialLogs logs;
     Requirements requirements{};  // another Raft runs the scenario only if it has them
+    OptionValues options{};       // of another Raft's adapter
 
     // Returns the number of voters, learners, and spares. The last machine is n`machines()`.
     std::uint32_t machines() const { return nodes + learners + spares; }
@@ -129,6 +130,7 @@ enum class Setting {
     must,
     log,  // of each node in SetupLine::logs_of
     requirements,
+    option,  // the one that SetupLine::option names
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -137,6 +139,7 @@ struct SetupLine {
     NodeSet logs_of;             // Setting::log only
     Layout layout;
     Spot at;
+    std::string option{};  // Setting::option only
 };
 
 using SettingRows = std::vector<SettingRow>;
@@ -247,6 +250,8 @@ inline SettingRows of_test(Setup& s) {
         {must, "must", &s.must, {}, {.shrinker = keeps_it}},
         {log, "log", &s.logs, {}, {.guests = only_ours}},
         {requirements, "requires", &s.requirements, {}, {.shrinker = keeps_it}},
+        // The swarm and the shrinker treat each option apart.
+        {option, "option", &s.options, {}, {.shrinker = keeps_it}},
     };
 }
 // clang-format on

@@ -34,6 +34,8 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.drift_bound = setup.raft.drift_bound;
     raft.keep = setup.raft.keep;
     raft.chunk = setup.raft.chunk;
+    // GuestRaft::factory() turns these into the values that the adapter gets.
+    for (const auto& [name, value] : setup.options) raft.options.push_back(name + "=" + value);
     return raft;
 }
 

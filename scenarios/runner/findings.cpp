@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/safety/old_signatures.hpp"
+#include "scenarios/runner/adapters/crash.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {
@@ -48,6 +49,11 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.name.starts_with("audit:")) finding.gravity = raft::Gravity::advice;
     if (failure.server != nobody) finding.servers = {failure.server};
+    if (id == "failure.reported" || id == "exit.program" || id == "exception.uncaught") {
+        const std::string& reason = failure.relation;  // in a guest's words
+        finding.signature = failure.name;
+        identify(finding, crash_in(reason).value_or(Crash{reason.substr(0, reason.find('\n'))}));
+    }
     return finding;
 }
 

@@ -9,6 +9,7 @@
 
 #include "raft/guest/guest.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/adapters/options.hpp"
 
 namespace whitewater::scenarios {
 
@@ -101,7 +102,8 @@ std::string GuestRaft::title() const {
 }
 
 kv::ConsensusFactory GuestRaft::factory() {
-    return [this](raft::Settings settings) {
+    return [this, declared = adapter_.options()](raft::Settings settings) {
+        settings.options = option_values(declared, settings.options);
         // An adapter may read a switch without declaring it. It gets the default, not our guess.
         if (!has(Feature::pre_vote) && !has(Feature::no_pre_vote))
             settings.pre_vote = raft::Switch::on;

@@ -19,6 +19,8 @@ class GuestRaft {
     // Returns "libmine 1.4.0".
     std::string title() const;
 
+    const raft::guest::Adapter& adapter() const { return adapter_; }
+
     // Creates its servers. This object must outlive them.
     kv::ConsensusFactory factory();
 

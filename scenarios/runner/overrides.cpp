@@ -12,6 +12,7 @@ Diagnostic mistake(const std::string& message) {
 }
 
 void copy(Setting setting, Setup from, Setup& to) {
+    if (setting == Setting::option) from.options.merge(to.options);  // the others stay
     const SettingRows given = setting_rows(from);
     const SettingRows rows = setting_rows(to);
     for (std::size_t i = 0; i < rows.size(); ++i)

@@ -8,6 +8,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
@@ -126,6 +127,7 @@ std::string failure(const Scenario& scenario, const RunResult& result,
                             sentence_of(result.findings[i]));
     if (result.findings.size() > max_other_findings + 1)
         text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
+    text += telling_lines(first, result.standard_error);
     text += excused_lines(result) + exemption_lines(result.exemptions);
     if (!gravity_of(first).empty()) text += fmt::format("  gravity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
@@ -169,6 +171,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["checked"] = checks_json(figures.checked.value_or(raft::CheckSet{}));
     if (!result.raft.empty())
         line["features"] = {{"asked", figures.asked}, {"worked", figures.worked}};
+    if (!result.standard_error.empty()) line["standard_error"] = result.standard_error;
     if (explanation != nullptr) line["explanation"] = sentences_json(explanation->sentences);
     return json_line(line);
 }

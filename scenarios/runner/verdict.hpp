@@ -57,6 +57,7 @@ struct Finding {
     std::vector<OperationId> operations{};
     std::string summary{};  // if not empty, the sentence without the details at its end
     raft::Gravity gravity{};
+    std::string old_id{};  // of a crash, before IDs had its reason; it is still a word for --known
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

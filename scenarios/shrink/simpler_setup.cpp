@@ -96,6 +96,8 @@ std::vector<Draft> with_default_settings(const Draft& draft) {
         copy_value(defaults[i], setting_rows(setup)[i]);
         if (setup != draft.setup) drafts.emplace_back(draft).setup = setup;
     }
+    for (const auto& option : draft.setup.options)
+        drafts.emplace_back(draft).setup.options.erase(option.first);
     if (draft.setup.seed != Setup().seed) drafts.emplace_back(draft).setup.seed = Setup().seed;
     return drafts;
 }

@@ -6,8 +6,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
@@ -22,6 +24,8 @@ struct Swarm {
     Duration min_election;        // the shortest election timeout that the Raft can work with
     std::set<Feature> missing{};  // those that the Raft lacks
     Duration min_heartbeat{};     // REQUIRES: at most a third of `min_election`
+    // The values of each option of its adapter, first the default. Those that `base` sets stay.
+    std::map<std::string, std::vector<std::string>> options{};
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step

@@ -54,6 +54,7 @@ class SetupDraw {
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_rows(Among::unreliable, draws_);
         draw_leases();
+        draw_options(draws_["options"]);
         // Given timeouts were chosen for a certain network and disk, so those stay, too.
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
             !is_fixed(Setting::client_attempt) && !is_fixed(Setting::client_timeout))
@@ -103,6 +104,12 @@ class SetupDraw {
                 tail.any_of({(clients + 1) / 2, clients * 3}));
         if (const Draws expiry = draws_["sessions"]; expiry.one_in(8))
             set(Setting::raft_session_expiry, raft.session_expiry, clients * expiry.between(3, 5));
+    }
+
+    void draw_options(const Draws& draws) {
+        for (const auto& [name, values] : swarm_.options)
+            if (const std::size_t drawn = draws[name].index_below(values.size()); drawn > 0)
+                setup_.options.emplace(name, values[drawn]);
     }
 
     // Leases need CheckQuorum, and clocks within their bound.

@@ -11,6 +11,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/substance.hpp"
@@ -32,6 +33,16 @@ namespace {
 std::unique_ptr<scenarios::GuestRaft>& guest() {
     static std::unique_ptr<scenarios::GuestRaft> raft;
     return raft;
+}
+
+const raft::guest::Adapter* adapter() {
+    return guest() == nullptr ? nullptr : &guest()->adapter();
+}
+
+// Those of use_option().
+scenarios::OptionValues& fixed_options() {
+    static scenarios::OptionValues options;
+    return options;
 }
 
 // The runs since take_exemptions() was last called.
@@ -142,6 +153,13 @@ void use_raft(const ww_raft& raft) {
     run_options().consensus = guest()->factory();
     run_options().raft = guest()->title();
     run_options().guest = guest().get();
+    fixed_options().clear();
+}
+
+void use_option(const std::string& name, const std::string& value) {
+    const std::string mistake = scenarios::option_mistake(adapter(), name, value);
+    if (!mistake.empty()) throw std::runtime_error(mistake);
+    fixed_options()[name] = value;
 }
 
 std::string obstacle(Scenario& scenario) {
@@ -165,6 +183,8 @@ scenarios::Swarm swarm() {
     supported.missing = guest()->unsupported_features();
     supported.min_election = guest()->min_election_timeout();
     supported.min_heartbeat = guest()->min_heartbeat();
+    supported.options = scenarios::option_choices(*adapter());
+    supported.base.setup.options = fixed_options();
     return supported;
 }
 
@@ -183,6 +203,9 @@ std::string first_real_failure(const Scenario& scenario, std::uint64_t first, st
                                const std::string& name, const Property& property) {
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
+    for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
+    if (const auto mistakes = option_mistakes(adapter(), seeded); !mistakes.empty())
+        return to_text(mistakes.front());
     scenarios::Tally tally;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         seeded.setup.seed = seed;

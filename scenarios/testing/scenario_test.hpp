@@ -22,6 +22,10 @@ scenarios::RunOptions& run_options();
 // its adapter is wrong. `raft` must stay valid.
 void use_raft(const ww_raft& raft);
 
+// Sets an option of that Raft's adapter in all scenarios, like --raft-option. Call it after
+// use_raft(). Throws std::runtime_error if the name or the value is unknown.
+void use_option(const std::string& name, const std::string& value);
+
 // Returns why the Raft under test can't run the scenario; empty if it can. Changes the settings
 // that it needs to be different.
 std::string obstacle(scenarios::Scenario& scenario);

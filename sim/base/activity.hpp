@@ -53,6 +53,10 @@ struct Activity {
     NodeId peer = nobody;
     ShortText<64> call = {};
     FailedAssertion assertion = {};
+
+    // The program that holds the servers, if they are behind a pipe.
+    enum class Program : std::uint8_t { none, starting, running };
+    Program program = Program::none;
 };
 
 // Returns the activity of this process. Writing to it is cheap enough for every event.

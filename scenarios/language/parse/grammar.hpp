@@ -45,13 +45,15 @@ bool is_setup_line(const Cursor& line);
 // The line that wrote each setting. Writing a setting twice is a mistake.
 using WrittenSettings = std::map<Setting, int>;
 // Reads a whole setup line into `setup` and returns the settings that it wrote.
-// REQUIRES: is_setup_line(line), and it isn't a `log` line.
+// REQUIRES: is_setup_line(line), and it isn't a `log` or an `option` line.
 std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, WrittenSettings& written);
 // Reads a value into the field that `row` points to.
 void parse_value(Cursor& line, const SettingRow& row);
 
 // Reads "log n1 n2 terms 1 1 4" into the setup of `scenario`. Returns the line without its layout.
 SetupLine parse_log(Cursor& line, Scenario& scenario);
+// Does the same for "option storage async".
+SetupLine parse_option(Cursor& line, Setup& setup);
 // Reads "terms 1 1 4", up to the next token that is no number.
 std::vector<std::uint64_t> parse_terms(Cursor& line);
 

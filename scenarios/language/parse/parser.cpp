@@ -133,7 +133,7 @@ class Parser {
                 fmt::format("{} belongs to the setup; move it above the first step, on line {}",
                             cursor.here(), first_step_));
         }
-        if (cursor.is("log")) return read_log(cursor, std::move(layout));
+        if (cursor.is("log") || cursor.is("option")) return read_item(cursor, std::move(layout));
         const bool counts_clients = cursor.is("clients");
         const bool counts_machines =
             cursor.is("nodes") || cursor.is("learners") || cursor.is("spares");
@@ -146,8 +146,10 @@ class Parser {
         scenario_.source.setup.push_back({std::move(settings), {}, std::move(layout), at});
     }
 
-    void read_log(Cursor& cursor, Layout layout) {
-        SetupLine line = parse_log(cursor, scenario_);
+    // Reads a statement that may have several lines.
+    void read_item(Cursor& cursor, Layout layout) {
+        SetupLine line =
+            cursor.is("log") ? parse_log(cursor, scenario_) : parse_option(cursor, scenario_.setup);
         if (cursor.failed()) return;
         line.layout = std::move(layout);
         scenario_.source.setup.push_back(std::move(line));

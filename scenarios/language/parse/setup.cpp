@@ -65,6 +65,7 @@ struct ValueReader {
         do features.insert(line.word<Feature>());
         while (!line.at_end());
     }
+    void operator()(OptionValues*) const {}  // see parse_option()
     template <class Enum>
     void operator()(Enum* value) const {
         *value = line.word<Enum>();
@@ -172,6 +173,18 @@ class SetupParser {
 
 void parse_value(Cursor& line, const SettingRow& row) {
     std::visit(ValueReader{line, row.values}, row.field);
+}
+
+SetupLine parse_option(Cursor& line, Setup& setup) {
+    const Spot first = line.take().at;
+    const Spot at = line.peek().at;
+    const std::string name = line.text("the name of an option, as in 'option storage async'");
+    const std::string value = line.text("its value, as in 'option storage async'");
+    const Spot whole = line.since(first);
+    line.expect_end();
+    if (!line.failed() && !setup.options.emplace(name, value).second)
+        line.fail(at, fmt::format("the option '{}' is already set", name));
+    return {{Setting::option}, {}, {}, whole, name};
 }
 
 Range<Ratio> parse_drifts(Cursor& line) {

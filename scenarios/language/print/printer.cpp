@@ -55,7 +55,13 @@ class Printer {
         std::set<Setting> written;
         NodeSet logs_left;
         for (const auto& log : scenario_.setup.logs) logs_left.insert(log.first);
+        OptionValues options_left = scenario_.setup.options;
         for (const SetupLine& line : scenario_.source.setup) {
+            if (line.settings.contains(Setting::option)) {
+                if (const auto set = options_left.extract(line.option))
+                    option(set.key(), set.mapped(), line.layout);
+                continue;
+            }
             if (line.settings.contains(Setting::log)) {
                 logs_left = logs_left - logs(line.logs_of & logs_left, line.layout);
                 continue;
@@ -75,6 +81,11 @@ class Printer {
         }
         for (const std::set<Setting>& settings : added) setup_line(settings, Layout{});
         while (!logs_left.is_empty()) logs_left = logs_left - logs(logs_left, Layout{});
+        for (const auto& [name, value] : options_left) option(name, value, Layout{});
+    }
+
+    void option(const std::string& name, const std::string& value, const Layout& layout) {
+        line(aligned({"option", print_text(name) + " " + print_text(value), ""}, 0), layout, 0);
     }
 
     // Prints the log of the first of these nodes, for all that have the same. Returns them.

@@ -40,6 +40,7 @@ struct ValuePrinter {
             words += fmt::format("{}{}", words.empty() ? "" : " ", word_for(feature));
         return words.empty() ? "nothing" : words;
     }
+    std::string operator()(const OptionValues*) const { return ""; }  // each has its own line
     template <class T>
     std::string operator()(const T* value) const {
         if constexpr (std::is_enum_v<T>)

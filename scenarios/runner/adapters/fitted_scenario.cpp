@@ -32,6 +32,9 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     note_settings();
     note_timeouts();
     note_steps();
+    if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
+        exemptions_.push_back({"needs.saves-first", "the order of actions",
+                               "the saves of each call are moved before its other actions"});
     if (written.source.is_random && !guest->has(Feature::single_voter))
         exemptions_.push_back(for_need(Feature::single_voter, "clusters with one voter"));
 }

@@ -26,9 +26,8 @@ bool ends_the_run(const Finding& finding) {
 // A step may expect an answer that a known bug gets wrong.
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
     for (const ExcusedFinding& each : result.excused) {
-        const bool is_about_answers =
-            each.finding.verdict == Verdict::not_linearizable ||
-            each.finding.name == name_of(raft::Check::exactly_once);
+        const bool is_about_answers = each.finding.verdict == Verdict::not_linearizable ||
+                                      each.finding.name == name_of(raft::Check::exactly_once);
         if (is_about_answers && each.finding.event <= step.event) return each.word;
     }
     return {};
@@ -58,6 +57,7 @@ void excuse_named(RunResult& result, const std::set<std::string>& known,
     std::erase_if(findings, [&](const Finding& finding) {
         std::set<std::string> words = raft::excuses_for(finding.id, finding.signature, known);
         if (known.contains(finding.name)) words.insert(finding.name);
+        if (!finding.old_id.empty() && known.contains(finding.old_id)) words.insert(finding.old_id);
         if (words.empty() || finding.id == ended_by_known) return false;
         result.excused.push_back({finding, *words.begin()});
         result.known.merge(words);
@@ -73,9 +73,10 @@ void conclude(RunResult& result) {
         if (each.is_consequence) exempt_consequence(each.finding.id, each.word, result.exemptions);
         if (!result.findings.empty() || !ends_the_run(each.finding)) continue;
         exempt_rest_of_run(each.word, result.exemptions);
-        Finding& end = result.findings.emplace_back(make_finding(
-            Verdict::vacuous, ended_by_known,
-            fmt::format("the known finding {} ended the run: {}", each.word, each.finding.sentence)));
+        Finding& end = result.findings.emplace_back(
+            make_finding(Verdict::vacuous, ended_by_known,
+                         fmt::format("the known finding {} ended the run: {}", each.word,
+                                     each.finding.sentence)));
         end.at = each.finding.at;
         end.event = each.finding.event;
     }

@@ -32,5 +32,71 @@ TEST(Adapter, AsksForTheFirstEntryOncePerCluster) {
     EXPECT_EQ(asked, 2);
 }
 
+ww_raft usable() {
+    ww_raft raft{};
+    raft.struct_size = sizeof raft;
+    raft.header_version = WW_HEADER_VERSION;
+    raft.name = "mine";
+    raft.start = [](ww_harness*, const ww_start*) -> void* { return nullptr; };
+    raft.step = [](void*, const ww_event*) {};
+    raft.status = [](void*, ww_status*) {};
+    raft.crash = [](void*) {};
+    return raft;
+}
+
+// `words` is empty if the adapter is right.
+void expect_problem(const ww_raft& raft, const std::string& words) {
+    const std::string problem = Adapter::problem_with(&raft);
+    EXPECT_EQ(problem.empty(), words.empty()) << problem;
+    EXPECT_NE(problem.find(words), std::string::npos) << problem;
+}
+
+TEST(Adapter, MayDeclareOnlyOneThingAboutASwitch) {
+    const std::pair<std::uint64_t, const char*> cases[] = {
+        {WW_ALWAYS_PRE_VOTE | WW_NEVER_CHECK_QUORUM, ""},
+        {WW_ALWAYS_PRE_VOTE | WW_NEVER_PRE_VOTE, "only one of WW_SUPPORTS_PRE_VOTE"},
+        {WW_SUPPORTS_CHECK_QUORUM | WW_NEVER_CHECK_QUORUM, "WW_NEVER_CHECK_QUORUM"}};
+    for (const auto& [supports, words] : cases) {
+        ww_raft raft = usable();
+        raft.supports = supports;
+        expect_problem(raft, words);
+    }
+}
+
+TEST(Adapter, NeedsQuorumsThatMeet) {
+    const std::pair<std::vector<ww_quorum>, const char*> cases[] = {
+        {{{4, 3, 2}, {2, 2, 1}}, ""},
+        {{{4, 5, 2}}, "between 1 and the number of voters"},
+        {{{4, 4, 0}}, "between 1 and the number of voters"},
+        {{{4, 2, 3}}, "two candidates"},
+        {{{5, 3, 2}}, "without a committed entry"},
+        {{{4, 3, 2}, {4, 3, 3}}, "declared twice"}};
+    for (const auto& [quorums, words] : cases) {
+        ww_raft raft = usable();
+        raft.quorums = quorums.data();
+        raft.quorum_count = static_cast<std::uint32_t>(quorums.size());
+        expect_problem(raft, words);
+    }
+}
+
+TEST(Adapter, NeedsDistinctWordsForItsOptions) {
+    const std::pair<std::vector<ww_option>, const char*> cases[] = {
+        {{{"log.Size", "1  2-3"}, {"a_b", "on"}}, ""},
+        {{{"a b", "on"}}, "the name of the option 'a b'"},
+        {{{nullptr, "on"}}, "the name of the option ''"},
+        {{{"a", nullptr}}, "has no values"},
+        {{{"a", "on,off"}}, "the value 'on,off'"},
+        {{{"a", "on off on"}}, "the value 'on' twice"},
+        {{{"a", "on"}, {"a", "off"}}, "two options are called 'a'"}};
+    for (const auto& [options, words] : cases) {
+        ww_raft raft = usable();
+        raft.options = options.data();
+        raft.option_count = static_cast<std::uint32_t>(options.size());
+        expect_problem(raft, words);
+        raft.struct_size = offsetof(ww_raft, obeys);  // version 1 ends here
+        expect_problem(raft, "");
+    }
+}
+
 }  // namespace
 }  // namespace whitewater::raft::guest

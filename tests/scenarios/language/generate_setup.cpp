@@ -54,6 +54,9 @@ struct ValueDraw {
         value->emplace();
         while (maybe()) (*value)->insert(any_word<Feature>());
     }
+    void operator()(OptionValues* options) const {
+        *options = {{"storage", "async"}, {"a.b", "1"}};
+    }
     template <class Enum>
     void operator()(Enum* value) const {
         *value = any_word<Enum>();

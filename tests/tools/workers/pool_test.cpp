@@ -1,13 +1,16 @@
 // Tests that each seed gets exactly one outcome, whatever happens to the workers.
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <string>
 
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -116,6 +119,58 @@ TEST(Pool, KillsAWorkerWhoseEventDoesNotEnd) {
     const HangLimits limits{std::chrono::milliseconds(100), std::chrono::milliseconds(300)};
     Pool pool({{0, 1, 4}}, task, {.jobs = 2, .limits = limits});
     EXPECT_EQ(outcomes(pool), "0:1=ok 0:2=hang 0:3=hang 0:4=ok");
+}
+
+const HangLimits impatient{.idle = std::chrono::milliseconds(200)};
+
+TEST(Pool, AcceptsASleepThatDoesNotRepeat) {
+    const std::string mark = ::testing::TempDir() + "whitewater.Pool.has_slept";
+    std::filesystem::remove(mark);
+    const Task task = [&mark](const Assignment&) {
+        activity().is_simulating = true;
+        if (std::filesystem::create_directory(mark)) ::pause();
+        return bytes_of("ok");
+    };
+    Pool pool({{0, 1, 1}}, task, {.limits = impatient});
+    const Outcome outcome = *pool.next();
+    EXPECT_EQ(text_of(outcome), "0:1=ok");
+    EXPECT_TRUE(outcome.has_slept);
+}
+
+// The worker waits for a program, which is stopped until the seed has been named as slow.
+TEST(Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
+    std::array<int, 2> ends{};
+    ASSERT_EQ(::pipe2(ends.data(), O_NONBLOCK), 0);
+    const Task task = [&ends](const Assignment&) {
+        activity().is_simulating = true;
+        const pid_t program = ::fork();
+        if (program == 0) ::_exit(std::raise(SIGSTOP));
+        if (::write(ends[1], &program, sizeof program) > 0) ::waitpid(program, nullptr, 0);
+        return bytes_of("ok");
+    };
+    pid_t program = 0;
+    const auto go_on = [&](const SlowSeed& slow) {
+        EXPECT_EQ(slow.seed, 7U);
+        if (program != 0 || ::read(ends[0], &program, sizeof program) > 0) ::kill(program, SIGCONT);
+    };
+    Pool pool({{0, 7, 7}}, task,
+              {.limits = impatient, .report_slow = go_on, .slow_after = std::chrono::seconds(1)});
+    const Outcome outcome = *pool.next();
+    EXPECT_EQ(text_of(outcome), "0:7=ok");
+    EXPECT_FALSE(outcome.has_slept);
+    for (const int end : ends) ::close(end);
+}
+
+TEST(Pool, GivesEachSeedItsOwnOutput) {
+    const Task task = [](const Assignment& assignment) {
+        std::fprintf(assignment.seed == 1 ? stdout : stderr, "seed %d", int(assignment.seed));
+        if (assignment.seed == 3) ::_exit(1);
+        return Bytes();
+    };
+    Pool pool({{0, 1, 3}}, task, {.batch = 3});
+    EXPECT_EQ(pool.next()->output, "seed 1");
+    EXPECT_EQ(pool.next()->output, "seed 2");
+    EXPECT_EQ(pool.next()->death->output, "seed 3");
 }
 
 TEST(Pool, LeavesOutTheRestOfAScenario) {

@@ -17,13 +17,38 @@ bool is_lost(const Outcome& outcome) {
     return death && death->cause == Death::Cause::signal && death->code == SIGKILL;
 }
 
+// Prints a line about a run, in place of the progress line.
+void remark(const Campaign& campaign, const Outcome& outcome, const std::string& text) {
+    const RunId run = campaign.run_of(outcome);
+    if (ProgressLine::is_visible()) print_err_bytes("\r\033[K");
+    print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
+}
+
+void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
+    Outcome running;
+    running.scenario = slow.scenario;
+    running.seed = slow.seed;
+    remark(campaign, running,
+           fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
+                       slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
+}
+
+// What a shared object prints is for whoever debugs it. A program's log is only kept for failures.
+void pass_on_output(const Campaign& campaign, const Outcome& outcome, const Guest* guest) {
+    const std::string& output = outcome.death ? outcome.death->output : outcome.output;
+    if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
+    if (outcome.has_slept && !outcome.death)
+        remark(campaign, outcome, "slept for seconds, but not when it was repeated");
+}
+
 }  // namespace
 
 void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool(campaign.work, campaign.task,
               {.jobs = options.jobs,
                .is_interrupted = options.is_interrupted,
-               .report = campaign.show_progress});
+               .report = campaign.show_progress,
+               .report_slow = [&](const SlowSeed& slow) { name_slow_seed(campaign, slow); }});
     std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;
@@ -32,6 +57,7 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         if (is_lost(*outcome))
             outcome = outcome_alone(campaign.task,
                                     {outcome->scenario, outcome->seed, options.is_interrupted});
+        pass_on_output(campaign, *outcome, options.guest.get());
         const RunId run = campaign.run_of(*outcome);
         ScenarioAnswer answer = answer_of(*outcome);
         scenarios::RunResult& result = answer.result;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <utility>
 
 #include "sim/trace/json.hpp"
@@ -24,6 +25,16 @@ void write(const std::string& name, std::string_view contents, const std::string
     if (write_file(name, contents)) print_err("wrote {} ({})\n", name, remark);
 }
 
+// Nothing can be beside a trace that goes to a device.
+void write_standard_error(const std::string& trace_file, const std::string& text) {
+    std::error_code none;
+    const auto type = std::filesystem::symlink_status(trace_file, none).type();
+    const bool is_file = type == std::filesystem::file_type::regular ||
+                         type == std::filesystem::file_type::not_found;
+    if (!text.empty() && !trace_file.empty() && trace_file != "-" && is_file)
+        write(trace_file + ".stderr", text, "what the Raft wrote to standard error");
+}
+
 std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles::Rank rank) {
     if (rank == RunFiles::Rank::the_only_one) return {};
     return fmt::format("seed {} of {}, the first run that {}; ", result.seed, scenario.source.file,
@@ -40,6 +51,7 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
                      Rank rank) {
     written_ = rank;
     const std::string run = run_text(options_.scenarios[scenario], result, rank);
+    write_standard_error(options_.trace_file, result.standard_error);
     const Bytes& binary = recordings_.binary(scenario, result.seed);
     if (binary.empty()) {
         print_err("cannot record seed {}, because its first event ended the process\n",

@@ -3,6 +3,7 @@
 
 #include "scenarios/budgets/cost_meter.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -49,6 +50,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     drop_mutation(swarm.base);
     swarm.fixed.merge(raft.fixed_settings());
     swarm.missing = raft.unsupported_features();
+    swarm.options = scenarios::option_choices(raft.adapter());
     // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
     // timeouts.
     swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/runner/adapters/options.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -15,6 +16,50 @@ namespace po = boost::program_options;
 namespace {
 
 constexpr std::uint64_t max_jobs = 1'000;
+
+// `--raft-option storage=async` means `--set 'option storage=async'`.
+constexpr std::string_view option_prefix = "option ";
+
+void read_raft_options(const Words& given, SimulationOptions& options,
+                       std::vector<Diagnostic>& errors) {
+    for (const std::string& option : given) {
+        if (option.find('=') != std::string::npos)
+            options.add_settings({std::string(option_prefix) + option});
+        else
+            errors.push_back(
+                about("--raft-option",
+                      fmt::format("'{}' has no '='; write, for example, storage=async", option)));
+    }
+}
+
+// Returns the mistakes in --raft-option or, without any, those in the `option` lines.
+std::vector<Diagnostic> option_errors(const SimulationOptions& options,
+                                      const std::vector<scenarios::Scenario>& all) {
+    const auto* adapter = options.guest == nullptr ? nullptr : &options.guest->raft().adapter();
+    std::vector<Diagnostic> errors;
+    for (const std::string& setting : options.setup) {
+        const std::optional<std::string> option = raft_option_in(setting);
+        if (!option) continue;
+        const std::size_t equals = option->find('=');
+        const std::string mistake = scenarios::option_mistake(adapter, option->substr(0, equals),
+                                                              option->substr(equals + 1));
+        if (!mistake.empty()) errors.push_back(about("--raft-option", mistake));
+    }
+    for (const scenarios::Scenario& scenario : all)
+        if (errors.empty()) errors = option_mistakes(adapter, scenario);
+    return errors;
+}
+
+// Returns the guest that the command line names; null if it names none.
+Result<std::shared_ptr<Guest>> guest_of(const po::variables_map& given) {
+    const Guest::Terms terms{.is_beyond_needs = given.count("beyond-needs") != 0,
+                             .saves_first = given.count("saves-first") != 0};
+    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
+    if (given.count("raft-command") != 0)
+        return Guest::start(given["raft-command"].as<std::string>(), terms);
+    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
+    return std::shared_ptr<Guest>();
+}
 
 // Reads the options whose values are counts.
 void read_counts(const Parsed& parsed, SimulationOptions& options,
@@ -41,6 +86,12 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
     return extract_inert_faults(setup, inert);
 }
 
+std::optional<std::string> raft_option_in(const std::string& setting) {
+    if (!setting.starts_with(option_prefix) || setting.find('=') == std::string::npos)
+        return std::nullopt;
+    return setting.substr(option_prefix.size());
+}
+
 SimulationOptions without_setup(SimulationOptions options) {
     std::erase_if(options.settings, [](const std::string& s) { return !s.starts_with("inert="); });
     options.setup.clear();
@@ -60,7 +111,12 @@ void add_simulation_options(po::options_description& options) {
         "test another Raft instead of ours: a shared object with an adapter for whitewater.h")(
         "raft-command", text("CMD"),
         "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
-        "standard input and output")(
+        "standard input and output")("raft-option",
+                                     po::value<Words>()->composing()->value_name("NAME=VALUE"),
+                                     "set an option that this Raft's adapter declares")(
+        "saves-first",
+        "let the saves of each call take effect before its other actions; only for an adapter that "
+        "reports them in the wrong order, because it hides bugs")(
         "beyond-needs",
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
@@ -75,6 +131,8 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     if (given.count("set") != 0)
         if (const auto error = options.add_settings(given["set"].as<Words>()))
             errors.push_back(*error);
+    if (given.count("raft-option") != 0)
+        read_raft_options(given["raft-option"].as<Words>(), options, errors);
     read_counts(parsed, options, errors);
     if (given.count("known") != 0) {
         const Words known = given["known"].as<Words>();
@@ -90,16 +148,12 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
 
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    const po::variables_map& given = parsed.options;
-    const bool is_library = given.count("raft") != 0;
-    if (!is_library && given.count("raft-command") == 0) return std::nullopt;
-    const Needs needs = given.count("beyond-needs") != 0 ? Needs::ignored : Needs::provided;
-    Result<std::shared_ptr<Guest>> guest =
-        is_library ? Guest::open(given["raft"].as<std::string>(), needs)
-                   : Guest::start(given["raft-command"].as<std::string>(), needs);
+    Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options);
     if (!guest) return report_errors(guest.errors());
     options.guest = std::move(guest.value());
-    options.left_out = options.guest->keep_runnable(scenarios);
+    if (const auto errors = option_errors(options, scenarios); !errors.empty())
+        return report_errors(errors);
+    if (options.guest != nullptr) options.left_out = options.guest->keep_runnable(scenarios);
     return std::nullopt;
 }
 

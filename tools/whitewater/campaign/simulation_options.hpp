@@ -33,6 +33,9 @@ struct VerdictOptions {
     friend bool operator==(const VerdictOptions&, const VerdictOptions&) = default;
 };
 
+// Returns "NAME=VALUE" if the setting is one of --raft-option, and nullopt otherwise.
+std::optional<std::string> raft_option_in(const std::string& setting);
+
 struct SimulationOptions : VerdictOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
     unsigned jobs = 1;                           // the number of runs at the same time

@@ -9,21 +9,26 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
-#include <cstdio>
 #include <cstring>
-#include <stdexcept>
 
 #include "raft/consensus.hpp"
+#include "scenarios/runner/adapters/crash.hpp"
+#include "sim/base/activity.hpp"
+#include "sim/base/check.hpp"
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
 // On a busy machine, a program may need long to start.
-constexpr int longest_answer_ms = 120'000;
+constexpr int longest_start_s = 120;
+constexpr int usual_start_s = 5;
+constexpr std::size_t longest_quote = 300;
 
 // Keeps this process and those that it starts on the core where it runs. The two programs take
 // turns, and waking another core for each message would take longer than the work.
@@ -54,17 +59,14 @@ void stay_on_this_core() {
 Child::Child(const std::string& command) : command_(command) {
     int input[2];
     int output[2];
-    std::FILE* file = std::tmpfile();
-    if (file == nullptr || pipe2(input, O_CLOEXEC) != 0 || pipe2(output, O_CLOEXEC) != 0)
-        throw std::runtime_error(
-            fmt::format("cannot start '{}': {}", command, std::strerror(errno)));
-    errors_ = fcntl(fileno(file), F_DUPFD_CLOEXEC, 0);
-    std::fclose(file);
+    if (errors_ == nullptr) errors_ = &own_errors_.emplace();
+    const bool has_pipes = pipe2(input, O_CLOEXEC) == 0 && pipe2(output, O_CLOEXEC) == 0;
+    CHECK(has_pipes, "cannot start '{}': {}", command, std::strerror(errno));
     std::signal(SIGPIPE, SIG_IGN);
     sched_getaffinity(0, sizeof cores_, &cores_);
     stay_on_this_core();
     process_ = fork();
-    if (process_ == 0) become(command, input[0], output[1], errors_);
+    if (process_ == 0) become(command, input[0], output[1], errors_->file());
     close(input[0]);
     close(output[1]);
     to_ = input[1];
@@ -75,7 +77,6 @@ Child::~Child() {
     sched_setaffinity(0, sizeof cores_, &cores_);
     close(to_);
     close(from_);
-    close(errors_);
     if (process_ == 0) return;
     kill(-process_, SIGKILL);
     kill(process_, SIGKILL);  // if it has no group yet
@@ -87,61 +88,66 @@ void Child::write(const Bytes& bytes) {
     while (written < bytes.size()) {
         const ssize_t count = ::write(to_, bytes.data() + written, bytes.size() - written);
         if (count < 0 && errno == EINTR) continue;
-        if (count < 0) fail("exit", ending());
+        if (count < 0) report_end();
         written += static_cast<std::size_t>(count);
     }
 }
 
-ByteView Child::read(std::size_t size) {
+ByteView Child::peek(std::size_t size) {
     while (received_.size() - taken_ < size) receive();
-    const ByteView result = ByteView(received_).subspan(taken_, size);
+    return ByteView(received_).subspan(taken_);
+}
+
+ByteView Child::read(std::size_t size) {
+    const ByteView result = peek(size).first(size);
     taken_ += size;
     return result;
 }
 
 // Waits for more bytes. Keeps only those that weren't returned.
 void Child::receive() {
+    if (activity().program == Activity::Program::starting) await_start();
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(taken_));
     taken_ = 0;
-    pollfd waiting{from_, POLLIN, 0};
-    const int ready = poll(&waiting, 1, longest_answer_ms);
-    if (ready < 0 && errno == EINTR) return;
-    if (ready == 0) fail("hang", fmt::format("gave no answer for {} s", longest_answer_ms / 1'000));
-    constexpr std::size_t most = 65'536;
-    const std::size_t before = received_.size();
-    received_.resize(before + most);
-    const ssize_t count = ::read(from_, received_.data() + before, most);
-    received_.resize(before + static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
-    if (count == 0) fail("exit", ending());
+    std::array<std::uint8_t, 65'536> part;
+    const ssize_t count = ::read(from_, part.data(), part.size());
+    if (count < 0 && errno == EINTR) return;
+    if (count <= 0) report_end();
+    received_.insert(received_.end(), part.begin(), part.begin() + count);
 }
 
-// Returns how the program ended: "exited with code 1".
-std::string Child::ending() {
+// Waits second by second, so that the time in which both processes are stopped doesn't count.
+void Child::await_start() const {
+    pollfd waiting{from_, POLLIN, 0};
+    for (int waited = 1; poll(&waiting, 1, 1'000) <= 0; ++waited) {
+        if (waited == usual_start_s && own_errors_)
+            print_err("waiting for the hello of '{}'; does it flush its output?\n", command_);
+        if (waited == longest_start_s)
+            throw raft::ConsensusFailure{
+                "hang", fmt::format("'{}' gave no answer for {} s", command_, waited), "",
+                "program"};
+    }
+}
+
+void Child::report_end() {
     kill(-process_, SIGTERM);  // if it only closed its output
     int status = 0;
     waitpid(process_, &status, 0);
     process_ = 0;
-    if (WIFSIGNALED(status) && WTERMSIG(status) != SIGTERM)
-        return fmt::format("was ended by signal {}", WTERMSIG(status));
-    return fmt::format("exited with code {}", WIFEXITED(status) ? WEXITSTATUS(status) : 0);
-}
-
-void Child::fail(const char* name, const std::string& what) {
-    const std::string words = last_words();
-    throw raft::ConsensusFailure{
-        name, fmt::format("'{}' {}{}", command_, what, words.empty() ? "" : ": " + words), "",
-        "program"};
-}
-
-// Returns the last line that the program wrote to its standard error.
-std::string Child::last_words() const {
-    constexpr off_t most = 2'000;
-    const off_t end = lseek(errors_, 0, SEEK_END);
-    std::string text(static_cast<std::size_t>(std::min(end, most)), '\0');
-    const ssize_t count = pread(errors_, text.data(), text.size(), std::max<off_t>(0, end - most));
-    text.resize(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
-    while (!text.empty() && text.back() == '\n') text.pop_back();
-    return text.substr(text.rfind('\n') + 1);
+    const int signal = WIFSIGNALED(status) && WTERMSIG(status) != SIGTERM ? WTERMSIG(status) : 0;
+    std::string words = errors_->text();
+    const std::optional<scenarios::Crash> crash = scenarios::crash_in(words);
+    if (!crash) words = scenarios::last_line_of(words);
+    // Unless the program aborted by itself, its last line is not about its end.
+    if (signal != 0 && (words.empty() || (!crash && signal != SIGABRT))) words = strsignal(signal);
+    const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)
+                                        : fmt::format("exited with code {}",
+                                                      WIFEXITED(status) ? WEXITSTATUS(status) : 0);
+    const std::string& reason = crash ? crash->reason : words;
+    const std::string sentence =
+        fmt::format("'{}' {}{}{}", command_, how, reason.empty() ? "" : ": ",
+                    utf8_prefix(reason, longest_quote));
+    throw raft::ConsensusFailure{"exit", sentence, words, "program"};
 }
 
 }  // namespace whitewater::tools

@@ -37,21 +37,26 @@ std::string hash_of_files_in(const std::string& command) {
     return digits_of(hash);
 }
 
-ww_raft without_needs(const ww_raft& raft) {
+// The order of its actions is a property of the adapter, and no promise of the Raft, so it stays.
+ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
-    changed.needs = 0;
+    if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
+    if (!terms.is_beyond_needs) return changed;
+    changed.needs &= WW_NEEDS_SAVES_FIRST;
     changed.min_election_timeout_ms = 0;
+    changed.min_heartbeat_interval_ms = 0;
     return changed;
 }
 
 }  // namespace
 
-Guest::Guest(const ww_raft& raft, std::string hash, std::string option, Needs needs)
-    : raft_(needs == Needs::provided ? raft : without_needs(raft)),
+Guest::Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms)
+    : raft_(on_terms(raft, terms)),
       hash_(std::move(hash)),
-      option_(std::move(option) + (needs == Needs::provided ? "" : " --beyond-needs")) {}
+      option_(std::move(option) + (terms.is_beyond_needs ? " --beyond-needs" : "") +
+              (terms.saves_first ? " --saves-first" : "")) {}
 
-Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Needs needs) {
+Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
     const Result<Bytes> content = read_file(file);
     if (!content) return content.errors();
     const std::string path = std::filesystem::absolute(file);
@@ -67,14 +72,14 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Needs needs)
         return about("--raft", fmt::format("{}: {}", file, problem));
     return std::shared_ptr<Guest>(
         new Guest(*raft, digits_of(hash_text(as_text(ByteView(content.value())))),
-                  "--raft " + shell_word(file), needs));
+                  "--raft " + shell_word(file), terms));
 }
 
-Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Needs needs) {
+Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms) {
     const Result<const ww_raft*> raft = open_pipe(command);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(new Guest(*raft.value(), hash_of_files_in(command),
-                                            "--raft-command " + shell_word(command), needs));
+                                            "--raft-command " + shell_word(command), terms));
 }
 
 std::vector<scenarios::Exemption> Guest::keep_runnable(

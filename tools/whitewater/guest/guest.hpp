@@ -12,18 +12,21 @@
 
 namespace whitewater::tools {
 
-// Whether a guest gets what it says that it needs, such as ordered links.
-enum class Needs : std::uint8_t { provided, ignored };
-
 class Guest {
   public:
+    // How the command line changes what the adapter declares.
+    struct Terms {
+        bool is_beyond_needs = false;  // it doesn't get what it needs, such as ordered links
+        bool saves_first = false;      // as if it had WW_NEEDS_SAVES_FIRST
+    };
+
     // Opens a shared object with an adapter. Returns an error if there is none, or if it was built
     // for a newer whitewater.h.
-    static Result<std::shared_ptr<Guest>> open(const std::string& file, Needs needs);
+    static Result<std::shared_ptr<Guest>> open(const std::string& file, Terms terms);
 
     // Starts a program that speaks the protocol of tools/docs/adapters.md. `command` is for the
     // shell.
-    static Result<std::shared_ptr<Guest>> start(const std::string& command, Needs needs);
+    static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms);
 
     // Returns "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
@@ -32,6 +35,7 @@ class Guest {
     std::string title_and_hash() const { return title() + ", " + hash_; }
     // Returns the option that names this guest: "--raft ./mine_adapter.so".
     const std::string& option() const { return option_; }
+    bool is_program() const { return option_.starts_with("--raft-command"); }
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
@@ -42,7 +46,7 @@ class Guest {
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:
-    Guest(const ww_raft& raft, std::string hash, std::string option, Needs needs);
+    Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms);
 
     scenarios::GuestRaft raft_;
     std::string hash_;

@@ -2,19 +2,59 @@
 #include "tools/whitewater/guest/program.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "raft/consensus.hpp"
+#include "sim/base/activity.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::tools {
 
 using raft::ConsensusFailure;
 
+namespace {
+
+// Returns the text that the bytes start with.
+std::string_view text_in_front(ByteView bytes) {
+    const auto end = std::find_if(bytes.begin(), bytes.end(), [](std::uint8_t byte) {
+        return byte < ' ' && byte != '\n' && byte != '\t' && byte != '\r' && byte != '\033';
+    });
+    return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));
+}
+
+// Returns why no frame starts with these bytes, of which there are at least four; empty if one may.
+// Nobody may wait for the rest of a frame whose size is really a piece of text.
+std::string problem_with_frame(ByteView bytes) {
+    constexpr std::uint32_t largest = 1U << 27;  // four bytes of text are more
+    constexpr std::size_t longest_quote = 200;
+    const auto size = load_le<std::uint32_t>(bytes.data());
+    const bool has_letter = bytes.size() == 4 || (bytes[4] >= 'A' && bytes[4] <= 'Z');
+    if (size > 0 && size <= largest && has_letter) return {};
+    std::string_view text = text_in_front(bytes);
+    const std::size_t line_end = text.rfind('\n');
+    if (line_end != std::string_view::npos || text.size() >= 4)
+        return fmt::format(
+            "wrote \"{}\" to its standard output, which is only for frames; print to standard "
+            "error "
+            "instead",
+            utf8_prefix(text.substr(0, line_end), longest_quote));
+    return fmt::format("answered with bytes that start no frame: {:02x}",
+                       fmt::join(bytes.first(std::min<std::size_t>(bytes.size(), 16)), " "));
+}
+
+}  // namespace
+
 void Program::ensure_started() {
-    if (child_ && started_by_ == getpid()) return;
-    child_.emplace(command_);
-    started_by_ = getpid();
-    hello();
+    if (!child_ || started_by_ != getpid()) {
+        activity().program = Activity::Program::starting;
+        child_.emplace(command_);
+        started_by_ = getpid();
+        hello();
+    }
+    activity().program = Activity::Program::running;
 }
 
 void Program::hello() {
@@ -55,19 +95,19 @@ FrameReader Program::ask(char letter) {
 }
 
 FrameReader Program::next() {
-    constexpr std::uint32_t largest = 1U << 28;
-    std::uint32_t size = 0;
+    std::string problem;
     try {
-        size = load_le<std::uint32_t>(child_->read(4).data());
-        if (size > 0 && size <= largest) {
-            const ByteView frame = child_->read(size);
+        problem = problem_with_frame(child_->peek(4));
+        if (problem.empty()) problem = problem_with_frame(child_->peek(5));
+        if (problem.empty()) {
+            const ByteView frame = child_->read(load_le<std::uint32_t>(child_->read(4).data()));
             return {static_cast<char>(frame[0]), frame.subspan(1)};
         }
     } catch (const ConsensusFailure&) {
         stop();
         throw;
     }
-    fail(fmt::format("answered with a frame of {} bytes", size));
+    fail(problem);
 }
 
 void Program::expect_end(const FrameReader& frame) {

@@ -2,8 +2,10 @@
 #include <unistd.h>
 
 #include <cstdint>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <stdexcept>
 
 #include "raft/guest/whitewater.h"
 
@@ -23,12 +25,29 @@ bool goes_wrong(const char* how) {
     return chosen != nullptr && std::strcmp(chosen, how) == 0;
 }
 
+// Fails with one value of its first option.
+void check_options(ww_harness* harness, const ww_start& from) {
+    if (std::strcmp(from.options[0], "async") == 0) harness->fail(harness, "async is broken");
+}
+
+__attribute__((noinline)) void follow_null() {
+    *static_cast<volatile int*>(nullptr) = 2;
+}
+
 void* start(ww_harness* harness, const ww_start* from) {
+    if (goes_wrong("options")) check_options(harness, *from);
     if (goes_wrong("start")) return nullptr;
     return new Server{harness, from->term, from->now_us + 1'000};
 }
 
-void go_wrong(Server& server) {
+__attribute__((noinline)) void go_wrong(Server& server) {
+    if (goes_wrong("other crash")) follow_null();
+    if (goes_wrong("exception")) throw std::runtime_error("no entry 7");
+    if (goes_wrong("last words")) {
+        for (int line = 1; line <= 20'000; ++line) std::fprintf(stderr, "this is line %d\n", line);
+        std::fprintf(stderr, "the log at %p is damaged\n", static_cast<void*>(&server));
+        std::abort();
+    }
     if (goes_wrong("crash")) *static_cast<volatile int*>(nullptr) = 1;
     if (goes_wrong("exit")) std::_Exit(0);
     if (goes_wrong("abort")) std::abort();
@@ -69,6 +88,9 @@ extern "C" const ww_raft* whitewater_raft() {
     raft.struct_size = sizeof raft;
     raft.header_version = goes_wrong("newer header") ? WW_HEADER_VERSION + 1 : WW_HEADER_VERSION;
     raft.name = "hostile";
+    static const ww_option options[] = {{"storage", "sync async"}, {"cache", "off on"}};
+    raft.options = options;
+    raft.option_count = goes_wrong("options") ? 2 : 0;
     raft.start = start;
     raft.step = step;
     raft.status = status;

@@ -75,6 +75,8 @@ bool FailureFolder::save(const Scenario& scenario, const RunResult& result,
         !write_file(file(failure_files::reproduce), command + "\n") ||
         !write_file(file(failure_files::verdict), verdict_text(scenario, result, options)))
         return false;
+    if (!result.standard_error.empty())
+        write_file(file(failure_files::standard_error), result.standard_error);
     // An undecided run may have a hundred million events.
     if (result.verdict == Verdict::undecided) return true;
     const Bytes trace = trace_alone(saved, options);

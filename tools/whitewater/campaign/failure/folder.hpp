@@ -15,6 +15,7 @@ namespace failure_files {
 inline constexpr const char* scenario = "failure.scenario";  // as it ran, with its seed
 inline constexpr const char* trace = "failure.trace";
 inline constexpr const char* verdict = "verdict.json";
+inline constexpr const char* standard_error = "stderr.txt";  // if the Raft wrote anything
 inline constexpr const char* reproduce = "REPRODUCE";
 inline constexpr const char* plain = "plain.scenario";  // each fault is a step
 inline constexpr const char* shrunk = "shrunk.scenario";

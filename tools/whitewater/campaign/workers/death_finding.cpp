@@ -5,11 +5,14 @@
 #include <cstring>
 #include <utility>
 #include "raft/safety/old_signatures.hpp"
+#include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "sim/base/utf8.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 
+using scenarios::Crash;
 using scenarios::Finding;
 using scenarios::make_finding;
 using scenarios::Verdict;
@@ -44,11 +47,55 @@ Finding finding_for(const FailedAssertion& failed, const std::string& when) {
     const std::string expression(failed.expression.view());
     const std::string function(failed.function.view());
     const std::string file(failed.file.view());
-    return make_finding(Verdict::safety,
-                        scenarios::id_for("assertion.condition", function + " " + expression),
-                        fmt::format("assertion `{}` failed in {} ({}:{}){}", expression, function,
-                                    file, failed.line, when),
-                        {expression, function, file});
+    Finding finding = make_finding(
+        Verdict::safety, scenarios::id_for("assertion.condition", function + " " + expression),
+        fmt::format("assertion `{}` failed in {} ({}:{}){}", expression, function, file,
+                    failed.line, when),
+        {expression, function, file});
+    identify(finding, Crash{expression, scenarios::function_in(function), function + expression});
+    return finding;
+}
+
+// Returns why a process that ended by itself says it did so.
+std::optional<Crash> last_words(const Death& death) {
+    const bool has_exited = death.cause == Death::Cause::exit;
+    if (!has_exited && (death.code == SIGSEGV || death.code == SIGBUS || death.code == SIGFPE))
+        return std::nullopt;
+    if (std::optional<Crash> crash = scenarios::crash_in(death.output)) return crash;
+    const std::string_view line = scenarios::last_line_of(death.output);
+    if (line.empty() || (!has_exited && death.code != SIGABRT)) return std::nullopt;
+    return Crash{std::string(line)};
+}
+
+// Adds the last words and the top frame to the finding's sentence and ID.
+Finding with_reason(Finding finding, const Death& death) {
+    constexpr std::size_t longest_quote = 300;
+    const std::optional<Crash> said = last_words(death);
+    if (!said && death.top_frame.empty()) return finding;
+    Crash crash = said.value_or(Crash{word_for(death.code)});
+    if (crash.place.empty()) crash.place = death.top_frame;
+    if (!crash.place.empty()) finding.sentence += " in " + crash.place;
+    if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_quote));
+    identify(finding, crash);
+    return finding;
+}
+
+Finding hang_of(const Death& death, const std::string& place, const std::string& call) {
+    const std::string when = circumstances(death.activity);
+    const char* what = death.cause == Death::Cause::sleep
+                           ? "slept for seconds without using the processor"
+                           : "did not end";
+    if (death.activity.program == Activity::Program::none)
+        return make_finding(Verdict::safety, "hang." + place,
+                            fmt::format("an event {}{}, so the process was killed", what, when),
+                            {raft::old_circumstances(call)});
+    Finding finding = make_finding(
+        Verdict::safety, "hang." + place,
+        fmt::format("an event {}{}, so the program was killed{}", what, when,
+                    death.cause == Death::Cause::sleep ? "; does it write `D` and flush?" : ""),
+        {""});
+    finding.old_id = "hang.program";
+    return finding;
 }
 
 Finding cause_of(const Death& death) {
@@ -60,15 +107,14 @@ Finding cause_of(const Death& death) {
     const std::string place = call.empty() ? "between_calls" : "in_" + call;
     const std::string when = circumstances(activity);
     if (death.cause == Death::Cause::exit)
-        return make_finding(
-            Verdict::safety, "exit." + place,
-            fmt::format("the process exited with code {}{}, before the end of the run", death.code,
-                        when),
-            {raft::old_circumstances(call)});
-    if (death.cause == Death::Cause::hang)
-        return make_finding(Verdict::safety, "hang." + place,
-                            fmt::format("an event did not end{}, so the process was killed", when),
-                            {raft::old_circumstances(call)});
+        return with_reason(
+            make_finding(Verdict::safety, "exit." + place,
+                         fmt::format("the process exited with code {}{}, before the end of the run",
+                                     death.code, when),
+                         {raft::old_circumstances(call)}),
+            death);
+    if (death.cause == Death::Cause::hang || death.cause == Death::Cause::sleep)
+        return hang_of(death, place, call);
     if (death.code == SIGKILL)
         return make_finding(
             Verdict::internal_error, "lost.killed",
@@ -76,9 +122,11 @@ Finding cause_of(const Death& death) {
     if (death.code == SIGABRT && !activity.assertion.expression.view().empty())
         return finding_for(activity.assertion, when);
     const char* signal = ::strsignal(death.code);
-    return make_finding(Verdict::safety, fmt::format("crash.{}_{}", word_for(death.code), place),
-                        fmt::format("the process crashed{}: {}", when, signal),
-                        {raft::old_circumstances(call), signal});
+    return with_reason(
+        make_finding(Verdict::safety, fmt::format("crash.{}_{}", word_for(death.code), place),
+                     fmt::format("the process crashed{}: {}", when, signal),
+                     {raft::old_circumstances(call), signal}),
+        death);
 }
 
 }  // namespace

@@ -116,6 +116,18 @@ void Pool::wait() {
         options_.report(batches_.front().worker->activity());
     for (Batch& batch : batches_)
         if (!batch.is_complete) collect(batch);
+    report_if_slow(batches_.front());
+}
+
+void Pool::report_if_slow(Batch& batch) const {
+    using std::chrono::duration_cast;
+    if (!options_.report_slow || batch.is_complete || !batch.outcomes.empty()) return;
+    const auto running =
+        duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - batch.started);
+    if (running < std::max(options_.slow_after, batch.reported * 2)) return;
+    batch.reported = running;
+    options_.report_slow({batch.rest.scenario, batch.rest.first,
+                          duration_cast<std::chrono::seconds>(running), batch.worker->activity()});
 }
 
 void Pool::stop_if_interrupted() {
@@ -135,20 +147,27 @@ void Pool::stop_if_interrupted() {
 // Adds the outcomes that have arrived. If the worker died too early, starts another one.
 void Pool::collect(Batch& batch) {
     const std::optional<Death> death = batch.worker->death();  // before the last answers are read
-    for (Bytes& answer : batch.worker->receive()) add_outcome(batch, std::move(answer), {});
-    if (!death.has_value()) {
-        if (!batch.is_complete && batch.worker->is_hanging(options_.limits))
-            batch.worker->kill(Death::Cause::hang);
+    for (Worker::Answer& answer : batch.worker->receive())
+        add_outcome(batch, std::move(answer), {});
+    if (!batch.is_complete && !death.has_value()) {
+        if (const auto cause = batch.worker->hang(options_.limits)) batch.worker->kill(*cause);
     } else if (!batch.is_complete) {
-        add_outcome(batch, {}, death);
+        if (death->cause == Death::Cause::sleep && !batch.has_slept)
+            batch.has_slept = true;
+        else
+            add_outcome(batch, {}, death);
         if (!batch.is_complete) start_worker(batch);
     }
     if (batch.is_complete) batch.worker.reset();
 }
 
-void Pool::add_outcome(Batch& batch, Bytes answer, std::optional<Death> death) {
-    batch.outcomes.push_back({batch.rest.scenario, batch.rest.first, std::move(answer),
-                              std::move(death), batch.is_alone});
+void Pool::add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death> death) {
+    batch.outcomes.push_back({batch.rest.scenario, batch.rest.first, std::move(answer.bytes),
+                              std::move(death), batch.is_alone, std::move(answer.output),
+                              batch.has_slept});
+    batch.has_slept = false;
+    batch.started = std::chrono::steady_clock::now();
+    batch.reported = {};
     batch.is_alone = false;
     batch.is_complete = batch.rest.first == batch.rest.last;
     if (!batch.is_complete) ++batch.rest.first;

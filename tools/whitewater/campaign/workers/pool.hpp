@@ -6,7 +6,8 @@
 // Each worker runs a batch of seeds, in a process of its own. The batches depend only on the seeds,
 // so even a task that keeps state from one seed to the next gives the same answers for any number
 // of workers. If a worker dies, its current seed gets a Death as its outcome, and a new worker
-// continues with the next seed. So every seed has exactly one outcome.
+// continues with the next seed. So every seed has exactly one outcome. A worker that slept may
+// have waited for a busy machine, so its seed gets a second one.
 #pragma once
 
 #include <deque>
@@ -26,6 +27,15 @@ struct Outcome {
     Bytes answer;                // what the task returned
     std::optional<Death> death;  // set if the worker died instead
     bool is_alone = false;       // no other seed ran in this process before
+    std::string output{};        // what was printed during the task, unless the worker died
+    bool has_slept = false;      // this is the second try
+};
+
+struct SlowSeed {
+    std::size_t scenario = 0;
+    std::uint64_t seed = 0;
+    std::chrono::seconds running{};
+    Activity activity;
 };
 
 struct PoolOptions {
@@ -36,6 +46,11 @@ struct PoolOptions {
     // These callbacks may be empty. next() calls them while it waits, a few times per second.
     std::function<bool()> is_interrupted = {};         // if true, all workers are asked to stop
     std::function<void(const Activity&)> report = {};  // gets the activity of the next seed
+
+    // Gets the next seed once it has run for `slow_after`, and whenever that time has doubled. May
+    // be empty.
+    std::function<void(const SlowSeed&)> report_slow = {};
+    std::chrono::milliseconds slow_after = std::chrono::seconds(5);
 };
 
 // Returns the number of cores that this process may use.
@@ -62,15 +77,20 @@ class Pool {
         std::deque<Outcome> outcomes;  // which next() hasn't returned yet
         bool is_alone = true;          // the worker has not answered yet
         bool is_complete = false;
+        // Of the current seed.
+        bool has_slept = false;
+        std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
+        std::chrono::milliseconds reported{};  // how long it had run at its last report_slow()
     };
 
     void start_batches();
     SeedRange take_batch();
     void start_worker(Batch& batch);
     void wait();
+    void report_if_slow(Batch& batch) const;
     void stop_if_interrupted();
     void collect(Batch& batch);
-    static void add_outcome(Batch& batch, Bytes answer, std::optional<Death> death);
+    static void add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death> death);
     std::size_t running() const;
 
     std::deque<SeedRange> work_;  // not started yet

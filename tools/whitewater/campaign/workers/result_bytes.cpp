@@ -12,8 +12,8 @@ namespace {
 
 auto fields_of(scenarios::Finding& of) {
     return std::tie(of.verdict, of.name, of.sentence, of.signature, of.at, of.event, of.where,
-                    of.id, of.servers, of.entries, of.events, of.operations, of.summary,
-                    of.gravity);
+                    of.id, of.servers, of.entries, of.events, of.operations, of.summary, of.gravity,
+                    of.old_id);
 }
 
 auto fields_of(scenarios::ExcusedFinding& of) {

@@ -95,6 +95,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     if (!outcome.death.has_value()) {
         Reader reader(outcome.answer);
         answer.result = read_result(reader);
+        if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());
         answer.trace.assign(trace.begin(), trace.end());
         return answer;
@@ -104,6 +105,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     result.seed = outcome.seed;
     result.findings.push_back(finding_for(*outcome.death));
     result.verdict = result.findings.front().verdict;
+    result.standard_error = outcome.death->output;
     result.figures.ended = activity.now;
     result.figures.steps = activity.steps;
     result.figures.records = activity.event;

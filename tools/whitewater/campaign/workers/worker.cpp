@@ -19,14 +19,16 @@
 #include <system_error>
 
 #include "tools/whitewater/campaign/workers/keep_memory.hpp"
+#include "tools/whitewater/campaign/workers/process_tree.hpp"
+#include "tools/whitewater/campaign/workers/stack.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
-// An answer in the pipe begins with its size, in this many bytes.
-constexpr std::size_t size_bytes = 8;
+// An answer in the pipe begins with the sizes of its two parts, in this many bytes.
+constexpr std::size_t size_bytes = 16;
 
 [[noreturn]] void fail(const char* what) {
     throw std::system_error(errno, std::generic_category(), what);
@@ -53,6 +55,7 @@ Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
 // The memory that both processes see.
 struct Worker::Page {
     Activity activity;
+    Stack stack{};
     std::atomic<bool> should_stop = false;
 };
 
@@ -64,6 +67,7 @@ Worker::Worker(const SeedRange& seeds, const Task& task) {
     const pid_t parent = ::getpid();
     if (memory != MAP_FAILED) {
         page_ = new (memory) Page;
+        prepare_stack_walks();
         flush_output();  // or the worker would have the same text in its buffer
         process_ = ::fork();
     }
@@ -103,37 +107,46 @@ void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
     // Standard output belongs to the main process. The code under test may print, too. If the
     // output is full, its buffer still holds text of the main process.
     ::__fpurge(stdout);
-    ::dup2(STDERR_FILENO, STDOUT_FILENO);
+    std::setvbuf(stdout, nullptr, _IOLBF, 0);  // so a crash loses no line
+    output_.capture();
+    note_stack_at_crash(page_->stack);
     keep_memory_between_runs();
     share_activity(page_->activity);
     Assignment assignment{seeds.scenario, seeds.first,
                           [this] { return page_->should_stop.load(); }};
     for (;; ++assignment.seed) {
         const Bytes answer = answer_or_abort(task, assignment);
-        std::array<std::uint8_t, size_bytes> size{};
-        store_le<std::uint64_t>(answer.size(), size.data());
-        write_all(answers, size);
+        std::fflush(stdout);
+        const std::string output = output_.take();
+        std::array<std::uint8_t, size_bytes> sizes{};
+        store_le<std::uint64_t>(answer.size(), sizes.data());
+        store_le<std::uint64_t>(output.size(), sizes.data() + 8);
+        write_all(answers, sizes);
         write_all(answers, answer);
+        write_all(answers, as_bytes(output));
         if (assignment.seed == seeds.last) break;
     }
     std::fflush(nullptr);
     ::_exit(0);
 }
 
-std::vector<Bytes> Worker::receive() {
+std::vector<Worker::Answer> Worker::receive() {
     std::array<std::uint8_t, 65'536> part;
     ssize_t size = 0;
     while ((size = ::read(pipe_, part.data(), part.size())) > 0 || (size < 0 && errno == EINTR))
         if (size > 0) received_.insert(received_.end(), part.begin(), part.begin() + size);
 
-    std::vector<Bytes> answers;
+    std::vector<Answer> answers;
     std::size_t at = 0;
     while (received_.size() - at >= size_bytes) {
         const std::uint64_t length = load_le64(received_.data() + at);
-        if (received_.size() - at - size_bytes < length) break;
-        const auto begin = received_.begin() + static_cast<std::ptrdiff_t>(at + size_bytes);
-        answers.emplace_back(begin, begin + static_cast<std::ptrdiff_t>(length));
-        at += size_bytes + length;
+        const std::uint64_t printed = load_le64(received_.data() + at + 8);
+        const ByteView rest = ByteView(received_).subspan(at + size_bytes);
+        if (rest.size() < length + printed) break;
+        const ByteView bytes = rest.first(length);
+        answers.push_back(
+            {{bytes.begin(), bytes.end()}, std::string(as_text(rest.subspan(length, printed)))});
+        at += size_bytes + length + printed;
     }
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(at));
     return answers;
@@ -147,6 +160,8 @@ std::optional<Death> Worker::death() {
     death_->cause = WIFSIGNALED(status) ? Death::Cause::signal : Death::Cause::exit;
     death_->code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
     if (killed_for_.has_value() && WIFSIGNALED(status)) death_->cause = *killed_for_;
+    death_->output = output_.text();
+    death_->top_frame = top_frame(page_->stack);
     return death_;
 }
 
@@ -157,7 +172,9 @@ void Worker::request_stop() {
 void Worker::kill(Death::Cause cause) {
     if (death().has_value()) return;
     killed_for_ = cause;
-    ::kill(process_, SIGKILL);
+    const Descendants programs = descendants_of(process_);
+    ::kill(process_, SIGKILL);  // first, or it would report their end
+    for (const pid_t program : programs.processes) ::kill(program, SIGKILL);
 }
 
 const Activity& Worker::activity() const {
@@ -168,32 +185,42 @@ std::chrono::nanoseconds Worker::cpu_time() const {
     clockid_t clock{};
     timespec used{};
     if (::clock_getcpuclockid(process_, &clock) != 0 || ::clock_gettime(clock, &used) != 0)
-        return last_cpu_;  // it has just ended
+        return cpu_at_step_;  // it has just ended
     return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 
-bool Worker::is_hanging(const HangLimits& limits) {
+// Adds up the looks that find everything asleep, so a loop that wakes now and then sleeps, too.
+std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     using std::chrono::milliseconds;
     // If this process was stopped for a while, the worker probably was, too.
-    constexpr milliseconds longest_look = std::chrono::seconds(1);
+    constexpr milliseconds longest_look(250);
     const Clock::time_point now = Clock::now();
     const auto looked = std::chrono::duration_cast<milliseconds>(now - last_look_);
-    if (looked < milliseconds(20)) return false;
+    if (looked < milliseconds(90)) return std::nullopt;
     last_look_ = now;
+    output_.trim();
 
     // The worker changes these while we read them.
     const volatile Activity& activity = page_->activity;
     const Position position{activity.seed, activity.steps};
-    const std::chrono::nanoseconds cpu = cpu_time();
-    const bool is_advancing = position != position_ || !activity.is_simulating;
-    position_ = position;
-    if (is_advancing) cpu_at_step_ = cpu;
-    if (is_advancing || cpu != last_cpu_)
+    if (std::exchange(position_, position) != position || !activity.is_simulating ||
+        activity.program == Activity::Program::starting) {
+        cpu_at_step_ = cpu_time();
+        programs_cpu_at_step_.reset();
         idle_ = {};
-    else
+        return std::nullopt;
+    }
+    if (cpu_time() - cpu_at_step_ >= limits.busy) return Death::Cause::hang;
+    if (!is_asleep(process_)) return std::nullopt;
+
+    const Descendants programs = descendants_of(process_);
+    if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
+    if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
+        return Death::Cause::hang;
+    if (std::all_of(programs.processes.begin(), programs.processes.end(), is_asleep))
         idle_ += std::min(looked, longest_look);
-    last_cpu_ = cpu;
-    return cpu - cpu_at_step_ >= limits.busy || idle_ >= limits.idle;
+    if (idle_ >= limits.idle) return Death::Cause::sleep;
+    return std::nullopt;
 }
 
 }  // namespace whitewater::tools

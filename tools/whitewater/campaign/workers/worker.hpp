@@ -7,11 +7,13 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
+#include "tools/whitewater/guest/captured_output.hpp"
 
 namespace whitewater::tools {
 
@@ -40,20 +42,30 @@ struct Death {
         exit,     // `code` is the exit code
         hang,     // no event was completed for too long, and the worker was killed
         stopped,  // it did not stop soon after Ctrl-C, and was killed
+        sleep,    // an event slept for too long, and the worker was killed
     };
     Cause cause{};
     int code = 0;
-    Activity activity;  // at the end
+    Activity activity;        // at the end
+    std::string output{};     // what it printed since its last answer
+    std::string top_frame{};  // see stack.hpp
 };
 
 // Limits on the time for one event.
 struct HangLimits {
-    std::chrono::milliseconds busy = std::chrono::seconds(10);   // CPU time
-    std::chrono::milliseconds idle = std::chrono::seconds(150);  // without using any CPU time
+    std::chrono::milliseconds busy = std::chrono::seconds(10);  // CPU time
+    std::chrono::milliseconds idle = std::chrono::seconds(3);   // asleep, with all that it started
+    // CPU time of the programs that it started, which may first have to compile their code
+    std::chrono::milliseconds busy_programs = std::chrono::seconds(60);
 };
 
 class Worker {
   public:
+    struct Answer {
+        Bytes bytes;         // what the task returned
+        std::string output;  // what was printed meanwhile
+    };
+
     // Starts a process that runs the task for each seed in turn. Throws std::system_error if the
     // system refuses.
     Worker(const SeedRange& seeds, const Task& task);
@@ -65,17 +77,18 @@ class Worker {
     // Becomes readable when there are answers, or when the process has ended.
     int pipe() const { return pipe_; }
     // Returns the answers that have arrived since the last call, in the order of the seeds.
-    std::vector<Bytes> receive();
+    std::vector<Answer> receive();
     // Returns how the process ended, or nullopt while it runs. Call receive() afterwards, because
     // the last answers may still be in the pipe.
     std::optional<Death> death();
 
     // Asks the task to stop.
     void request_stop();
-    // Kills the process. death() will name this cause.
+    // Kills the process and all that it started. death() will name this cause.
     void kill(Death::Cause cause);
-    // Returns true if the current event takes too long. Call it a few times per second.
-    bool is_hanging(const HangLimits& limits);
+    // Returns `hang` or `sleep` if the current event takes too long. Call it a few times per
+    // second.
+    std::optional<Death::Cause> hang(const HangLimits& limits);
     const Activity& activity() const;
 
   private:
@@ -86,6 +99,7 @@ class Worker {
     [[noreturn]] void work(const SeedRange& seeds, const Task& task, int answers);
     std::chrono::nanoseconds cpu_time() const;
 
+    CapturedOutput output_;
     Page* page_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int pipe_ = -1;
@@ -93,10 +107,10 @@ class Worker {
     std::optional<Death> death_;
     std::optional<Death::Cause> killed_for_;
 
-    // For is_hanging().
+    // For hang().
     Position position_;
     std::chrono::nanoseconds cpu_at_step_{};
-    std::chrono::nanoseconds last_cpu_{};
+    std::optional<std::chrono::milliseconds> programs_cpu_at_step_;
     std::chrono::milliseconds idle_{};
     Clock::time_point last_look_ = Clock::now();
 };

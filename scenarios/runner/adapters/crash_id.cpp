@@ -1,0 +1,133 @@
+// Turns the reason of a crash into words that are the same for every seed.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t longest_reason = 60;
+constexpr std::size_t longest_place = 40;
+
+bool is_digit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+bool is_ascii(char c) {
+    return static_cast<unsigned char>(c) < 0x80;
+}
+
+char lower(char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+bool is_in_word(char c) {
+    return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || !is_ascii(c);
+}
+
+bool is_one_of(std::string_view words, const std::string& word) {
+    return words.find(" " + word + " ") != std::string_view::npos;
+}
+
+// Returns the length of the data that the text starts with, or 0: a value in braces, or in quotes
+// with an escape.
+std::size_t data_in_front(std::string_view text) {
+    if (text[0] == '"' || text[0] == '\'') {
+        std::size_t end = 1;
+        while (end < text.size() && text[end] != text[0]) end += text[end] == '\\' ? 2U : 1U;
+        return text.substr(0, end).find('\\') == std::string_view::npos ? 0 : end + 1;
+    }
+    std::size_t depth = 0;
+    for (std::size_t i = 0; text[0] == '{' && i < text.size(); ++i) {
+        if (text[i] == '{') ++depth;
+        if (text[i] == '}' && --depth == 0) return i + 1;
+    }
+    return 0;
+}
+
+// Splits the text into words and numbers. A comparison is a word, too.
+std::vector<std::string> words_of(std::string_view text) {
+    constexpr std::pair<std::string_view, const char*> signs[] = {
+        {"->", ""},   {"=>", ""},   {"<=", "le"}, {">=", "ge"},
+        {"==", "eq"}, {"!=", "ne"}, {"<", "lt"},  {">", "gt"}};
+    std::vector<std::string> words;
+    while (!text.empty()) {
+        std::size_t size = 0;
+        while (size < text.size() && is_in_word(text[size])) ++size;
+        if (size > 0) words.emplace_back(text.substr(0, size));
+        for (const auto& [sign, word] : signs) {
+            if (size > 0 || !text.starts_with(sign)) continue;
+            if (*word != '\0') words.emplace_back(word);
+            size = sign.size();
+        }
+        if (size == 0) size = data_in_front(text);
+        text.remove_prefix(std::clamp<std::size_t>(size, 1, text.size()));
+    }
+    return words;
+}
+
+// A word of hexadecimal letters is a number only if it is long, or has a digit.
+bool is_number(const std::string& word) {
+    const bool is_hexadecimal = word.find_first_not_of("0123456789abcdefABCDEF") == word.npos;
+    return is_digit(word[0]) ||
+           (is_hexadecimal &&
+            (word.size() >= 8 || std::any_of(word.begin(), word.end(), is_digit)));
+}
+
+// Returns the words without numbers, their units, and dates. A list of any length leaves one word.
+std::vector<std::string> stable_words(std::string_view reason) {
+    constexpr std::string_view units = " ns us \u00b5s ms s m h B KB KiB MB MiB AM PM ";
+    constexpr std::string_view dates =
+        " Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun ";
+    std::vector<std::string> words;
+    bool follows_number = false;
+    for (std::string word : words_of(reason)) {
+        const bool is_unit = follows_number && is_one_of(units, word);
+        follows_number = is_number(word);
+        if (follows_number || is_unit || is_one_of(dates, word)) continue;
+        std::erase_if(word, is_digit);
+        std::transform(word.begin(), word.end(), word.begin(), lower);
+        if (word != "n" && (words.empty() || words.back() != word)) words.push_back(word);  // n3
+    }
+    return words;
+}
+
+// Joins the ASCII words with '_', as many as fit.
+std::string joined_words(const std::vector<std::string>& words, std::size_t longest) {
+    std::string text;
+    for (const std::string& word : words) {
+        if (!std::all_of(word.begin(), word.end(), is_ascii)) continue;
+        if (!text.empty() && text.size() + word.size() >= longest) break;
+        text += (text.empty() ? "" : "_") + word.substr(0, longest);
+    }
+    std::transform(text.begin(), text.end(), text.begin(), lower);
+    return text;
+}
+
+}  // namespace
+
+void identify(Finding& finding, const Crash& crash) {
+    const std::vector<std::string> words = stable_words(crash.reason);
+    if (words.empty() && crash.place.empty()) return;
+    const std::string whole = fmt::format("{}", fmt::join(words, "_"));
+    std::string variant = joined_words(words, longest_reason);
+    const bool is_whole = variant == whole && crash.place.size() <= longest_place;
+    std::string place = crash.place;
+    std::replace_if(
+        place.begin(), place.end(), [](char c) { return !is_in_word(c); }, ' ');
+    if (!place.empty())
+        variant +=
+            (variant.empty() ? "in_" : "_in_") + joined_words(words_of(place), longest_place);
+    if (!is_whole || !crash.code.empty())
+        variant = id_for(variant.empty() ? "reason" : variant, whole + crash.place + crash.code);
+    finding.old_id = std::exchange(finding.id, finding.name + "." + variant);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,63 @@
+// Looks options up by their names.
+#include "scenarios/runner/adapters/options.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace whitewater::scenarios {
+
+using raft::guest::Adapter;
+using raft::guest::Option;
+
+std::string option_mistake(const Adapter* adapter, const std::string& name,
+                           const std::string& value) {
+    if (adapter == nullptr)
+        return fmt::format("our own Raft has no option '{}'; name the Raft that has it", name);
+    std::vector<std::string> names;
+    for (const Option& option : adapter->options()) {
+        names.push_back(option.name);
+        if (option.name != name) continue;
+        if (std::count(option.values.begin(), option.values.end(), value) > 0) return {};
+        return fmt::format("the option '{}' has no value '{}'; known: {}", name, value,
+                           fmt::join(option.values, " "));
+    }
+    if (names.empty())
+        return fmt::format("{} has no option '{}', and no other", adapter->name(), name);
+    return fmt::format("{} has no option '{}'; known: {}", adapter->name(), name,
+                       fmt::join(names, " "));
+}
+
+std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& scenario) {
+    std::vector<Diagnostic> mistakes;
+    for (const auto& [name, value] : scenario.setup.options) {
+        const std::string mistake = option_mistake(adapter, name, value);
+        if (mistake.empty()) continue;
+        Spot at;  // stays at line 0 if a program set the option
+        for (const SetupLine& line : scenario.source.setup)
+            if (line.option == name) at = line.at;
+        mistakes.push_back(diagnostic_at(scenario, at, mistake));
+    }
+    return mistakes;
+}
+
+std::map<std::string, std::vector<std::string>> option_choices(const Adapter& adapter) {
+    std::map<std::string, std::vector<std::string>> choices;
+    for (const Option& option : adapter.options()) choices[option.name] = option.values;
+    return choices;
+}
+
+std::vector<std::string> option_values(const std::vector<Option>& declared,
+                                       const std::vector<std::string>& chosen) {
+    std::vector<std::string> values;
+    for (const Option& option : declared) {
+        values.push_back(option.values.front());
+        for (const std::string& choice : chosen)
+            if (choice.starts_with(option.name + "="))
+                values.back() = choice.substr(option.name.size() + 1);
+    }
+    return values;
+}
+
+}  // namespace whitewater::scenarios

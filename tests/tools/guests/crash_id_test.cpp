@@ -1,0 +1,69 @@
+// Tests the IDs that follow from the last words of programs in several languages.
+#include <gtest/gtest.h>
+
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+std::string id_of(const std::string& reason) {
+    return finding_of(raft::ConsensusFailure{"failure", "", reason, "reported"}).id;
+}
+
+TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"INFO up\npanic: bad index 7 [recovered]\n\tpanic: again\n\ngoroutine 1 [running]:\n"
+         "main.serve.func1()\n\t/a.go:1\npanic({0x4, 0x5})\n\t/p.go:2\nlog.(*Logger).Panicf(0x1)\n"
+         "\t/l.go:3\nexample.org/raft.(*log).commitTo(0xc0, 0x7)\n\t/r.go:4\nexit status 2\n",
+         "panic_bad_index_recovered_in_committo"},
+        {"thread 'main' panicked at src/log.rs:10:5:\nno entry 4\nstack backtrace:\n   0: f\n"
+         "      at ./x.rs:1\nthread 'main' panicked at core/src/panicking.rs:1:1:\ncannot unwind\n",
+         "panic_no_entry_in_log_rs_10"},
+        {"thread 'main' panicked at 'no entry 4', src/log.rs:10:5\n",
+         "panic_no_entry_in_log_rs_10"},
+        {"Traceback (most recent call last):\n  File \"a.py\", line 9, in <module>\n"
+         "  File \"a.py\", line 3, in vote\nValueError: term 5\n",
+         "valueerror_term_in_vote"},
+        {"Exception in thread \"main\" java.lang.RuntimeException: wrapped\n\tat "
+         "a.B.run(B.java:1)\n"
+         "Caused by: java.lang.IllegalStateException: gap at 5\n"
+         "\tat java.base/java.util.List.get(List.java:2)\n\tat a.Log.append(Log.java:3)\n",
+         "illegalstateexception_gap_at_in_append"},
+        {"terminate called after throwing an instance of 'std::out_of_range'\n  what():  no log\n",
+         "std_out_of_range_no_log"},
+        {"==77==ERROR: AddressSanitizer: heap-use-after-free on address 0x60 at pc 0x7f\n"
+         "    #0 0x7f in __interceptor_memcpy (/lib/libasan.so+0x1)\n"
+         "    #1 0x55 in raft::Log::get(int) /src/log.cpp:3\n",
+         "heap_use_after_free_in_get"},
+        {"src/log.c:3:5: runtime error: division by zero\n", "division_by_zero_in_log_c_3"}};
+    for (const auto& [text, variant] : cases)
+        EXPECT_EQ(id_of(text), std::string("failure.") + variant);
+    const std::string assertion = id_of("a.out: log.c:7: append: Assertion `n > 0' failed.");
+    EXPECT_TRUE(assertion.starts_with("failure.assertion_gt_failed_in_append_")) << assertion;
+}
+
+TEST(CrashId, IsTheSameForEachSeed) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"n1: index 7 of -3 at 0x7ffe12", "n12: index 1000 of 4 at 0xdeadbeef"},
+        {"2026-01-02T03:04:05Z late by 12ms", "2027-11-12T13:14:15Z late by 1.5 s"},
+        {"Mon Jan 2 lost [1 2 3] of a3f9", "Tue Feb 3 lost [] of 77b0"},
+        {"bad {Type:MsgApp Entries:[{1} {2}]}", "bad {Type:MsgVote}"},
+        {R"(bad command "\x01put")", R"(bad command "\x02get\"x")"},
+        {"gap\nin this state", "gap\nin that state"}};
+    for (const auto& [one, other] : cases) EXPECT_EQ(id_of(one), id_of(other));
+}
+
+TEST(CrashId, DiffersBetweenBugs) {
+    const std::string long_start =
+        "the server could not go on with the message that it got from the leader: ";
+    const std::pair<std::string, std::string> cases[] = {
+        {"term < 3", "term > 3"},
+        {long_start + "a gap", long_start + "a conflict"},
+        {"\u65e5\u5fd7", "\u4efb\u671f"},
+        {"a: a.c:1: f: Assertion `n == 0' failed.", "a: a.c:2: f: Assertion `n == 1' failed."}};
+    for (const auto& [one, other] : cases) EXPECT_NE(id_of(one), id_of(other));
+    EXPECT_EQ(id_of("17"), "failure.reported");
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios

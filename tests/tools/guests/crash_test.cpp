@@ -1,0 +1,83 @@
+// Tests that a guest's crash keeps its reason and its standard error.
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "tests/tools/guests/support.hpp"
+
+namespace whitewater::tools {
+namespace {
+
+TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
+    struct Case {
+        const char* how;
+        std::string id;
+        Words old;
+    };
+    const Case cases[] = {
+        {"crash", "crash.sigsegv_in_go_wrong", {"crash", "crash.sigsegv_in_tick"}},
+        {"other crash", "crash.sigsegv_in_follow_null", {"crash.sigsegv_in_tick"}},
+        {"abort", "crash.sigabrt_in_go_wrong", {"crash while a server handled a tick: Aborted"}},
+        {"last words", "crash.the_log_at_is_damaged_in_go_wrong", {"crash.sigabrt_in_tick"}},
+        {"exception", "exception.no_entry", {"exception", "exception.uncaught"}},
+        {"failure", "failure.no_more_memory", {"failure", "failure.reported"}}};
+    for (Case each : cases) {
+        const CommandResult result = with_hostile(each.how, run_command, {short_scenario()});
+        EXPECT_EQ(result.code, 1) << each.how;
+        EXPECT_HAS(result.out, "  id: " + each.id + "\n");
+        each.old.push_back(each.id);
+        for (const std::string& word : each.old)
+            EXPECT_NE(with_hostile(each.how, run_command, {short_scenario(), "--known", word}).code,
+                      1)
+                << word;
+    }
+    const Words other = {short_scenario(), "--known", cases[0].id};
+    EXPECT_EQ(with_hostile("other crash", run_command, other).code, 1);
+}
+
+TEST(CrashOfAnAdapter, KeepsAllOfStandardError) {
+    const std::string folder = temporary_file("campaign");
+    std::filesystem::remove_all(folder);
+    const CommandResult result =
+        with_hostile("last words", explore_command,
+                     {short_scenario(), "--seeds", "1..2", "--out", folder, "--no-shrink"});
+    const std::string text = file_of_failure(folder, "crash", "stderr.txt");
+    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 20'001);
+    EXPECT_NE(result.err.find(text), std::string::npos);
+}
+
+std::string panic(const std::string& reason) {
+    return "sys.stderr.write('a line\\n' * 100000 + 'panic: " + reason +
+           R"(\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:9 +0x1d\n'); sys.exit(2))";
+}
+
+TEST(CrashOfAProgram, HasItsReasonInTheId) {
+    const CommandResult one = with_program(panic("one"));
+    EXPECT_HAS(one.out, "exited with code 2: panic: one\n");
+    EXPECT_HAS(one.out, "  | panic: one\n  | \n  | goroutine 1");
+    EXPECT_HAS(one.out, "  id: exit.panic_one_in_main\n  signature: exit\n");
+    EXPECT_EQ(with_program(panic("two"), {"--known", "exit.panic_one_in_main"}).code, 1);
+    EXPECT_NE(with_program(panic("two"), {"--known", "exit.program"}).code, 1);
+    EXPECT_HAS(with_program("{}[17]").out, "  id: exit.keyerror_in_module_");
+    EXPECT_HAS(with_program("sys.exit('no disk 3')").out, "  id: exit.no_disk\n");
+}
+
+TEST(CrashOfAProgram, KeepsAllOfStandardError) {
+    const std::string trace = temporary_file("trace");
+    const CommandResult result = with_program(panic("one"), {"--json", "--trace", trace});
+    const std::string text = nlohmann::json::parse(result.out).at("standard_error");
+    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 100'005);
+    EXPECT_TRUE(testing::read_file(trace + ".stderr") == text);
+}
+
+TEST(ProgramThatSleeps, IsAHangAndIsNamedMeanwhile) {
+    const CommandResult result =
+        with_program("os.write(2, b'locking\\n')\nwhile True: time.sleep(0.01)");
+    EXPECT_EQ(result.code, 1);
+    EXPECT_HAS(result.out, "slept for seconds without using the processor while n1 started");
+    EXPECT_HAS(result.out, "  | locking\n");
+    EXPECT_HAS(result.out, "  signature: hang\n");
+    EXPECT_HAS(result.err, "seed 1 of " + short_scenario() + " is slow");
+}
+
+}  // namespace
+}  // namespace whitewater::tools

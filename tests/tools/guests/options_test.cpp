@@ -1,0 +1,85 @@
+// Tests how an adapter's options get from scenarios and commands to its servers.
+#include <filesystem>
+
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tests/tools/guests/support.hpp"
+
+namespace whitewater::tools {
+namespace {
+
+const char* const broken = "id: failure.async_is_broken\n";
+
+CommandResult run_with_options(const std::string& setup, Words words = {}) {
+    words.push_back(short_scenario(setup));
+    return with_hostile("options", run_command, words);
+}
+
+TEST(AdapterOptions, ComeFromTheScenarioOrTheCommandLine) {
+    EXPECT_EQ(run_with_options("").code, 4);  // it only elects nobody
+    EXPECT_HAS(run_with_options("option cache on\noption storage async").out, broken);
+    EXPECT_HAS(run_with_options("option storage async", {"--raft-option", "cache=on"}).out, broken);
+    EXPECT_EQ(run_with_options("option storage async", {"--raft-option", "storage=sync"}).code, 4);
+    const CommandResult given = run_with_options("", {"--raft-option", "storage=async"});
+    EXPECT_HAS(given.out, broken);
+    EXPECT_HAS(given.out, " --raft-option storage=async ");
+}
+
+TEST(AdapterOptions, MustBeKnown) {
+    const std::pair<CommandResult, const char*> cases[] = {
+        {run_with_options("option disk async"), ":2:1: hostile has no option 'disk'"},
+        {run_with_options("", {"--raft-option", "disk=on"}), "known: storage cache"},
+        {run_with_options("", {"--raft-option", "storage=fast"}), "known: sync async"},
+        {run_with_options("", {"--raft-option", "storage"}), "has no '='"},
+        {run_with_options("option cache on\noption cache off"), "'cache' is already set"},
+        {with_hostile("options", explore_command, {"--swarm", "--raft-option", "a=b"}), "known: "},
+        {result_of(run_command, {short_scenario("option a b")}), "our own Raft has no option 'a'"},
+        {result_of(run_command, {short_scenario(), "--saves-first"}), "needs --raft"}};
+    for (const auto& [result, words] : cases) {
+        EXPECT_EQ(result.code, 2) << words;
+        EXPECT_HAS(result.err, words);
+    }
+}
+
+TEST(AdapterOptions, KeepTheirLinesAndComments) {
+    const std::string text =
+        "# why\noption     b on\nnodes      3\noption     a 1.5\n\nlet        option = n1\n";
+    EXPECT_EQ(print(scenarios::scenario_of(text)), text);
+}
+
+TEST(AdapterOptions, AreDrawnUnlessFixedAndChangeNoOtherDraw) {
+    scenarios::Swarm swarm;
+    swarm.options = {{"storage", {"sync", "async", "none"}}, {"cache", {"off", "on"}}};
+    swarm.base.setup.options = {{"cache", "off"}};
+    std::set<std::string> drawn;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        scenarios::Scenario scenario = random_scenario(seed, swarm);
+        EXPECT_EQ(scenario.setup.options["cache"], "off");
+        drawn.insert(scenario.setup.options["storage"]);
+        scenario.setup.options.clear();
+        EXPECT_EQ(print(scenario), print(scenarios::random_scenario(seed)));
+    }
+    EXPECT_EQ(drawn, (std::set<std::string>{"", "async", "none"}));
+}
+
+TEST(AdapterOptions, AreFoundByTheSwarmAndResetByTheShrinker) {
+    const std::string folder = temporary_file("campaign");
+    std::filesystem::remove_all(folder);
+    with_hostile("options", explore_command,
+                 {"--swarm", "--seeds", "1..8", "--out", folder, "--raft-option", "cache=on",
+                  "--max-events", "200"});
+    EXPECT_HAS(file_of_failure(folder, "failure", "failure.scenario"), "option     cache on\n");
+    const std::string shrunk = file_of_failure(folder, "failure", "shrunk.scenario");
+    EXPECT_HAS(shrunk, "option     storage async\n");
+    EXPECT_EQ(shrunk.find("cache"), std::string::npos) << shrunk;
+}
+
+TEST(SavesFirst, IsAnExemptionAndPartOfTheCommandEvenBeyondNeeds) {
+    const char* const exemption = "exempt: the order of actions";
+    EXPECT_EQ(run_with_options("").out.find(exemption), std::string::npos);
+    const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs"});
+    EXPECT_HAS(result.out, exemption);
+    EXPECT_HAS(result.out, " --beyond-needs --saves-first ");
+}
+
+}  // namespace
+}  // namespace whitewater::tools

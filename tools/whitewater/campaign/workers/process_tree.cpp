@@ -1,0 +1,72 @@
+// Reads the states of processes and threads from /proc.
+#include "tools/whitewater/campaign/workers/process_tree.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <string>
+
+namespace whitewater::tools {
+
+namespace {
+
+struct TaskState {
+    pid_t id = 0;
+    char letter = 0;  // see proc(5)
+    pid_t parent = 0;
+    long ticks = 0;  // of processor time
+};
+
+// Returns the processes or threads in the folder, without those that end meanwhile.
+std::vector<TaskState> states_in(const std::string& folder) {
+    std::vector<TaskState> states;
+    std::error_code ended;
+    for (std::filesystem::directory_iterator entry(folder, ended), end; entry != end;
+         entry.increment(ended)) {
+        if (entry->path().filename().string().find_first_not_of("0123456789") != std::string::npos)
+            continue;
+        std::string line;
+        std::getline(std::ifstream(entry->path() / "stat"), line, '\0');
+        TaskState state;
+        std::istringstream(line) >> state.id;
+        std::istringstream fields(line.substr(line.rfind(')') + 1));  // after the program's name
+        fields >> state.letter >> state.parent;
+        std::string skipped;
+        for (int field = 5; field < 14; ++field) fields >> skipped;
+        long in_kernel = 0;
+        if (!(fields >> state.ticks >> in_kernel)) continue;
+        state.ticks += in_kernel;
+        states.push_back(state);
+    }
+    return states;
+}
+
+}  // namespace
+
+bool is_asleep(pid_t process) {
+    const std::vector<TaskState> threads = states_in(fmt::format("/proc/{}/task", process));
+    return !threads.empty() && std::none_of(threads.begin(), threads.end(), [](const TaskState& s) {
+        return s.letter == 'R' || s.letter == 'T' || s.letter == 't';
+    });
+}
+
+Descendants descendants_of(pid_t process) {
+    const std::vector<TaskState> all = states_in("/proc");
+    Descendants found;
+    for (std::size_t done = 0; done <= found.processes.size() && done < all.size(); ++done) {
+        const pid_t parent = done == 0 ? process : found.processes[done - 1];
+        for (const TaskState& each : all) {
+            if (each.parent != parent) continue;
+            found.processes.push_back(each.id);
+            found.cpu_time +=
+                std::chrono::milliseconds(each.ticks * 1'000 / ::sysconf(_SC_CLK_TCK));
+        }
+    }
+    return found;
+}
+
+}  // namespace whitewater::tools

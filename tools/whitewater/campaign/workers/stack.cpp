@@ -1,0 +1,133 @@
+// Walks the stack in a signal handler, and looks its addresses up in ELF files.
+#include "tools/whitewater/campaign/workers/stack.hpp"
+
+#include <cxxabi.h>
+#include <dlfcn.h>
+#include <execinfo.h>
+#include <fmt/format.h>
+#include <link.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <initializer_list>
+#include <memory>
+#include <string_view>
+
+#include "scenarios/runner/adapters/crash.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// The handler and the kernel's return from it come first.
+constexpr std::size_t interrupted_frame = 2;
+
+Stack* noted_stack = nullptr;
+
+void note_stack(int signal) {
+    ::backtrace(noted_stack->data(), static_cast<int>(noted_stack->size()));
+    std::raise(signal);  // the handler was reset
+}
+
+bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
+    return std::any_of(prefixes.begin(), prefixes.end(),
+                       [text](std::string_view prefix) { return text.starts_with(prefix); });
+}
+
+template <class Struct>
+Struct read_at(std::ifstream& file, std::uint64_t offset) {
+    Struct value{};
+    if (static_cast<std::uint64_t>(file.tellg()) != offset)
+        file.seekg(static_cast<std::streamoff>(offset));
+    file.read(reinterpret_cast<char*>(&value), sizeof value);
+    return value;
+}
+
+// Returns the symbol of the function at this offset, or "". Unlike dladdr(), it knows static ones.
+std::string symbol_in(const char* path, std::uintptr_t offset) {
+    std::ifstream file(path, std::ios::binary);
+    const auto header = read_at<ElfW(Ehdr)>(file, 0);
+    const auto section = [&](std::size_t index) {
+        return read_at<ElfW(Shdr)>(file, header.e_shoff + index * sizeof(ElfW(Shdr)));
+    };
+    for (std::size_t i = 0; i < header.e_shnum; ++i) {
+        const auto table = section(i);
+        if (table.sh_type != SHT_SYMTAB && table.sh_type != SHT_DYNSYM) continue;
+        for (std::uint64_t at = 0; at < table.sh_size && file; at += sizeof(ElfW(Sym))) {
+            const auto symbol = read_at<ElfW(Sym)>(file, table.sh_offset + at);
+            if (ELF64_ST_TYPE(symbol.st_info) != STT_FUNC || offset < symbol.st_value ||
+                offset >= symbol.st_value + symbol.st_size)
+                continue;
+            std::string name;
+            file.seekg(
+                static_cast<std::streamoff>(section(table.sh_link).sh_offset + symbol.st_name));
+            std::getline(file, name, '\0');
+            return name;
+        }
+    }
+    return {};
+}
+
+// Leaves out what changes from build to build: a suffix such as ".cold", and Rust's hash.
+std::string function_of(std::string symbol) {
+    if (const std::size_t hash = symbol.rfind("17h");
+        hash != symbol.npos && symbol.size() == hash + 20)
+        symbol.replace(hash, 20, "E");
+    symbol = symbol.substr(0, symbol.find('.'));
+    if (!symbol.starts_with("_Z")) return symbol;
+    const std::unique_ptr<char, void (*)(void*)> plain(
+        abi::__cxa_demangle(symbol.c_str(), nullptr, nullptr, nullptr), std::free);
+    return plain == nullptr ? symbol : scenarios::function_in(plain.get());
+}
+
+}  // namespace
+
+void prepare_stack_walks() {
+    void* top = nullptr;
+    ::backtrace(&top, 1);
+}
+
+void note_stack_at_crash(Stack& stack) {
+    static std::array<char, 65'536> room;  // for the handler, because the stack may be full
+    noted_stack = &stack;
+    stack_t other{};
+    other.ss_sp = room.data();
+    other.ss_size = room.size();
+    ::sigaltstack(&other, nullptr);
+    for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) {
+        struct sigaction action {};
+        if (::sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) continue;
+        action.sa_handler = note_stack;
+        action.sa_flags = static_cast<int>(SA_ONSTACK | SA_RESETHAND);
+        ::sigaction(signal, &action, nullptr);
+    }
+}
+
+std::string top_frame(const Stack& stack) {
+    Dl_info own{};
+    ::dladdr(&noted_stack, &own);
+    for (std::size_t i = interrupted_frame; i < stack.size() && stack[i] != nullptr; ++i) {
+        // The later addresses follow a call, so they may be in the next function.
+        const char* code = static_cast<const char*>(stack[i]) - (i > interrupted_frame ? 1 : 0);
+        Dl_info object{};
+        if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;
+        const std::string file = std::filesystem::path(object.dli_fname).filename();
+        if (starts_with_any(file, {"libc.", "libm.", "libpthread.", "libstdc++.", "libc++",
+                                   "libgcc_s.", "ld-", "linux-vdso."}))
+            continue;
+        const auto offset =
+            static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
+        const std::string symbol = symbol_in(object.dli_fname, offset);
+        if (starts_with_any(symbol,
+                            {"_ZSt", "_ZNSt", "_ZNKSt", "_ZN9__gnu_cxx", "_ZN3std", "_ZN4core"}))
+            continue;
+        return symbol.empty() ? fmt::format("{}+{:#x}", file, offset) : function_of(symbol);
+    }
+    return {};
+}
+
+}  // namespace whitewater::tools

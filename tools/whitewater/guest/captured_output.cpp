@@ -1,0 +1,71 @@
+// Reads and trims the file that captures output.
+#include "tools/whitewater/guest/captured_output.hpp"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <system_error>
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr off_t kept_at_each_end = off_t{64} << 20;
+
+CapturedOutput* capturing = nullptr;
+
+std::string part_of(int file, off_t begin, off_t size) {
+    std::string text(static_cast<std::size_t>(std::max<off_t>(size, 0)), '\0');
+    const ssize_t count = text.empty() ? 0 : ::pread(file, text.data(), text.size(), begin);
+    text.resize(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+    return text;
+}
+
+}  // namespace
+
+CapturedOutput::CapturedOutput() : file_(::memfd_create("output", MFD_CLOEXEC)) {
+    if (file_ < 0) throw std::system_error(errno, std::generic_category(), "cannot capture output");
+    ::fcntl(file_, F_SETFL, O_APPEND);  // so writers start over after take()
+}
+
+CapturedOutput::~CapturedOutput() {
+    ::close(file_);
+}
+
+void CapturedOutput::capture() {
+    ::dup2(file_, STDOUT_FILENO);
+    ::dup2(file_, STDERR_FILENO);
+    capturing = this;
+}
+
+CapturedOutput* CapturedOutput::of_this_process() {
+    return capturing;
+}
+
+std::string CapturedOutput::text() const {
+    const off_t size = ::lseek(file_, 0, SEEK_END);
+    const off_t middle = size - 2 * kept_at_each_end;
+    if (middle <= 0) return part_of(file_, 0, size);
+    return part_of(file_, 0, kept_at_each_end) +
+           fmt::format("\n[{} bytes are left out]\n", middle) +
+           part_of(file_, size - kept_at_each_end, kept_at_each_end);
+}
+
+std::string CapturedOutput::take() const {
+    std::string taken = text();
+    if (!taken.empty() && ::ftruncate(file_, 0) != 0)
+        throw std::system_error(errno, std::generic_category(), "cannot remove captured output");
+    return taken;
+}
+
+void CapturedOutput::trim() const {
+    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * kept_at_each_end;
+    if (middle > 0)
+        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, kept_at_each_end, middle);
+}
+
+}  // namespace whitewater::tools
