@@ -75,7 +75,7 @@ TEST(LivenessPhase, FailsARaftThatNeverAnswersARead) {
 }
 
 TEST(LivenessPhase, WritesAgainAfterAReadHasFailed) {
-    const RunResult result = play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(2)));
+    const RunResult result = play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(3)));
     EXPECT_EQ(first_id(result), "");
     EXPECT_EQ(result.figures.operations, 4U);
 }
