@@ -41,7 +41,7 @@ TEST(Verdict, TwoSafetyFindingsKeepTheirOrder) {
 TEST(Run, PassesWhenNothingIsWrong) {
     const RunResult result = play("nodes 3\nawait leader within 2s\nc1 put x 1 -> ok\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(result.figures.answered, 2U);  // including the write of the liveness phase
+    EXPECT_EQ(result.figures.answered, 3U);  // including two of the liveness phase
 }
 
 TEST(Run, LivenessWhenAnAwaitTimesOut) {
