@@ -82,7 +82,7 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::handover, "handover", "a removed leader need not hand over at once"},
     {Feature::catch_up, "catch-up", "a Raft need not let a server catch up before it votes"},
     {Feature::refusals, "refusals", "a Raft may forward or queue a command instead of refusing it"},
-    {Feature::own_raft, "own-raft", "only our own Raft is built that way"},
+    {Feature::own_raft, "own-raft", "that applies only to our own Raft"},
 };
 // clang-format on
 

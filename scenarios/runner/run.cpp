@@ -210,7 +210,8 @@ class Run {
     }
 
     void add_of_step(const Finding& finding) {
-        if (!fitted_.excuses(finding, steps_.administrator())) result_.findings.push_back(finding);
+        if (!fitted_.excuses(finding, steps_.administrator(), cluster_))
+            result_.findings.push_back(finding);
     }
 
     void judge() {

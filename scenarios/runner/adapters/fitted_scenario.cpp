@@ -7,6 +7,8 @@
 #include <map>
 #include <utility>
 
+#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/conditions/message_counts.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 
@@ -21,6 +23,32 @@ Exemption for_lack_of(Feature feature, std::string id, std::string what) {
 
 Exemption for_need(Feature feature, std::string what) {
     return for_lack_of(feature, fmt::format("needs.{}", row_of(feature).word), std::move(what));
+}
+
+// Returns the kinds of messages between servers that the faults of the scenario must hit.
+std::set<MessageKind> selected_kinds(const Scenario& scenario) {
+    std::set<MessageKind> kinds;
+    for (const Step& step : scenario.steps) {
+        if (const auto* fault = std::get_if<FaultStep>(&step.action))
+            if (const auto* on = std::get_if<OnLinks>(&fault->fault); on && !fault->is_precaution)
+                kinds.insert(on->message_kind);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& each : chaos->clauses)
+                if (const auto* on = std::get_if<ChaosOnLinks>(&each.action);
+                    on && !each.is_precaution)
+                    kinds.insert(on->message_kind);
+    }
+    for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
+        kinds.erase(kind);
+    return kinds;
+}
+
+bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds) {
+    for (const std::uint8_t kind : kinds)
+        for (const NodeId from : cluster.servers())
+            for (const NodeId to : cluster.servers())
+                if (cluster.world().messages_sent(kind, from, to) > 0) return true;
+    return false;
 }
 
 }  // namespace
@@ -78,15 +106,26 @@ void FittedScenario::note_steps() {
                                           fmt::format("{}", fmt::join(steps, ", "))));
 }
 
-bool FittedScenario::excuses(const Finding& of_step, const Administrator& administrator) {
-    std::string reason;
+// Returns the reason, or an empty string if there is none.
+std::string FittedScenario::excuse(const Administrator& administrator,
+                                   const kv::Cluster& cluster) const {
     if (administrator.has_refused_a_step())
-        reason = "a step asks for a change of members that this Raft doesn't allow";
-    else if (!missed_.empty() && !written_.setup.requirements)
-        reason = fmt::format(
-            "the scenario may rely on {}, which this Raft didn't get; if it doesn't, write "
-            "'requires nothing'",
-            fmt::join(missed_, " or "));
+        return "a step asks for a change of members that this Raft doesn't allow";
+    if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))
+        for (const MessageKind kind : selected_kinds(scenario()))
+            if (!has_sent(cluster, kinds_of(kind)))
+                return fmt::format("a step selects {}, and this Raft gives no message that kind",
+                                   scenarios::word_for(kind));
+    if (missed_.empty() || written_.setup.requirements) return {};
+    return fmt::format(
+        "the scenario may rely on {}, which this Raft didn't get; if it doesn't, write 'requires "
+        "nothing'",
+        fmt::join(missed_, " or "));
+}
+
+bool FittedScenario::excuses(const Finding& of_step, const Administrator& administrator,
+                             const kv::Cluster& cluster) {
+    std::string reason = excuse(administrator, cluster);
     if (reason.empty()) return false;
     const bool has_failed = of_step.verdict != Verdict::vacuous;
     exemptions_.push_back(

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/verdict.hpp"
@@ -25,9 +26,9 @@ class FittedScenario {
     std::set<Feature> lacking() const;
 
     // Returns true, and notes an exemption, if a step that failed or had no effect says nothing
-    // about this Raft. That is so if the administrator had to refuse the request of a step. It is
-    // also so if the Raft didn't get a setting, and no line `requires` says whether that matters.
-    bool excuses(const Finding& of_step, const Administrator& administrator);
+    // about this Raft, because the run wasn't the one that the scenario describes.
+    bool excuses(const Finding& of_step, const Administrator& administrator,
+                 const kv::Cluster& cluster);
 
     // Adds everything that didn't count.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
@@ -36,6 +37,7 @@ class FittedScenario {
     void note_settings();
     void note_timeouts();
     void note_steps();
+    std::string excuse(const Administrator& administrator, const kv::Cluster& cluster) const;
 
     const Scenario& written_;
     const GuestRaft* guest_;

@@ -103,6 +103,26 @@ TEST(AServerThatHasLeft, StaysDownUntilItIsAddedAgain) {
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
 }
 
+class NamesNoKinds : public Ours {
+  public:
+    using Ours::Ours;
+
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        Ours::step(now, input, effects);
+        for (raft::Outgoing& message : effects.messages) message.kind = raft::MessageKind::other;
+    }
+};
+
+TEST(AFaultForOneKindOfMessage, ProvesNothingIfTheRaftNamesNoKinds) {
+    const std::string steps =
+        "nodes 3\nawait converged within 5s\nlet deaf = follower\n"
+        "drop append_entries from all to deaf\nc1 put x 1 -> ok\nwait 20ms\n";
+    const RunResult result = play(steps + "expect log of deaf lacks 1\n", with<NamesNoKinds>(1));
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_TRUE(exempt(result).starts_with("step.failed step.no_effect ")) << exempt(result);
+    EXPECT_EQ(play(steps + "expect log of deaf holds 1\n").verdict, Verdict::expectation);
+}
+
 // What the committed configurations of some runs with random changes did.
 struct Changes {
     explicit Changes(const ww_raft& raft) {

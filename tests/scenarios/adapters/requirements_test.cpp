@@ -108,6 +108,23 @@ TEST(AFailedStep, CountsOtherwise) {
             << setup;
 }
 
+// Otherwise, its steps would count only for a Raft that obeys everything.
+TEST(TheLibrary, SaysWhatItRequiresWhereASettingCouldExcuseAStep) {
+    const std::filesystem::path library = testing::project_file("scenarios/library");
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(library)) {
+        if (entry.path().extension() != ".scenario") continue;
+        Scenario scenario = scenario_of(testing::read_file(entry.path()));
+        const bool is_shown = entry.path().parent_path().filename() == "demos";
+        if (scenario.setup.requirements || scenario.setup.mutation || is_shown ||
+            std::none_of(scenario.steps.begin(), scenario.steps.end(), condition_of))
+            continue;
+        for (const SettingRow& row : setting_rows(scenario.setup))
+            EXPECT_FALSE(writes(scenario, row.setting) && feature_for(row) &&
+                         !row.uses.guests.only_tunes && row.setting != Setting::log)
+                << entry.path() << ": " << row.words;
+    }
+}
+
 TEST(JustWith, LeavesAStepOutOnlyForARaftThatLacksTheFeature) {
     const Scenario scenario = scenario_of(
         "elect n1\nalways leaders = 0 for 3s just with pre-vote\ncrash all just with pre-vote\n"
