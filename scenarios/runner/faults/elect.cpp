@@ -81,20 +81,26 @@ Time Campaign::wakes_at() const {
     return std::min(next_try_, deadline_);
 }
 
+NodeSet Campaign::in_later_terms() const {
+    NodeSet later;
+    for (const NodeId id : others())
+        if (cluster_.view(id).term > cluster_.view(candidate_).term) later.insert(id);
+    return later;
+}
+
 // A node in a later term would depose the candidate as soon as the two can talk. If the others have
-// elected a later leader, the candidate leads nobody.
+// elected a later leader, or too many have left its term, the candidate leads nobody.
 bool Campaign::leads() const {
     if (cluster_.leader(cluster_.servers()) != candidate_) return false;
-    const raft::Term term = cluster_.view(candidate_).term;
-    for (const NodeId id : reachable())
-        if (cluster_.view(id).term > term) return false;
-    return true;
+    const NodeSet later = in_later_terms();
+    return (later & reachable()).is_empty() &&
+           cluster_.membership().used_by(candidate_).is_met_by(cluster_.servers() - later);
 }
 
 // Returns true if the candidate has won a while ago, but another node is in a later term. Some
 // Rafts don't answer a leader of an earlier term, so only a request for a vote can tell it that.
 bool Campaign::is_outranked() const {
-    return role_ == raft::Role::leader &&
+    return role_ == raft::Role::leader && !(in_later_terms() & reachable()).is_empty() &&
            cluster_.world().now() >= since_ + setup_.raft.election.max;
 }
 

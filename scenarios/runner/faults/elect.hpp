@@ -40,6 +40,7 @@ class Campaign {
     NodeSet others() const { return cluster_.servers() - NodeSet::of(candidate_); }
     NodeSet reachable() const;
     NodeSet ahead_among(NodeSet voters) const;
+    NodeSet in_later_terms() const;
     bool leads() const;
     bool is_outranked() const;
     bool is_behind() const;
