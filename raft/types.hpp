@@ -97,7 +97,8 @@ struct Settings {
     std::uint64_t chunk = 65'536;  // the most bytes of a snapshot in one message
     Switch audit = Switch::off;    // see audit/audited_server.hpp
     // Only for other Rafts: the values of the adapter's options in its order (none: the defaults),
-    // and whether a trace keeps what the server logs.
+    // and whether a trace keeps what the server logs. A scenario names its options as NAME=VALUE,
+    // and GuestRaft::factory() turns those into the values.
     std::vector<std::string> options{};
     bool is_recorded = false;
 };

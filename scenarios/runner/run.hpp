@@ -105,7 +105,7 @@ struct RunResult {
     std::vector<Exemption> exemptions{};
     std::vector<Finding> advice{};  // the first of each ID, unless it failed the run
     std::vector<ExcusedFinding> excused{};
-    // What the Raft under test wrote during a run with a finding. Only workers capture it.
+    // The output of the Raft under test during a run with a finding. Only workers capture it.
     std::string standard_error{};
 };
 

@@ -14,9 +14,9 @@ TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
         Words old;
     };
     const Case cases[] = {
-        {"crash", "crash.sigsegv_in_go_wrong", {"crash", "crash.sigsegv_in_tick"}},
-        {"other crash", "crash.sigsegv_in_follow_null", {"crash.sigsegv_in_tick"}},
-        {"abort", "crash.sigabrt_in_go_wrong", {"crash while a server handled a tick: Aborted"}},
+        {"crash", "crash.segmentation_fault_in_go_wrong", {"crash", "crash.sigsegv_in_tick"}},
+        {"other crash", "crash.segmentation_fault_in_follow_null", {"crash.sigsegv_in_tick"}},
+        {"abort", "crash.aborted_in_go_wrong", {"crash while a server handled a tick: Aborted"}},
         {"last words", "crash.the_log_at_is_damaged_in_go_wrong", {"crash.sigabrt_in_tick"}},
         {"exception", "exception.no_entry", {"exception", "exception.uncaught"}},
         {"failure", "failure.no_more_memory", {"failure", "failure.reported"}}};
@@ -59,6 +59,13 @@ TEST(CrashOfAProgram, HasItsReasonInTheId) {
     EXPECT_NE(with_program(panic("two"), {"--known", "exit.program"}).code, 1);
     EXPECT_HAS(with_program("{}[17]").out, "  id: exit.keyerror_in_module_");
     EXPECT_HAS(with_program("sys.exit('no disk 3')").out, "  id: exit.no_disk\n");
+}
+
+TEST(CrashOfAProgram, IsNotHiddenByWhatStartedIt) {
+    const char* const id = "  id: exit.no_disk\n";
+    EXPECT_HAS(with_program("sys.exit('no disk\\nexit status 1')").out, id);  // go run
+    EXPECT_HAS(
+        with_program("os.write(2, b'no disk\\nAborted (core dumped)\\n'); sys.exit(134)").out, id);
 }
 
 TEST(CrashOfAProgram, KeepsAllOfStandardError) {

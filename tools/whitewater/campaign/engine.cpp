@@ -33,7 +33,7 @@ void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
                        slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
 }
 
-// What a shared object prints is for whoever debugs it. A program's log is only kept for failures.
+// People debug a shared object by printing from it. A program's log is only kept for failures.
 void pass_on_output(const Campaign& campaign, const Outcome& outcome, const Guest* guest) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);

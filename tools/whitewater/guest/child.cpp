@@ -54,6 +54,14 @@ void stay_on_this_core() {
     _exit(127);
 }
 
+// Returns the last line, unless a shell or `go run` added it to say how the program ended.
+std::string_view last_words(std::string_view errors) {
+    const std::string_view last = scenarios::last_line_of(errors);
+    if (!last.starts_with("exit status ") && !last.starts_with("Aborted")) return last;
+    const std::string_view own = scenarios::last_line_of(errors.substr(0, errors.rfind(last)));
+    return own.empty() ? last : own;
+}
+
 }  // namespace
 
 Child::Child(const std::string& command) : command_(command) {
@@ -137,7 +145,7 @@ void Child::report_end() {
     const int signal = WIFSIGNALED(status) && WTERMSIG(status) != SIGTERM ? WTERMSIG(status) : 0;
     std::string words = errors_->text();
     const std::optional<scenarios::Crash> crash = scenarios::crash_in(words);
-    if (!crash) words = scenarios::last_line_of(words);
+    if (!crash) words = last_words(words);
     // Unless the program aborted by itself, its last line is not about its end.
     if (signal != 0 && (words.empty() || (!crash && signal != SIGABRT))) words = strsignal(signal);
     const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)

@@ -1,4 +1,4 @@
-// What a program says about its Raft in its hello.
+// The description of its Raft that a program gives in its hello.
 #pragma once
 
 #include <deque>

@@ -72,7 +72,9 @@ Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_quote = 300;
     const std::optional<Crash> said = last_words(death);
     if (!said && death.top_frame.empty()) return finding;
-    Crash crash = said.value_or(Crash{word_for(death.code)});
+    // Not word_for(): the ID for a function called "tick" must differ from the old one for all
+    // ticks.
+    Crash crash = said ? *said : Crash{::strsignal(death.code)};
     if (crash.place.empty()) crash.place = death.top_frame;
     if (!crash.place.empty()) finding.sentence += " in " + crash.place;
     if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_quote));

@@ -77,7 +77,7 @@ class Pool {
         std::deque<Outcome> outcomes;  // which next() hasn't returned yet
         bool is_alone = true;          // the worker has not answered yet
         bool is_complete = false;
-        // Of the current seed.
+        // These are about the current seed.
         bool has_slept = false;
         std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
         std::chrono::milliseconds reported{};  // how long it had run at its last report_slow()
