@@ -1,6 +1,9 @@
 // The names in a trace of replicas and clients.
 #include "kv/trace_schema.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include <string>
 #include <vector>
 
@@ -65,6 +68,9 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(learners, "learners", Type::nodes);
     add(lasting_us, "lasting_us");
     add(for_load, "for_load", Type::flag);
+    add(of_voters, "of_voters");
+    add(to_elect, "to_elect");
+    add(to_commit, "to_commit");
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");
@@ -96,10 +102,15 @@ const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& 
     for (const sim::Schema::LabelList& list : trace.schema.labels)
         if (list.name == "check" && violation.label < list.words.size())
             check = list.words[violation.label];
-    std::uint64_t ordinal = 0;
+    // The finding that sets the verdict is listed first, even if advice came before it.
+    std::vector<const sim::TraceFinding*> found;
     for (const sim::TraceFinding& finding : trace.findings)
-        if (finding.name == check && ++ordinal == violation.a) return &finding;
-    return nullptr;
+        if (finding.name == check) found.push_back(&finding);
+    std::stable_sort(found.begin(), found.end(), [](const auto* a, const auto* b) {
+        return std::pair(a->event, a->gravity != "advice") <
+               std::pair(b->event, b->gravity != "advice");
+    });
+    return violation.a >= 1 && violation.a <= found.size() ? found[violation.a - 1] : nullptr;
 }
 
 sim::Schema trace_schema() {

@@ -84,6 +84,10 @@ enum class TraceDetail : std::uint8_t {
     // of steps and requests
     lasting_us,  // what follows `for`; for an `await`, what follows `within`
     for_load,    // an `await` waits until the load is done
+    // of a first `members`, for each quorum that isn't a majority: a raft::QuorumSize
+    of_voters,
+    to_elect,
+    to_commit,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal

@@ -49,6 +49,10 @@ Cluster::Cluster(const ClusterSettings& settings)
     settings_.client.seed = settings.seed;
     settings_.client.servers = servers_;
     if (configuration().voters() != servers_) members_changed();
+    safety_.declare(settings.quorums);
+    membership_.declare(settings.quorums);
+    for (const raft::QuorumSize size : settings.quorums)
+        if (size.voters <= servers_.size()) emitter_.emit_quorum(configuration(), size);
     note_failures([this] {
         for (const NodeId id : servers_) add_server(id);
     });

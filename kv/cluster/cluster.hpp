@@ -46,6 +46,7 @@ struct ClusterSettings {
     std::set<std::string> known;                    // signatures of violations to ignore
     sim::Sink* trace = nullptr;                     // may be null; must outlive the cluster
     raft::Gravity fail_on = raft::Gravity::advice;  // lighter violations are only advice
+    raft::QuorumSizes quorums{};
 };
 
 class Cluster final : public ReplicaListener, public ClientListener {

@@ -62,10 +62,34 @@ NodeSet Membership::possible_members() const {
     return members;
 }
 
+std::uint32_t Membership::quorum_of(NodeSet voters) const {
+    const raft::QuorumSize size = size_for(voters, sizes_);
+    return std::max(size.to_elect, size.to_commit);
+}
+
 bool Membership::is_met_by(NodeSet nodes) const {
-    return committed_.configuration.is_met_by(nodes) &&
+    const auto is_enough_of = [&](NodeSet set) { return (nodes & set).size() >= quorum_of(set); };
+    const auto is_enough_in = [&](const Configuration& c) {
+        return is_enough_of(c.new_voters()) && (!c.is_joint() || is_enough_of(c.old_voters()));
+    };
+    return is_enough_in(committed_.configuration) &&
            std::all_of(pending_.begin(), pending_.end(),
-                       [nodes](const auto& each) { return each.second.is_met_by(nodes); });
+                       [&](const auto& each) { return is_enough_in(each.second); });
+}
+
+raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {
+    raft::QuorumSizes sizes;
+    for (const sim::Record& event : trace.records) {
+        if (is(event, TraceKind::recovered)) break;
+        if (!is(event, TraceKind::members)) continue;
+        const auto count = [details = trace.details_of(event.seq)](TraceDetail key) {
+            return static_cast<std::uint32_t>(details.find(key).value_or(0));
+        };
+        if (count(TraceDetail::of_voters) != 0)
+            sizes.push_back({count(TraceDetail::of_voters), count(TraceDetail::to_elect),
+                             count(TraceDetail::to_commit)});
+    }
+    return sizes;
 }
 
 Configuration parse_configuration(std::string_view text) {

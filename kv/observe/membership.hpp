@@ -3,9 +3,11 @@
 
 #include <map>
 #include <string_view>
+#include <utility>
 
 #include "kv/observe/server_view.hpp"
 #include "raft/configuration_log.hpp"
+#include "raft/safety/quorums/quorums.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::kv {
@@ -13,6 +15,7 @@ namespace whitewater::kv {
 class Membership {
   public:
     explicit Membership(const raft::Configuration& first) : first_(first), committed_{{}, first} {}
+    void declare(raft::QuorumSizes sizes) { sizes_ = std::move(sizes); }
 
     // Returns false if follow() would ignore it. That is much faster than to call it.
     static bool cares_about(raft::ObservationKind kind) {
@@ -28,7 +31,9 @@ class Membership {
     bool is_changing() const { return !pending_.empty() || committed_.configuration.is_joint(); }
     // Returns the members of all configurations that a future leader may have.
     NodeSet possible_members() const;
-    // Returns true if `nodes` are a majority in each configuration that a future leader may have.
+    // Returns how many of these voters can both elect a leader and commit an entry.
+    std::uint32_t quorum_of(NodeSet voters) const;
+    // Returns true if `nodes` are a quorum in each configuration that a future leader may have.
     bool is_met_by(NodeSet nodes) const;
 
   private:
@@ -37,7 +42,11 @@ class Membership {
     std::map<raft::EntryId, raft::Configuration> pending_;
     std::map<NodeId, raft::Configuration> used_;
     raft::EntryId last_commit_;
+    raft::QuorumSizes sizes_;
 };
+
+// Returns the sizes of quorums that the Raft of a trace has declared.
+raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace);
 
 // The inverse of describe(). Throws CheckFailure if the text is no configuration.
 raft::Configuration parse_configuration(std::string_view text);

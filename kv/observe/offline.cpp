@@ -76,6 +76,7 @@ class OfflineJudge {
     OfflineJudge(const sim::Trace& trace, const raft::Configuration& first)
         : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
         safety_.findings().ignore({trace.known.begin(), trace.known.end()});
+        safety_.declare(quorum_sizes_in(trace));
         safety_.findings().fail_on(
             raft::gravity_named(trace.fail_on).value_or(raft::default_fail_on(trace.raft)));
     }
@@ -107,7 +108,7 @@ class OfflineJudge {
             return safety_.crashed(event.node);
         }
         if (is(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
-        if (is(event, TraceKind::proposed)) operation_in_.emplace(entry_of(event), event.op);
+        if (is(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
         if (is(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
         if (is(event, TraceKind::converged))
             safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,

@@ -28,8 +28,7 @@ std::uint64_t field_b(const Observation& said) {
 }
 
 [[gnu::noinline]] sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
-                                       sim::Recorder& recorder) {
-    sim::DetailList details;
+                                       sim::Recorder& recorder, sim::DetailList details = {}) {
     details.add(TraceDetail::voters, configuration.new_voters())
         .add(TraceDetail::old_voters, configuration.old_voters())
         .add(TraceDetail::learners, configuration.learners());
@@ -125,6 +124,14 @@ sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
     event.term = committed.id.term.value;
     event.a = committed.id.index.value;
     return record_with(committed.configuration, event, timeline_.recorder);
+}
+
+sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::QuorumSize size) {
+    sim::DetailList details;
+    details.add(TraceDetail::of_voters, size.voters)
+        .add(TraceDetail::to_elect, size.to_elect)
+        .add(TraceDetail::to_commit, size.to_commit);
+    return record_with(first, record(TraceKind::members, nobody), timeline_.recorder, details);
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,

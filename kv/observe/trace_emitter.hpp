@@ -9,6 +9,7 @@
 #include "raft/configuration_log.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/names.hpp"
+#include "raft/safety/quorums/quorums.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::kv {
@@ -33,6 +34,7 @@ class TraceEmitter {
     sim::Seq emit_step(std::string_view text, int line, StepKind kind = {},
                        sim::Details details = {});
     sim::Seq emit_members(const raft::ConfigurationEntry& committed);
+    sim::Seq emit_quorum(const raft::Configuration& first, raft::QuorumSize size);
     sim::Seq emit_request(std::string_view text, RequestKind kind = {}, NodeSet who = {},
                           std::optional<Duration> lasting = {});
     sim::Seq emit_converged();

@@ -69,7 +69,9 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
         observe(ObservationKind::appended, {{save.entries->term}, {save.first_index}}, seen);
 
     DiskFiles::Write write = files_.prepare(save, contents_, room);
-    observe(ObservationKind::persisting, log_.last(), seen).token = write.token;
+    Observation& persisting = observe(ObservationKind::persisting, log_.last(), seen);
+    persisting.token = write.token;
+    persisting.detail = save.key_count > 0 || save.compact_index != 0 ? 1 : 0;
     return write;
 }
 

@@ -20,7 +20,7 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::voted:
             return voted(s, {o.term, o.peer});
         case ObservationKind::vote_received:
-            return counts_votes_sent(s, o.peer, o.term);
+            return vote_received(s, o.peer, o.term);
         case ObservationKind::appended:
             return appended(s, o);
         case ObservationKind::truncated:
@@ -32,12 +32,11 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::match_advanced:
             return match_advanced(s, o);
         case ObservationKind::persisting:
-            return s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
+            return persisting(s, o);
         case ObservationKind::persisted:
-            latest_configuration(s);
-            return s.disk.persisted(o.token);
+            return persisted(s, o.token);
         case ObservationKind::vote_sent:
-            return vote_sent(s, {o.term, o.peer});
+            return vote_sent(s, o);
         case ObservationKind::ack_sent:
             return ack_sent(s, o);
         case ObservationKind::snapshot_taken:
@@ -69,7 +68,7 @@ const Checkers::Election* Checkers::election_in(Term term) const {
     return nullptr;
 }
 
-void Checkers::add_violation(Check check, ViolationDetails details) {
+void Checkers::add_violation(Check check, Gravity gravity, ViolationDetails details) {
     Violation violation = violation_of(check, details.variant, std::move(details.sentence));
     std::erase(details.involved, nobody);
     details.involved.erase(std::unique(details.involved.begin(), details.involved.end()),
@@ -77,6 +76,7 @@ void Checkers::add_violation(Check check, ViolationDetails details) {
     if (!details.involved.empty())
         violation.signature =
             old_signature(violation.id, {name_of(server(details.involved.front()).role)});
+    violation.gravity = gravity;
     violation.at = now_;
     violation.event = event_;
     violation.involved = std::move(details.involved);

@@ -5,7 +5,10 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -15,6 +18,7 @@
 #include "raft/safety/findings.hpp"
 #include "raft/safety/known/known_hazards.hpp"
 #include "raft/safety/observed_server.hpp"
+#include "raft/safety/quorums/quorums.hpp"
 #include "raft/safety/safety.hpp"
 
 namespace whitewater::raft {
@@ -26,6 +30,10 @@ struct ViolationDetails {
     std::vector<EntryId> entries{};
     std::uint64_t earlier_event = 0;  // the one that it conflicts with; 0: none or unknown
 };
+
+// Says why a violation can do no harm in its situation, which makes it advice. It continues the
+// words "That is harmless". If it is empty, the violation has the gravity of its check.
+using Excuse = std::string_view;
 
 // Implements SafetyChecker with two kinds of methods. A method named after an event, such as
 // voted(), runs the checks that the event concerns and then records the event. A method named after
@@ -55,6 +63,7 @@ class Checkers {
 
     ObservedServer& server(NodeId id) { return servers_[id.value]; }
     Findings& findings() { return findings_; }
+    Quorums& quorums() { return quorums_; }
     std::uint64_t comparisons(Check check) const {
         return findings_.is_skipped(check) ? 0 : comparisons_[static_cast<std::size_t>(check)];
     }
@@ -63,8 +72,17 @@ class Checkers {
     // Reports a violation of `check`. Calls `describe` for the details only if they will be kept.
     template <class Describe>
     void report(Check check, Describe describe) {
-        if (!findings_.has_room(check)) return findings_.count_only(check);
-        add_violation(check, describe());
+        report(check, {}, describe);
+    }
+    template <class Describe>
+    void report(Check check, Excuse excuse, Describe describe) {
+        const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
+        if (findings_.fails(gravity)) {
+            if (!findings_.has_room(check, gravity)) return findings_.count_only(check);
+        } else if (gravity == Gravity::advice && !advised_.insert({check, excuse}).second) {
+            return;
+        }
+        add_violation(check, gravity, describe());
     }
 
   private:
@@ -73,6 +91,11 @@ class Checkers {
         NodeId leader;
         TermRuns log;  // the leader's log when it was elected, without the committed part
         std::uint64_t event = 0;
+    };
+    struct UnprovenLeader {
+        NodeId leader;
+        Term term;
+        bool is_repeated = false;  // it led that term before a restart, too
     };
     // A write that succeeded according to the server that answered the client.
     struct AcknowledgedWrite {
@@ -90,11 +113,22 @@ class Checkers {
     void role_changed(ObservedServer& s, const Observation& o);
     void elected(ObservedServer& s);
     void election_safety(const ObservedServer& s);
-    void quorum_recount_of_votes(const ObservedServer& s);
+    void election_safety_of_restart(const ObservedServer& s, Term term, Excuse excuse);
+    void quorum_recount_of_votes(ObservedServer& s);
+    void quorum_recount_of_sizes(const ObservedServer& s);
+    void quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId listener);
     void voted(ObservedServer& s, CastVote vote);
     void vote_once_per_term(const ObservedServer& s, CastVote vote);
-    void counts_votes_sent(const ObservedServer& s, NodeId voter, Term term);
+    void vote_received(ObservedServer& s, NodeId voter, Term term);
+    void counts_votes_sent(ObservedServer& s, NodeId voter, Term term);
     void monotonic_term(const ObservedServer& s, Term term);
+    void monotonic_term_on_disk(const ObservedServer& s, Term term);
+
+    // -- quorums/unproven_leaders.cpp
+    bool has_own_vote(const ObservedServer& s, Term term) const;
+    void prove_election(ObservedServer& s);
+    void heard_from_leader(Term term, NodeId listener);
+    void forget_unproven_elections(const ObservedServer& s);
 
     // -- logs.cpp: what logs contain
     void appended(ObservedServer& s, const Observation& o);
@@ -104,50 +138,69 @@ class Checkers {
     void log_matching_of_prefix(const ObservedServer& s, EntryId entry, std::uint64_t prefix);
     std::string leadership_of(const ObservedServer& s) const;
     void leader_append_only(const ObservedServer& s, Index from);
-    void log_matching(const ObservedServer& s, EntryId entry, const KnownEntry& reported,
-                      const KnownEntry& known);
-    bool contiguous_log(const ObservedServer& s, EntryId entry);
-    void removes_only_conflicts(const ObservedServer& s, Index from);
-    void keeps_committed(const ObservedServer& s, Index from);
+    void log_matching(EntryId entry, const KnownEntry& reported, const KnownEntry& known,
+                      Excuse excuse);
+    bool contiguous_log(ObservedServer& s, EntryId entry);
+    void contiguous_log_of_terms(const ObservedServer& s, EntryId entry);
+    void removes_only_conflicts(ObservedServer& s, Index from);
+    void keeps_committed(ObservedServer& s, Index from);
+    void keeps_promised_entries(ObservedServer& s);
 
     // -- commits.cpp: what is committed
     void commit_advanced(ObservedServer& s, const Observation& o);
-    void extend_committed(const ObservedServer& s, EntryId entry);
+    void extend_committed(const ObservedServer& s, EntryId entry, Term in);
     void leader_completeness_at_election(const ObservedServer& s);
-    void leader_completeness_at_commit(const ObservedServer& s, EntryId entry);
+    void leader_completeness_at_commit(const ObservedServer& s, EntryId entry, Term in);
     void quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry);
     void commits_own_term_only(const ObservedServer& s, EntryId entry);
     void leader_commits_first(const ObservedServer& s, EntryId entry);
     bool commit_within_log(const ObservedServer& s, EntryId entry);
     void monotonic_commit(const ObservedServer& s, Index index);
 
+    // -- quorums/commitment.cpp: what is committed in fact
+    // Returns the term in which this entry of the server's log was committed. Returns nullopt if it
+    // isn't committed, or if the committed log reaches its index already.
+    std::optional<Term> term_of_commit(const ObservedServer& s, EntryId entry);
+    Excuse excuse_for_commit(const ObservedServer& s, EntryId entry);
+    // Adds the entry to the committed log if it is committed, although nobody has said so.
+    void discover_commit(const ObservedServer& s, EntryId entry);
+    bool had_quorum_in_its_term(EntryId entry);
+    bool is_with_all_voters(const ObservedServer& s, EntryId entry) const;
+    // Returns the configurations with which a candidate that lacks the entry may stand.
+    std::vector<ConfigurationEntry> configurations_without(EntryId entry) const;
+    NodeSet holders_of(EntryId entry) const;  // in memory or on disk
+
     // -- states.cpp: what is applied
     void applied(ObservedServer& s, const Observation& o);
     bool state_machine_safety_of_commits(const ObservedServer& s, EntryId entry);
-    void state_machine_safety_of_order(const ObservedServer& s, Index index);
+    void state_machine_safety_of_order(const ObservedServer& s, Index index, Excuse excuse);
     bool state_machine_safety_of_entries(const ObservedServer& s, EntryId entry);
     void state_machine_safety_of_states(const ObservedServer& s, Index index, std::uint64_t hash);
     void apply_within_commit(const ObservedServer& s, Index index);
 
     // -- promises.cpp: requests, votes, and acknowledgements that were sent
-    void vote_sent(ObservedServer& s, CastVote vote);
+    void vote_sent(ObservedServer& s, const Observation& o);
     void ack_sent(ObservedServer& s, const Observation& o);
     void match_advanced(ObservedServer& s, const Observation& o);
-    bool persisted_before_sent(const ObservedServer& s, CastVote vote);
-    bool persisted_before_sent(const ObservedServer& s, const Observation& o);
-    void persisted_before_sent(const ObservedServer& s, const SentMessage& request);
+    bool persisted_before_sent_of_vote(const ObservedServer& s, const Observation& o);
+    bool persisted_before_sent_of_ack(const ObservedServer& s, const Observation& o);
+    bool persisted_before_sent_of_request(const ObservedServer& s, const SentMessage& request);
     void match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match);
     void monotonic_match(const ObservedServer& s, NodeId follower, Index match);
 
     // -- snapshots.cpp: what snapshots contain
     void snapshot_taken(ObservedServer& s, const Observation& o);
     void snapshot_loaded(ObservedServer& s, const Observation& o);
+    // Returns a log that has the last entry of a snapshot, or else the committed one.
+    const TermRuns& log_up_to(EntryId last) const;
     void restored(ObservedServer& s, const Observation& o);
     bool state_machine_safety_of_snapshots(const ObservedServer& s, EntryId last);
     void state_machine_safety_of_contents(const ObservedServer& s, const Observation& o);
     void forget_what_snapshots_cover();
 
-    // -- recovery.cpp: crashes and restarts
+    // -- recovery.cpp: writes, crashes, and restarts
+    void persisting(ObservedServer& s, const Observation& o);
+    void persisted(ObservedServer& s, Token token);
     void recovered(ObservedServer& s, const Observation& o);
     void recovered_entry(ObservedServer& s, const Observation& o);
     void finish_recovery_if_complete(ObservedServer& s);
@@ -167,8 +220,17 @@ class Checkers {
     void configured(ObservedServer& s, const Observation& o);
     void replaced(ObservedServer& s);
     void overlapping_quorums(const ObservedServer& s, const Configuration& before);
-    void one_change_at_a_time(const ObservedServer& s, EntryId before);
-    void latest_configuration(const ObservedServer& s);
+    void one_change_at_a_time(const ObservedServer& s, EntryId entry, EntryId before);
+    void one_change_at_a_time_of_terms(const ObservedServer& s, EntryId entry,
+                                       const Configuration& before);
+    bool uses_removed_configuration(const ObservedServer& s) const;
+    void latest_configuration(const ObservedServer& s, Excuse otherwise);
+    // Returns the configuration whose voters the server has to count.
+    const Configuration& counted_by(const ObservedServer& s) const;
+    bool is_majority_for(const ObservedServer& s, NodeSet nodes) const;
+    const Configuration& saved_by(const ObservedServer& s) const {
+        return configuration_at(s.disk.log(), s.disk.last()).configuration;
+    }
     const ConfigurationEntry& configuration_at(const TermRuns& log, Index index) const;
     const Configuration& configuration_of(const ObservedServer& s) const {
         return configuration_at(s.log, s.log.last().index).configuration;
@@ -176,7 +238,8 @@ class Checkers {
 
     // -- leases.cpp
     void leased(ObservedServer& s, Time end);
-    void exclusive_lease(const ObservedServer& s, const char* variant, const char* action);
+    void exclusive_lease_at_commit(const ObservedServer& s, Term in);
+    void exclusive_lease_of_holders(const ObservedServer& s);
 
     // -- known/consequences.cpp
     ObservedCluster observed() const;
@@ -186,7 +249,7 @@ class Checkers {
     // Returns the first election of that term, or nullptr if there was none.
     const Election* election_in(Term term) const;
     EntryId committed_at(Index index) const { return {committed_.term_at(index), index}; }
-    void add_violation(Check check, ViolationDetails details);
+    void add_violation(Check check, Gravity gravity, ViolationDetails details);
 
     std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID
     NodeSet lease_holders_;                           // past and present
@@ -195,13 +258,16 @@ class Checkers {
     TermRuns committed_;     // the committed log, as the leaders that committed it had it
     TermRuns committed_in_;  // for each index, the term in which it was committed
     IndexTable<KnownState> states_;
-    std::vector<Election> elections_;             // by term
+    std::vector<Election> elections_;       // by term
+    std::vector<UnprovenLeader> unproven_;  // nearly always none
+    Quorums quorums_;
     Index last_acknowledged_;                     // the last committed write that was acknowledged
     std::vector<AcknowledgedWrite> uncommitted_;  // acknowledged, but not committed so far
     Index first_kept_{1};
 
     Findings findings_;
     KnownHazards known_hazards_;
+    std::set<std::pair<Check, Excuse>> advised_;  // advice that doesn't fail is described once
     std::array<std::uint64_t, check_count> comparisons_{};
     Time now_;
     std::uint64_t event_ = 0;
@@ -235,6 +301,12 @@ inline std::string end_of(const TermRuns& log) {
     // The term is unknown if the log has no entries after its base.
     if (last.term == Term{}) return fmt::format("ended at index {}", last.index.value);
     return "ended with entry " + text(last);
+}
+
+// Returns the end of a violation's text, with a space before it: the danger, or why there is none.
+inline std::string outlook(Excuse excuse, std::string_view danger = {}) {
+    if (!excuse.empty()) return fmt::format(" That is harmless {}.", excuse);
+    return danger.empty() ? "" : fmt::format(" {}", danger);
 }
 
 // Returns "only n1 and n2", or "none".

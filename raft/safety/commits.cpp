@@ -1,32 +1,38 @@
 // Checks what is committed: who may commit an entry and when, and that later leaders have it.
+#include <algorithm>
+
 #include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft {
 
-// Only leaders extend the committed log. If a follower claims to know more, that is a violation,
-// but what it claims isn't recorded as committed. If some server doesn't report its role, log, or
-// commit index, nobody can say what the committed log is.
+// The committed log grows by what a leader commits, even wrongly, because clients will rely on it.
+// What another server claims is added only if it is committed in fact. If some server doesn't
+// report its role, log, or commit index, nobody can say what the committed log is.
 void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     monotonic_commit(s, o.entry.index);
     s.commit = o.entry.index;
+    if (o.entry.term == Term{} && o.entry.index <= s.snapshot) return;  // it has lost the term
     if (!commit_within_log(s, o.entry)) return;
     log_matching_of_prefix(s, o.entry, o.hash);
     if (!findings_.has(committed_log)) return;
-    if (s.role == Role::leader) {
+    const bool is_leader = s.role == Role::leader;
+    if (is_leader && !committed_.holds(o.entry)) {
         commits_own_term_only(s, o.entry);
         quorum_recount_of_acknowledgements(s, o.entry);
+        s.promised = std::max(s.promised, o.entry.index);
     }
     const bool agrees = state_machine_safety_of_commits(s, o.entry);
     if (o.entry.index <= committed_.last().index) return;
     leader_commits_first(s, o.entry);
-    if (agrees && s.role == Role::leader) extend_committed(s, o.entry);
+    if (!is_leader) return discover_commit(s, o.entry);
+    if (agrees) extend_committed(s, o.entry, s.term);
 }
 
-void Checkers::extend_committed(const ObservedServer& s, EntryId entry) {
-    leader_completeness_at_commit(s, entry);
-    exclusive_lease(s, "commit", "committed an entry");
+void Checkers::extend_committed(const ObservedServer& s, EntryId entry, Term in) {
+    leader_completeness_at_commit(s, entry, in);
+    exclusive_lease_at_commit(s, in);
     committed_.extend_from(s.log, entry.index);
-    committed_in_.extend(s.term, entry.index);
+    committed_in_.extend(in, entry.index);
     resolve_uncommitted_writes();
 }
 
@@ -59,15 +65,15 @@ void Checkers::leader_completeness_at_election(const ObservedServer& s) {
 // Leader Completeness again, for an entry that is committed after leaders of later terms were
 // elected. It must have been in their logs when they were elected, which is why `elections_` keeps
 // the uncommitted part of those logs. Cost: one lookup per such leader, and nearly always none.
-void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId entry) {
-    for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > s.term; ++e) {
+void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId entry, Term in) {
+    for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > in; ++e) {
         count_comparison(Check::leader_completeness);
         if (e->log.holds(entry)) continue;
         report(Check::leader_completeness, [&]() -> ViolationDetails {
             return {
                 fmt::format("{} committed entry {} in term {}, but {} had already become leader of "
                             "term {} without it. The log of {} {}.",
-                            name_of(s.self), text(entry), s.term.value, name_of(e->leader),
+                            name_of(s.self), text(entry), in.value, name_of(e->leader),
                             e->term.value, name_of(e->leader), end_of(e->log)),
                 "at_commit",
                 {s.self, e->leader},
@@ -80,10 +86,15 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
 // quorum_recount, for commits (§3.5): "a log entry is committed once the leader that created the
 // entry has replicated it on a majority of the servers". Replicated means durable (§3.8). Counts
 // the acknowledgements to this leader in its term that were durable when they were sent, and the
-// leader's own log if that is durable. Cost: O(voters).
+// leader's own log if that is durable.
+//
+// Fewer are enough if the entry is committed in fact. That isn't even unusual for a Raft that
+// declares smaller quorums, or whose new configuration is known only after this commit.
+// Cost: O(voters).
 void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry) {
+    if (findings_.is_skipped(Check::quorum_recount)) return;
     count_comparison(Check::quorum_recount);
-    const Configuration& members = configuration_of(s);
+    const Configuration& members = counted_by(s);
     NodeSet holders;
     for (NodeId voter : members.voters()) {
         const bool holds =
@@ -91,11 +102,21 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
         if (holds) holders.insert(voter);
     }
     if (is_majority(holders, members)) return;
-    report(Check::quorum_recount, [&]() -> ViolationDetails {
-        return {fmt::format(
-                    "{}, leader of term {}, committed entry {} without a majority: of the voters "
-                    "{}, {} had confirmed it as durable.",
-                    name_of(s.self), s.term.value, text(entry), voters_in(members), only(holders)),
+    const Excuse excuse = excuse_for_commit(s, entry);
+    const bool is_usual = quorums_.is_declared_enough(holders, members) ||
+                          members != configuration_of(s) ||
+                          !findings_.has({Evidence::configurations});
+    if (is_usual && !excuse.empty()) return;
+    report(Check::quorum_recount, excuse, [&]() -> ViolationDetails {
+        const bool is_for_change =
+            !members.is_joint() && quorums_.meets_every_election(holders, members);
+        const char* danger = is_for_change ? "While the members change, a leader can be elected "
+                                             "without any of them."
+                                           : "";
+        return {fmt::format("{}, leader of term {}, committed entry {} without a majority: of the "
+                            "voters {}, {} had confirmed it as durable.{}",
+                            name_of(s.self), s.term.value, text(entry), voters_in(members),
+                            only(holders), outlook(excuse, danger)),
                 "acknowledgements",
                 {s.self},
                 {entry}};
@@ -108,38 +129,46 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
 void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::commits_own_term_only);
     if (entry.term == s.term) return;
-    report(Check::commits_own_term_only, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{}, leader of term {}, advanced its commit index to entry {}, which "
-                        "is from another term. A later leader can still overwrite it, even if a "
-                        "majority has it.",
-                        name_of(s.self), s.term.value, text(entry)),
-            "other_term",
-            {s.self},
-            {entry}};
-    });
-}
-
-// §3.5: "the leader decides when it is safe to apply a log entry" and "once a follower learns that
-// a log entry is committed, it applies the entry". So a leader always commits an entry first.
-// Cost: one comparison.
-void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
-    count_comparison(Check::leader_commits_first);
-    if (s.role == Role::leader) return;
-    report(Check::leader_commits_first, [&]() -> ViolationDetails {
-        const std::string committed = committed_.last().index == Index{}
-                                          ? "anything"
-                                          : "anything after entry " + text(committed_.last());
-        return {fmt::format("{}, a {}, advanced its commit index to entry {} before any leader had "
-                            "committed {}.",
-                            name_of(s.self), name_of(s.role), text(entry), committed),
-                "too_early",
+    const Excuse excuse = excuse_for_commit(s, entry);
+    report(Check::commits_own_term_only, excuse, [&]() -> ViolationDetails {
+        return {fmt::format("{}, leader of term {}, advanced its commit index to entry {}, which "
+                            "is from another term.{}",
+                            name_of(s.self), s.term.value, text(entry),
+                            outlook(excuse,
+                                    "A later leader can still overwrite it, even if a "
+                                    "majority has it.")),
+                "other_term",
                 {s.self},
                 {entry}};
     });
 }
 
-// §3.5, AppendEntries: commitIndex = min(leaderCommit, index of the last new entry).
+// §3.5: "the leader decides when it is safe to apply a log entry" and "once a follower learns that
+// a log entry is committed, it applies the entry". But a follower may know first, for example if it
+// and the leader are a majority. And a leader may have stepped down before its commit is seen.
+// Cost: one comparison.
+void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
+    count_comparison(Check::leader_commits_first);
+    if (s.role == Role::leader) return;
+    const Excuse excuse = excuse_for_commit(s, entry);
+    const Election* election = election_in(entry.term);
+    if (!excuse.empty() && election != nullptr && election->leader == s.self) return;
+    report(Check::leader_commits_first, excuse, [&]() -> ViolationDetails {
+        const std::string committed = committed_.last().index == Index{}
+                                          ? "anything"
+                                          : "anything after entry " + text(committed_.last());
+        return {
+            fmt::format("{}, a {}, advanced its commit index to entry {} before any leader had "
+                        "committed {}.{}",
+                        name_of(s.self), name_of(s.role), text(entry), committed, outlook(excuse)),
+            "too_early",
+            {s.self},
+            {entry}};
+    });
+}
+
+// §3.5, AppendEntries: commitIndex = min(leaderCommit, index of the last new entry). Harm
+// begins only when the server applies something else there, and other checks see that.
 // Cost: one lookup.
 bool Checkers::commit_within_log(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::commit_within_log);

@@ -16,6 +16,18 @@ bool majorities_overlap(NodeSet a, NodeSet b) {
     return needs_shared(a, b) + needs_shared(b, a) > (a & b).size();
 }
 
+// For a joint configuration, one of its sets is enough.
+bool majorities_overlap(const Configuration& one, const Configuration& other) {
+    for (const NodeSet a : {one.new_voters(), one.old_voters()})
+        for (const NodeSet b : {other.new_voters(), other.old_voters()})
+            if (!a.is_empty() && !b.is_empty() && majorities_overlap(a, b)) return true;
+    return false;
+}
+
+bool have_same_voters(const Configuration& a, const Configuration& b) {
+    return a.new_voters() == b.new_voters() && a.old_voters() == b.old_voters();
+}
+
 }  // namespace
 
 // The checkers take a server's word only for the content of a new entry. Its log tells them which
@@ -28,6 +40,20 @@ const ConfigurationEntry& Checkers::configuration_at(const TermRuns& log, Index 
     return *found;
 }
 
+// That is the latest one in its log, or the one on its disk if it switches when the write has
+// ended. If it switches when it applies the entry, the checkers have only its word.
+const Configuration& Checkers::counted_by(const ObservedServer& s) const {
+    const Configuration& latest = configuration_of(s);
+    if (s.configuration == latest) return latest;
+    const bool is_taken_at_its_word = !findings_.has({Evidence::configurations, Evidence::log});
+    return is_taken_at_its_word || s.configuration == saved_by(s) ? s.configuration : latest;
+}
+
+// A server may switch to its latest configuration and use it before it says so.
+bool Checkers::is_majority_for(const ObservedServer& s, NodeSet nodes) const {
+    return is_majority(nodes, counted_by(s)) || is_majority(nodes, configuration_of(s));
+}
+
 void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
         s.followers[id].match = {};
@@ -37,7 +63,10 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     if (place != configurations_.end() && place->id == o.entry) return;
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
     overlapping_quorums(s, before.configuration);
-    if (s.role == Role::leader) one_change_at_a_time(s, before.id);
+    if (s.role == Role::leader) {
+        one_change_at_a_time(s, o.entry, before.id);
+        one_change_at_a_time_of_terms(s, o.entry, before.configuration);
+    }
     configurations_.insert(place, {o.entry, o.configuration});
 }
 
@@ -49,13 +78,10 @@ void Checkers::replaced(ObservedServer& s) {
 }
 
 // §4.1, Figure 4.3: servers switch at different times, so "any majority of the old cluster overlaps
-// with any majority of the new cluster". For a joint configuration, one of its sets is enough.
-// Cost: O(1) for each new configuration.
+// with any majority of the new cluster". Cost: O(1) for each new configuration.
 void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration& before) {
     count_comparison(Check::overlapping_quorums);
-    for (const NodeSet a : {before.new_voters(), before.old_voters()})
-        for (const NodeSet b : {s.configuration.new_voters(), s.configuration.old_voters()})
-            if (!a.is_empty() && !b.is_empty() && majorities_overlap(a, b)) return;
+    if (majorities_overlap(before, s.configuration)) return;
     report(Check::overlapping_quorums, [&]() -> ViolationDetails {
         return {fmt::format("{} changed the voters from {} to {} in one step. A majority of each "
                             "can now decide without the other.",
@@ -66,33 +92,89 @@ void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration&
 }
 
 // §4.1: only neighbors overlap. So a configuration must be out of use before the one after its
-// successor begins. Cost: one lookup.
-void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId before) {
+// successor begins, unless those two overlap as well, as they do if only learners change.
+// Cost: one lookup.
+void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, EntryId before) {
     count_comparison(Check::one_change_at_a_time);
+    for (const ConfigurationEntry& each : configurations_without(entry))
+        discover_commit(s, each.id);
     if (committed_.holds(before)) return;
-    report(Check::one_change_at_a_time, [&]() -> ViolationDetails {
+    Excuse excuse = "here, because the majorities of all configurations in use overlap";
+    for (const ConfigurationEntry& each : configurations_without(entry))
+        if (s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
+            excuse = {};
+    report(Check::one_change_at_a_time, excuse, [&]() -> ViolationDetails {
         return {fmt::format("{} began the configuration '{}' before the one in entry {} was "
-                            "committed. Three configurations are now in use.",
-                            name_of(s.self), describe(s.configuration), text(before)),
+                            "committed.{}",
+                            name_of(s.self), describe(s.configuration), text(before),
+                            outlook(excuse, "Three configurations are now in use.")),
                 "not_committed",
                 {s.self},
                 {before}};
     });
 }
 
+// An earlier leader may have begun another change, which this one never saw. Only a committed entry
+// of the new term ends that (Ongaro, "bug in single-server membership changes", raft-dev, 2015).
+// Joint changes don't need this, because all that begin from one configuration include its voters.
+void Checkers::one_change_at_a_time_of_terms(const ObservedServer& s, EntryId entry,
+                                             const Configuration& before) {
+    const bool is_single_step = !before.is_joint() && !s.configuration.is_joint() &&
+                                !have_same_voters(before, s.configuration);
+    if (!is_single_step || entry.term != s.term) return;
+    discover_commit(s, {s.term, next(s.log.last_before(s.term))});
+    if (committed_.last().term >= s.term) return;
+    std::optional<ConfigurationEntry> rival;
+    for (const ConfigurationEntry& each : configurations_without(entry))
+        if (!s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
+            rival = each;
+    const Excuse excuse = rival ? Excuse{} : "only if no earlier leader has begun another change";
+    report(Check::one_change_at_a_time, excuse, [&]() -> ViolationDetails {
+        const std::string danger =
+            rival ? fmt::format(
+                        "An earlier leader had begun '{}', and a majority of each can "
+                        "decide without the other.",
+                        describe(rival->configuration))
+                  : "";
+        return {fmt::format("{} began the configuration '{}' before it had committed an entry of "
+                            "its term {}.{}",
+                            name_of(s.self), describe(s.configuration), s.term.value,
+                            outlook(excuse, danger)),
+                "before_own_term",
+                {s.self},
+                {entry}};
+    });
+}
+
+// Returns true if the server isn't merely behind its log: that has replaced what it uses.
+bool Checkers::uses_removed_configuration(const ObservedServer& s) const {
+    bool is_removed = false;
+    for (const ConfigurationEntry& each : configurations_) {
+        if (!have_same_voters(each.configuration, s.configuration)) continue;
+        if (s.log.holds(each.id)) return false;
+        is_removed = is_removed || each.id.index <= s.log.last().index;
+    }
+    return is_removed;
+}
+
 // §4.1: "each server always uses the latest configuration found in its log". That includes going
-// back after a truncation, and reading it from a snapshot. Cost: one comparison for each write.
-void Checkers::latest_configuration(const ObservedServer& s) {
+// back after a truncation, and reading it from a snapshot. It matters when the server counts votes.
+// quorum_recount judges how it counts copies. Cost: one comparison for each write and vote.
+void Checkers::latest_configuration(const ObservedServer& s, Excuse otherwise) {
     if (configurations_.size() == 1) return;
     count_comparison(Check::latest_configuration);
-    if (s.configuration == configuration_of(s)) return;
-    report(Check::latest_configuration, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{} used the configuration '{}', but the latest one in its log and its "
-                        "snapshot was '{}'. It may count the wrong servers.",
-                        name_of(s.self), describe(s.configuration), describe(configuration_of(s))),
-            "not_in_use",
-            {s.self}};
+    const Configuration& latest = configuration_of(s);
+    if (s.configuration == latest) return;
+    Excuse excuse = uses_removed_configuration(s) ? Excuse{} : otherwise;
+    if (s.configuration == saved_by(s)) excuse = "if it switches when its write has ended";
+    if (have_same_voters(s.configuration, latest)) excuse = "because the voters are the same";
+    report(Check::latest_configuration, excuse, [&]() -> ViolationDetails {
+        return {fmt::format("{} used the configuration '{}', but the latest one in its log and its "
+                            "snapshot was '{}'.{}",
+                            name_of(s.self), describe(s.configuration), describe(latest),
+                            outlook(excuse, "It may count the wrong servers.")),
+                "not_in_use",
+                {s.self}};
     });
 }
 

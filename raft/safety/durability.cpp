@@ -12,6 +12,7 @@ namespace whitewater::raft {
 void Checkers::acknowledged(EntryId entry, NodeId by) {
     acknowledged_before_durable(entry, by);
     if (findings_.is_skipped(Check::durability)) return;
+    if (is_node(by)) discover_commit(server(by), entry);
     if (committed_.holds(entry)) {
         last_acknowledged_ = std::max(last_acknowledged_, entry.index);
         return;
@@ -123,13 +124,15 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
 }
 
 // acknowledged_before_durable (§3.5, §3.8): the leader answers a client once the entry is
-// committed, which means that a majority has it on disk. The leader may have had a later
-// configuration than the entry. Cost: O(voters) for each of those, and nearly always one.
+// committed, so every quorum that elects has a server with the entry on disk. The leader may have
+// had a later configuration than the entry. Cost: O(voters) for each of those, and nearly always
+// one.
 void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     count_comparison(Check::acknowledged_before_durable);
     const ConfigurationEntry& own = configuration_at(committed_, entry.index);
     for (auto c = configurations_.rbegin(); c != configurations_.rend() && c->id >= own.id; ++c)
-        if (is_majority(durable_holders(entry, c->configuration.voters()), c->configuration))
+        if (quorums_.meets_every_election(durable_holders(entry, c->configuration.voters()),
+                                          c->configuration))
             return;
     const NodeSet holders = durable_holders(entry, own.configuration.voters());
     report(Check::acknowledged_before_durable, [&]() -> ViolationDetails {

@@ -48,8 +48,20 @@ void DurableState::apply(const Change& change) {
             vote_ = change.vote;
             covered_ = change.index;
             last_written_ = last();
-            return;
+            return note_last_entry();
     }
+}
+
+void DurableState::note_last_entry() {
+    if (log_.term_at(last_written_) != term_) return;
+    if (reached_.empty() || reached_.back().term != term_) reached_.push_back({term_, {}});
+    reached_.back().index = std::max(reached_.back().index, last_written_);
+}
+
+bool DurableState::had_in_its_term(EntryId entry) const {
+    for (auto each = reached_.rbegin(); each != reached_.rend() && each->term >= entry.term; ++each)
+        if (each->term == entry.term) return each->index >= entry.index;
+    return false;
 }
 
 // Moves the rest of the queue only if at least as many changes are dropped, so that the cost per
@@ -83,6 +95,7 @@ void DurableState::recovered_entry(EntryId entry) {
     log_.extend(entry.term, entry.index);
     covered_ = entry.index;
     last_written_ = entry.index;
+    note_last_entry();
 }
 
 Index DurableState::last_in(Term term) const {

@@ -56,6 +56,9 @@ class DurableState {
     // index.
     Index last_in(Term term) const;
 
+    // Returns true if the disk ever held this entry while the durable term was that of the entry.
+    bool had_in_its_term(EntryId entry) const;
+
     // Returns the last durable index that no queued truncation removes. A crash must not lose it.
     Index last_safe_from_crash() const;
 
@@ -73,6 +76,7 @@ class DurableState {
         Token token = {};  // write
     };
     void apply(const Change& change);
+    void note_last_entry();
     void drop_applied_changes();
 
     Term term_;
@@ -82,6 +86,7 @@ class DurableState {
     Index last_written_;  // last() when that write completed
     Term term_before_;    // the durable term before term_
     Index last_in_term_before_;
+    std::vector<EntryId> reached_;  // for each durable term, the last entry of that term, if any
 
     std::vector<Change> changes_;  // a queue; those before head_ have been applied
     std::size_t head_ = 0;

@@ -1,12 +1,20 @@
 // Checks terms, votes, and elections.
 #include <algorithm>
+#include <utility>
 
 #include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft {
 
+namespace {
+
+constexpr Excuse while_unheard = "as long as no other server hears from it";
+
+}  // namespace
+
 void Checkers::term_changed(ObservedServer& s, Term term) {
     monotonic_term(s, term);
+    if (term != s.term) s.counted = {};
     s.term = term;
 }
 
@@ -20,8 +28,9 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
 // If one election breaks several properties, the first one found names the verdict. So the checks
 // start with what users notice and end with how Raft prevents it.
 void Checkers::elected(ObservedServer& s) {
-    s.followers = {};
     election_safety(s);
+    if (std::exchange(s.led_in, s.term) == s.term) return;  // it only goes on
+    s.followers = {};
     durability_at_election(s);
     leader_completeness_at_election(s);
     quorum_recount_of_votes(s);
@@ -38,16 +47,14 @@ void Checkers::election_safety(const ObservedServer& s) {
     count_comparison(Check::election_safety);
     const Election* other = election_in(s.term);
     if (other == nullptr) return;
+    if (other->leader == s.self) {
+        if (s.led_in == s.term)
+            return election_safety_of_restart(s, s.term, "because it didn't restart in between");
+        const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
+        if (is_alone) unproven_.push_back({.leader = s.self, .term = s.term, .is_repeated = true});
+        return election_safety_of_restart(s, s.term, is_alone ? while_unheard : Excuse{});
+    }
     report(Check::election_safety, [&]() -> ViolationDetails {
-        if (other->leader == s.self) {
-            return {fmt::format("{} was elected leader of term {} twice. It may now send different "
-                                "entries with the same index and term.",
-                                name_of(s.self), s.term.value),
-                    "elected_twice",
-                    {s.self},
-                    {},
-                    other->event};
-        }
         const char* rival = server(other->leader).leads_in(s.term)
                                 ? "is still leader of that term"
                                 : "had already been elected in that term";
@@ -61,24 +68,84 @@ void Checkers::election_safety(const ObservedServer& s) {
     });
 }
 
+void Checkers::election_safety_of_restart(const ObservedServer& s, Term term, Excuse excuse) {
+    report(Check::election_safety, excuse, [&]() -> ViolationDetails {
+        const Election* first = election_in(term);
+        return {
+            fmt::format("{} was elected leader of term {} twice.{}", name_of(s.self), term.value,
+                        outlook(excuse,
+                                "It may now send different entries with the same index "
+                                "and term.")),
+            "elected_twice",
+            {s.self},
+            {},
+            first == nullptr ? 0 : first->event};
+    });
+}
+
 // quorum_recount, for elections (§3.4): "a candidate wins an election if it receives votes from a
 // majority of the servers in the full cluster for the same term". Counts the votes that were
-// durable when they were sent to the candidate, and its own vote if that is durable. A candidate
-// may ask for votes while it still saves its own, but it must not count its own before that is
-// durable. Cost: O(1), with sets of bits.
-void Checkers::quorum_recount_of_votes(const ObservedServer& s) {
+// durable when they were sent to the candidate, and its own vote if that is durable. If only its
+// own vote is missing, the leader is judged when somebody hears from it.
+// Cost: O(1), with sets of bits.
+void Checkers::quorum_recount_of_votes(ObservedServer& s) {
     count_comparison(Check::quorum_recount);
-    NodeSet votes = s.votes.term == s.term ? s.votes.durable : NodeSet{};
-    if (s.disk.term() == s.term && s.disk.vote() == s.self) votes.insert(s.self);
-    const Configuration& members = configuration_of(s);
-    if (is_majority(votes, members)) return;
-    report(Check::quorum_recount, [&]() -> ViolationDetails {
+    const NodeSet self = NodeSet::of(s.self);
+    const bool has_voted = has_own_vote(s, s.term);
+    if (has_voted) s.vote_sent = {s.term, s.self};
+    const NodeSet votes = s.votes_in(s.term).durable | (has_voted ? self : NodeSet{});
+    if (is_majority_for(s, votes)) return quorum_recount_of_sizes(s);
+
+    const bool has_voted_for_other =
+        s.vote.term == s.term && s.vote.candidate != nobody && s.vote.candidate != s.self;
+    const Election* earlier = election_in(s.term);
+    const bool may_be_unproven =
+        !has_voted && !has_voted_for_other && (earlier == nullptr || earlier->leader == s.self) &&
+        (is_majority_for(s, votes | self) || findings_.is_skipped(Check::quorum_recount));
+    if (may_be_unproven && earlier == nullptr)
+        unproven_.push_back({.leader = s.self, .term = s.term});
+    const Excuse excuse = may_be_unproven ? while_unheard : Excuse{};
+    report(Check::quorum_recount, excuse, [&]() -> ViolationDetails {
+        const Configuration& members = counted_by(s);
         return {fmt::format("{} became leader of term {} without a majority: of the voters {}, {} "
-                            "had given it a durable vote in that term.",
+                            "had given it a durable vote in that term.{}",
                             name_of(s.self), s.term.value, voters_in(members),
-                            only(votes & members.voters())),
+                            only(votes & members.voters()), outlook(excuse)),
                 "votes",
                 {s.self}};
+    });
+}
+
+// A commit with less than a majority was excused because elections seemed to need more than one.
+void Checkers::quorum_recount_of_sizes(const ObservedServer& s) {
+    const Configuration& members = counted_by(s);
+    const NodeSet votes = (s.counted | NodeSet::of(s.self)) & members.voters();
+    if (members.is_joint() || !is_majority(votes, members)) return;  // not all were reported
+    quorums_.elected_by(votes, members);
+    const std::uint32_t voters = members.voters().size();
+    const std::uint32_t copies = quorums_.fewest_copies(voters);
+    if (copies == 0 || copies + votes.size() > voters) return;
+    report(Check::quorum_recount, [&]() -> ViolationDetails {
+        return {fmt::format("{0} became leader of term {1} with {2} of {3} votes, although {4} of "
+                            "{3} copies had been enough to commit an entry. Such an election can "
+                            "miss all copies.",
+                            name_of(s.self), s.term.value, votes.size(), voters, copies),
+                "disjoint_quorums",
+                {s.self}};
+    });
+}
+
+void Checkers::quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId listener) {
+    report(Check::quorum_recount, [&]() -> ViolationDetails {
+        return {
+            fmt::format("{} acted as leader of term {} towards {} without {}. After a crash, it "
+                        "may lead that term again, and send different entries with the same "
+                        "index and term.",
+                        name_of(unproven.leader), unproven.term.value, name_of(listener),
+                        unproven.is_repeated ? "a new election since its restart"
+                                             : "having its own vote on disk"),
+            "votes",
+            {unproven.leader, listener}};
     });
 }
 
@@ -92,27 +159,47 @@ void Checkers::voted(ObservedServer& s, CastVote vote) {
 
 // §3.4: "each server will vote for at most one candidate in a given term". Compares with the latest
 // vote. After a restart, that is the latest vote that was durable or sent (see crashed()).
-// Cost: one comparison.
+//
+// Only votes that are counted can elect two leaders. A server that saves its term and its vote in
+// two writes has its old vote in between, and some save the leader as their vote.
+// Cost: two comparisons.
 void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     if (s.vote.candidate == nobody) return;
     count_comparison(Check::vote_once_per_term);
-    if (vote.term != s.vote.term || vote.candidate == s.vote.candidate) return;
-    report(Check::vote_once_per_term, [&]() -> ViolationDetails {
+    const auto conflicts = [vote](CastVote other) {
+        return other.term == vote.term && other.candidate != nobody &&
+               other.candidate != vote.candidate;
+    };
+    const bool is_given = conflicts(s.vote_sent);
+    if (!is_given && !conflicts(s.vote)) return;
+    const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
+    const Election* election = election_in(vote.term);
+    Excuse excuse = is_given ? Excuse{} : "as long as only one of the votes is used";
+    if (election != nullptr && election->leader == vote.candidate)
+        excuse = "because that candidate had already won";
+    report(Check::vote_once_per_term, excuse, [&]() -> ViolationDetails {
         return {fmt::format("{} voted for {} in term {}, although it had already voted for {} in "
-                            "that term. Both candidates may count its vote.",
+                            "that term.{}",
                             name_of(s.self), name_of(vote.candidate), vote.term.value,
-                            name_of(s.vote.candidate)),
+                            name_of(first), outlook(excuse, "Both candidates may count its vote.")),
                 "two_votes",
-                {s.self, s.vote.candidate, vote.candidate}};
+                {s.self, first, vote.candidate}};
     });
+}
+
+void Checkers::vote_received(ObservedServer& s, NodeId voter, Term term) {
+    if (voter == s.self || s.role == Role::pre_candidate) return;
+    if (is_node(voter) && term == s.term) s.counted.insert(voter);
+    if (s.role != Role::candidate) return;
+    counts_votes_sent(s, voter, term);
+    latest_configuration(s, {});
 }
 
 // §3.4: a candidate may count only votes that were cast for it in its current term. Votes of an
 // earlier term and answers to a pre-vote (§9.6) don't count. Cost: one lookup in a set of bits.
-void Checkers::counts_votes_sent(const ObservedServer& s, NodeId voter, Term term) {
-    if (s.role != Role::candidate || voter == s.self) return;
+void Checkers::counts_votes_sent(ObservedServer& s, NodeId voter, Term term) {
     count_comparison(Check::counts_votes_sent);
-    if (s.votes.term == term && term == s.term && s.votes.sent.contains(voter)) return;
+    if (term == s.term && s.votes_in(term).sent.contains(voter)) return;
     report(Check::counts_votes_sent, [&]() -> ViolationDetails {
         const std::string why =
             term == s.term ? fmt::format("but {} had not sent it one in that term", name_of(voter))
@@ -125,14 +212,29 @@ void Checkers::counts_votes_sent(const ObservedServer& s, NodeId voter, Term ter
 }
 
 // §3.3: a server's current term "increases monotonically over time", even across restarts. After a
-// crash, the comparison is with the durable term (see crashed()). Cost: one comparison.
+// crash, the comparison is with the durable term (see crashed()). To lose a term that isn't durable
+// is no worse than a crash. Cost: one comparison.
 void Checkers::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
+    const Excuse excuse = term < s.disk.term() ? Excuse{} : "as long as its saved terms only rise";
+    report(Check::monotonic_term, excuse, [&]() -> ViolationDetails {
+        return {
+            fmt::format(
+                "{} went back from term {} to term {}.{}", name_of(s.self), s.term.value,
+                term.value,
+                outlook(excuse, "It may now vote again in a term in which it has already voted.")),
+            "decreased",
+            {s.self}};
+    });
+}
+
+void Checkers::monotonic_term_on_disk(const ObservedServer& s, Term term) {
+    if (term >= s.written_term) return;
     report(Check::monotonic_term, [&]() -> ViolationDetails {
-        return {fmt::format("{} went back from term {} to term {}. It may now vote again in a term "
-                            "in which it has already voted.",
-                            name_of(s.self), s.term.value, term.value),
+        return {fmt::format("{} saved term {} after term {}. After a crash, it may vote again in a "
+                            "term in which it has already voted.",
+                            name_of(s.self), term.value, s.written_term.value),
                 "decreased",
                 {s.self}};
     });

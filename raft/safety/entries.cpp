@@ -6,7 +6,11 @@
 namespace whitewater::raft {
 
 const KnownEntry* EntryTable::find(EntryId entry) {
-    const KnownEntry* known = by_index_.find(entry.index);
+    return slot_of(entry);
+}
+
+KnownEntry* EntryTable::slot_of(EntryId entry) {
+    KnownEntry* known = by_index_.find(entry.index);
     if (known == nullptr || known->term == Term{}) return nullptr;
     while (known->term != entry.term) {
         if (known->sibling == 0) return nullptr;
@@ -25,6 +29,13 @@ void EntryTable::add(const KnownEntry& entry, Index index) {
     siblings_.push_back(entry);
     siblings_.back().sibling = slot.sibling;
     slot.sibling = static_cast<std::uint32_t>(siblings_.size());
+}
+
+void EntryTable::replace(const KnownEntry& entry, Index index) {
+    KnownEntry& slot = *slot_of({entry.term, index});
+    const std::uint32_t sibling = slot.sibling;
+    slot = entry;
+    slot.sibling = sibling;
 }
 
 // Rebuilds the list of siblings from the slots that are kept.

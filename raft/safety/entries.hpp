@@ -68,11 +68,15 @@ class EntryTable {
     const KnownEntry* find(EntryId entry);
     // Adds an entry, unless its index is forgotten. REQUIRES: the table doesn't have it yet.
     void add(const KnownEntry& entry, Index index);
+    // Replaces the entry with the same index and term. REQUIRES: find() has it.
+    void replace(const KnownEntry& entry, Index index);
     void prune(Index first_kept);
     // Returns the number of entries that occupy memory.
     std::size_t allocated() const { return by_index_.allocated() + siblings_.size(); }
 
   private:
+    KnownEntry* slot_of(EntryId entry);
+
     IndexTable<KnownEntry> by_index_;
     // Further entries at the same index. `sibling` links them: it is a position here, plus 1.
     std::vector<KnownEntry> siblings_;

@@ -46,12 +46,32 @@ void Findings::add(Check check, Violation violation) {
             advice_.push_back(std::move(violation));
         return;
     }
-    const bool is_kept = has_room(check);
+    const bool is_kept = has_room(check, violation.gravity);
     count_only(check);
     if (!is_kept) return;
-    std::optional<std::size_t>& first = is_property(check) ? first_property_ : first_rule_;
-    if (!first) first = kept_.size();
     kept_.push_back(std::move(violation));
+    find_the_first();
+}
+
+bool Findings::has_room(Check check, Gravity gravity) const {
+    if (gravity == Gravity::advice || has_room(check) || is_skipped(check)) return has_room(check);
+    std::uint32_t grave = 0;
+    for (const Violation& each : kept_)
+        if (each.property == name_of(check) && each.gravity != Gravity::advice) ++grave;
+    return grave < kept_per_check;
+}
+
+void Findings::find_the_first() {
+    first_property_ = first_rule_ = std::nullopt;
+    for (std::size_t i = 0; i < kept_.size(); ++i) {
+        const Violation& each = kept_[i];
+        std::optional<std::size_t>& first =
+            each.severity == Violation::property_broken ? first_property_ : first_rule_;
+        const bool is_graver = first && kept_[*first].gravity == Gravity::advice &&
+                               each.gravity != Gravity::advice &&
+                               each.property == kept_[*first].property;
+        if (!first || is_graver) first = i;
+    }
 }
 
 std::string Findings::word_for(const Violation& violation) const {
@@ -82,9 +102,7 @@ void Findings::excuse_consequences(
         kept_.erase(kept_.begin() + static_cast<std::ptrdiff_t>(i));
         i = kept_.size();  // it may explain those after it
     }
-    first_property_ = first_rule_ = std::nullopt;
-    for (std::size_t i = kept_.size(); i-- > 0;)
-        (kept_[i].severity == Violation::property_broken ? first_property_ : first_rule_) = i;
+    find_the_first();
 }
 
 void Findings::skip_without(Evidence evidence) {

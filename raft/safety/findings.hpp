@@ -68,6 +68,8 @@ class Findings {
 
     // Returns true if add() would keep another violation of this check.
     bool has_room(Check check) const { return count(check) < kept_per_check && !is_skipped(check); }
+    // The same for one of this gravity. Advice doesn't take the room of what is graver.
+    bool has_room(Check check, Gravity gravity) const;
     // Counts the violation, sets its severity, and keeps it if there is room. Ignores it if the
     // check is skipped. Its gravity becomes that of the check, unless it is lighter.
     // REQUIRES: violation.property == name_of(check).
@@ -106,7 +108,8 @@ class Findings {
     // Returns true if none of this evidence is missing.
     bool has(EvidenceSet evidence) const { return (evidence & missing_).is_empty(); }
 
-    // These return nullptr if there is none. The pointers are valid until the next add().
+    // These return nullptr if there is none. The pointers are valid until the next add(). Advice
+    // is first only until its check finds something graver.
     const Violation* first_property() const { return at(first_property_); }
     const Violation* first_rule() const { return at(first_rule_); }
     // Returns the violation that names the verdict: the first broken property or, if no property
@@ -125,6 +128,8 @@ class Findings {
     }
 
     void excuse(ExcusedViolation added);
+
+    void find_the_first();
 
     std::set<std::string> known_;
     std::vector<ExcusedViolation> excused_;

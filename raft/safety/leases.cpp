@@ -1,29 +1,56 @@
 // Checks leases in true time, whatever the clocks of their holders show.
+#include <algorithm>
+
 #include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft {
 
+namespace {
+
+std::string overlap(const ObservedServer& s, const char* action, const ObservedServer& holder,
+                    Excuse excuse) {
+    const std::string danger =
+        fmt::format("{} would answer reads without asking anybody, and miss the writes of {}.",
+                    name_of(holder.self), name_of(s.self));
+    return fmt::format("{} {} in term {} while {} had a lease in term {}.{}", name_of(s.self),
+                       action, s.term.value, name_of(holder.self), holder.lease_term.value,
+                       outlook(excuse, danger));
+}
+
+}  // namespace
+
 void Checkers::leased(ObservedServer& s, Time end) {
     s.lease_end = end;
+    s.lease_term = s.term;
     if (end <= now_) return;
-    exclusive_lease(s, "two_leases", "had a lease");
+    exclusive_lease_of_holders(s);
     lease_holders_.insert(s.self);
 }
 
-// §6.4.1: a leader with a lease assumes that no other server acts as leader. This finds the overlap
-// even if no client reads during it. Cost: one comparison for each server that ever had a lease.
-void Checkers::exclusive_lease(const ObservedServer& s, const char* variant, const char* action) {
+// §6.4.1: a leader with a lease assumes that no later leader commits anything. This finds the
+// overlap even if no client reads during it.
+// Cost: one comparison for each server that ever had a lease.
+void Checkers::exclusive_lease_at_commit(const ObservedServer& s, Term in) {
+    for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
+        const ObservedServer& other = server(id);
+        count_comparison(Check::exclusive_lease);
+        if (other.lease_end <= now_ || other.lease_term >= in) continue;
+        report(Check::exclusive_lease, [&]() -> ViolationDetails {
+            return {overlap(s, "committed an entry", other, {}), "commit", {s.self, id}};
+        });
+    }
+}
+
+// Two holders give the same answers until the later one commits something.
+void Checkers::exclusive_lease_of_holders(const ObservedServer& s) {
     for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
         const ObservedServer& other = server(id);
         count_comparison(Check::exclusive_lease);
         if (other.lease_end <= now_) continue;
-        report(Check::exclusive_lease, [&]() -> ViolationDetails {
-            return {fmt::format(
-                        "{0} {1} in term {2} while {3} had a lease in term {4}. {3} would answer "
-                        "reads without asking anybody, and miss the writes of {0}.",
-                        name_of(s.self), action, s.term.value, name_of(id), other.term.value),
-                    variant,
-                    {s.self, id}};
+        const bool is_one_behind = std::min(s.term, other.lease_term) < committed_in_.last().term;
+        const Excuse excuse = is_one_behind ? Excuse{} : "as long as the later one commits nothing";
+        report(Check::exclusive_lease, excuse, [&]() -> ViolationDetails {
+            return {overlap(s, "had a lease", other, excuse), "two_leases", {s.self, id}};
         });
     }
 }

@@ -1,5 +1,6 @@
 // Checks logs: how they grow, what is removed from them, and whether they match.
 #include <algorithm>
+#include <utility>
 
 #include "raft/safety/checkers.hpp"
 
@@ -15,6 +16,20 @@ std::string entries_from(const TermRuns& log, Index from) {
     return fmt::format("entries {} to {}", first, text(last));
 }
 
+bool differ(const KnownEntry& a, const KnownEntry& b) {
+    const bool are_parents_known = a.parent != Term{} && b.parent != Term{};
+    return a.prefix != b.prefix || (are_parents_known && a.parent != b.parent);
+}
+
+// Remembers what the server had promised of a range of entries that it removes.
+void owe(OwedEntry& owed, const ObservedServer& s, std::pair<Index, Index> range,
+         std::uint64_t event) {
+    const Index last = std::min(range.second, s.promised);
+    if (last >= range.first && last > owed.entry.index) owed = {entry_at(s.log, last), event};
+}
+
+constexpr Excuse if_put_back = "only if it had promised none of them, or writes them again at once";
+
 }  // namespace
 
 // If the log already has an entry at this index, the server overwrote it without reporting
@@ -23,6 +38,7 @@ void Checkers::appended(ObservedServer& s, const Observation& o) {
     if (s.is_recovering) return recovered_entry(s, o);
     leader_append_only(s, o.entry.index);
     if (o.entry.index <= s.log.last().index) remove_from(s, o.entry.index);
+    if (!unproven_.empty()) heard_from_leader(o.entry.term, s.self);
     if (!contiguous_log(s, o.entry)) return;
     record_entry(s, o.entry, o.hash);
     s.log.extend(o.entry.term, o.entry.index);
@@ -31,26 +47,34 @@ void Checkers::appended(ObservedServer& s, const Observation& o) {
 
 void Checkers::truncated(ObservedServer& s, Index from) {
     leader_append_only(s, from);
-    remove_from(s, from);
+    if (from <= s.log.last().index) remove_from(s, from);
 }
 
 void Checkers::remove_from(ObservedServer& s, Index from) {
     removes_only_conflicts(s, from);
     keeps_committed(s, from);
+    s.promised = std::min(s.promised, std::max({previous(from), s.owed_to_leader.entry.index,
+                                                s.owed_as_committed.entry.index}));
     s.log.truncate(from);
     s.disk.truncated(from);
 }
 
 // Compares a new entry with the first one that had the same index and term, or records it as that.
+// A leader may make an entry anew if the first one is gone and nobody has seen it. Should it turn
+// up after all, it differs from the new one.
 void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_t prefix) {
     const KnownEntry reported{
         .term = entry.term, .parent = s.log.last().term, .prefix = prefix, .first_server = s.self};
     const KnownEntry* known = entries_.find(entry);
-    if (known == nullptr) {
-        entries_.add(reported, entry.index);
-    } else {
-        log_matching(s, entry, reported, *known);
-    }
+    if (known == nullptr) return entries_.add(reported, entry.index);
+    const bool is_made_anew = differ(reported, *known) && !s.is_recovering &&
+                              (known->first_server == s.self || s.leads_in(entry.term)) &&
+                              entry.index > committed_.last().index &&
+                              (holders_of(entry) - NodeSet::of(s.self)).is_empty();
+    if (!is_made_anew) return log_matching(entry, reported, *known, {});
+    log_matching(entry, reported, *known, "as long as no other server gets the first one");
+    entries_.replace(reported, entry.index);
+    std::erase_if(configurations_, [entry](const auto& each) { return each.id == entry; });
 }
 
 // log_matching, for an entry that the server had before: its prefix must still be the same.
@@ -58,9 +82,9 @@ void Checkers::log_matching_of_prefix(const ObservedServer& s, EntryId entry,
                                       std::uint64_t prefix) {
     const KnownEntry* known = entries_.find(entry);
     if (known == nullptr) return;
-    log_matching(s, entry,
+    log_matching(entry,
                  {.term = entry.term, .parent = {}, .prefix = prefix, .first_server = s.self},
-                 *known);
+                 *known, {});
 }
 
 // Returns "leader of term 3". If the leader has entered a later term but not yet stepped down, its
@@ -76,17 +100,24 @@ std::string Checkers::leadership_of(const ObservedServer& s) const {
 
 // Leader Append-Only (§3.5, Figure 3.2): "a leader never overwrites or deletes entries in its log;
 // it only appends new entries". `index` is where the leader writes or truncates.
+// A server that has entered a later term no longer leads, whatever its role still says.
 // Cost: one comparison.
 void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     if (s.role != Role::leader) return;
     count_comparison(Check::leader_append_only);
     if (index > s.log.last().index) return;
-    report(Check::leader_append_only, [&]() -> ViolationDetails {
-        return {fmt::format("{}, {}, removed {} from its own log. A leader may only append.",
-                            name_of(s.self), leadership_of(s), entries_from(s.log, index)),
-                "removed_own_entries",
-                {s.self},
-                {entry_at(s.log, index)}};
+    const EntryId first = entry_at(s.log, index);
+    Excuse excuse;
+    if (holders_of(first) == NodeSet::of(s.self)) excuse = "as long as no other server gets them";
+    if (s.led_in != s.term) excuse = "here, because its term was over and none was committed";
+    if (committed_.holds(first)) excuse = {};
+    report(Check::leader_append_only, excuse, [&]() -> ViolationDetails {
+        return {
+            fmt::format("{}, {}, removed {} from its own log.{}", name_of(s.self), leadership_of(s),
+                        entries_from(s.log, index), outlook(excuse, "A leader may only append.")),
+            "removed_own_entries",
+            {s.self},
+            {entry_at(s.log, index)}};
     });
 }
 
@@ -94,13 +125,14 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
 // the logs are identical in all entries up through the given index". `reported` and `known` both
 // describe `entry`. Their hashes cover the whole prefix, so one comparison with the first server
 // that had the entry is a comparison with all servers. Cost: two comparisons.
-void Checkers::log_matching(const ObservedServer& s, EntryId entry, const KnownEntry& reported,
-                            const KnownEntry& known) {
+void Checkers::log_matching(EntryId entry, const KnownEntry& reported, const KnownEntry& known,
+                            Excuse excuse) {
     count_comparison(Check::log_matching);
-    const bool parents_differ =
-        reported.parent != known.parent && reported.parent != Term{} && known.parent != Term{};
-    if (reported.prefix == known.prefix && !parents_differ) return;
-    report(Check::log_matching, [&]() -> ViolationDetails {
+    if (!differ(reported, known)) return;
+    report(Check::log_matching, excuse, [&]() -> ViolationDetails {
+        const ObservedServer& s = server(reported.first_server);
+        const bool parents_differ =
+            reported.parent != known.parent && reported.parent != Term{} && known.parent != Term{};
         const bool is_same_server = s.self == known.first_server;
         const std::string other = name_of(known.first_server);
         std::string what;
@@ -117,35 +149,58 @@ void Checkers::log_matching(const ObservedServer& s, EntryId entry, const KnownE
             what = fmt::format("{} and {} both had entry {}, but with different logs up to it.",
                                other, name_of(s.self), text(entry));
         }
-        return {what + " Logs that share an entry must be identical up to it.",
+        return {what + outlook(excuse, "Logs that share an entry must be identical up to it."),
                 parents_differ ? "different_predecessor" : "different_contents",
                 {s.self, known.first_server},
                 {entry}};
     });
 }
 
-// §3.5: the consistency check of AppendEntries lets a log grow only at its end.
-// Cost: one comparison.
-bool Checkers::contiguous_log(const ObservedServer& s, EntryId entry) {
+// §3.5: the consistency check of AppendEntries lets a log grow only at its end. A server may save
+// the entries after a snapshot before the snapshot itself. Until then, they don't count as its
+// own, so persisted_before_sent objects if it acknowledges them. Cost: one comparison.
+bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
     count_comparison(Check::contiguous_log);
     const Index expected = next(s.log.last().index);
-    if (entry.index == expected) return true;
-    report(Check::contiguous_log, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{} appended entry {} to its log, which {}. The next entry must have index "
-                        "{}.",
-                        name_of(s.self), text(entry), end_of(s.log), expected.value),
-            "gap",
-            {s.self},
-            {entry}};
+    if (entry.index == expected) {
+        contiguous_log_of_terms(s, entry);
+        s.beyond_gap = {};
+        return true;
+    }
+    if (std::exchange(s.beyond_gap, entry.index) != Index{}) return false;  // the same gap
+    const Index missing = previous(entry.index);
+    const bool may_be_covered = missing <= committed_.last().index || !findings_.has(committed_log);
+    const Excuse excuse = may_be_covered ? "if a snapshot fills the gap in time" : Excuse{};
+    report(Check::contiguous_log, excuse, [&]() -> ViolationDetails {
+        return {fmt::format("{} appended entry {} to its log, which {}.{}", name_of(s.self),
+                            text(entry), end_of(s.log),
+                            outlook(excuse, fmt::format("The next entry must have index {}.",
+                                                        expected.value))),
+                "gap",
+                {s.self},
+                {entry}};
     });
     return false;
 }
 
+// §3.6.1: elections compare logs by their last entries, so those must have the highest terms.
+void Checkers::contiguous_log_of_terms(const ObservedServer& s, EntryId entry) {
+    if (entry.term >= s.log.last().term) return;
+    report(Check::contiguous_log, [&]() -> ViolationDetails {
+        return {fmt::format("{} appended entry {} to its log, which {}. No leader's log has a term "
+                            "that falls, and this one now looks older in elections.",
+                            name_of(s.self), text(entry), end_of(s.log)),
+                "falling_term",
+                {s.self},
+                {entry}};
+    });
+}
+
 // §3.5: a follower deletes an entry only if "an existing entry conflicts with a new one (same index
 // but different terms)". An entry that the leader has, too, doesn't conflict, so a delayed or
-// duplicated AppendEntries must not remove it. Cost: one lookup in the leader's log.
-void Checkers::removes_only_conflicts(const ObservedServer& s, Index from) {
+// duplicated AppendEntries must not remove it. Its next write shows whether that is a hazard.
+// Cost: one lookup in the leader's log.
+void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     const Election* election = election_in(s.term);
     if (election == nullptr || election->leader == s.self) return;
     const ObservedServer& leader = server(election->leader);
@@ -153,11 +208,13 @@ void Checkers::removes_only_conflicts(const ObservedServer& s, Index from) {
     count_comparison(Check::removes_only_conflicts);
     const EntryId removed = entry_at(s.log, from);
     if (!leader.log.holds(removed)) return;
-    report(Check::removes_only_conflicts, [&]() -> ViolationDetails {
+    owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
+        event_);
+    report(Check::removes_only_conflicts, if_put_back, [&]() -> ViolationDetails {
         return {fmt::format("{} removed {} from its log, although {}, leader of term {}, has "
-                            "entry {}, too. The leader may already count on this copy.",
+                            "entry {}, too.{}",
                             name_of(s.self), entries_from(s.log, from), name_of(leader.self),
-                            s.term.value, text(removed)),
+                            s.term.value, text(removed), outlook(if_put_back)),
                 "matching_entries",
                 {s.self, leader.self},
                 {removed}};
@@ -166,17 +223,49 @@ void Checkers::removes_only_conflicts(const ObservedServer& s, Index from) {
 
 // §3.6: every later leader has the committed entries, so nothing can conflict with them. A server
 // has no reason to remove what it knows to be committed. Cost: one comparison.
-void Checkers::keeps_committed(const ObservedServer& s, Index from) {
+void Checkers::keeps_committed(ObservedServer& s, Index from) {
     count_comparison(Check::keeps_committed);
     if (from > s.commit) return;
-    report(Check::keeps_committed, [&]() -> ViolationDetails {
+    const Index agreed = previous(TermRuns::first_difference(s.log, committed_));
+    owe(s.owed_as_committed, s, {from, std::min(s.commit, agreed)}, event_);
+    report(Check::keeps_committed, if_put_back, [&]() -> ViolationDetails {
         return {fmt::format("{} removed {} from its log, although it knew that the log was "
-                            "committed up to index {}.",
-                            name_of(s.self), entries_from(s.log, from), s.commit.value),
+                            "committed up to index {}.{}",
+                            name_of(s.self), entries_from(s.log, from), s.commit.value,
+                            outlook(if_put_back)),
                 "removed",
                 {s.self},
                 {entry_at(s.log, from)}};
     });
+}
+
+// The hazard of both checks above: a write takes a promised entry from the disk. Even if the next
+// write puts it back, a crash can fall between the two. Cost: two comparisons.
+void Checkers::keeps_promised_entries(ObservedServer& s) {
+    const OwedEntry matching = std::exchange(s.owed_to_leader, {});
+    const OwedEntry committed = std::exchange(s.owed_as_committed, {});
+    const std::uint64_t write = std::exchange(event_, matching.event);  // the removal is to blame
+    if (!s.log.holds(matching.entry))
+        report(Check::removes_only_conflicts, [&]() -> ViolationDetails {
+            return {fmt::format("{} removed entry {} from its disk, although it had acknowledged "
+                                "it, and its leader has it, too. The leader may already count on "
+                                "this copy.",
+                                name_of(s.self), text(matching.entry)),
+                    "matching_entries",
+                    {s.self},
+                    {matching.entry}};
+        });
+    event_ = committed.event;
+    if (!s.log.holds(committed.entry))
+        report(Check::keeps_committed, [&]() -> ViolationDetails {
+            return {fmt::format("{} removed entry {} from its disk, although it knew that the "
+                                "entry was committed. The commit may rest on this copy.",
+                                name_of(s.self), text(committed.entry)),
+                    "removed",
+                    {s.self},
+                    {committed.entry}};
+        });
+    event_ = write;
 }
 
 }  // namespace whitewater::raft

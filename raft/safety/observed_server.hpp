@@ -1,6 +1,9 @@
 // One server as the checkers know it from its observations.
 #pragma once
 
+#include <cstdint>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "raft/observation.hpp"
@@ -44,6 +47,12 @@ class AcksByFollower {
     std::vector<FollowerAcks> acks_;
 };
 
+// An entry that a server has promised to keep and then removed. Its next write must put it back.
+struct OwedEntry {
+    EntryId entry;            // the last such entry; 0^0: there is none
+    std::uint64_t event = 0;  // of the removal
+};
+
 struct ObservedServer {
     Role role{};
     NodeId self;
@@ -56,8 +65,9 @@ struct ObservedServer {
     Configuration configuration;  // that it says it uses
     Time lease_end;
 
-    CastVote vote;       // the latest, durable or not
-    CastVote vote_sent;  // the latest that was sent
+    CastVote vote;  // the latest, durable or not
+    CastVote
+        vote_sent;  // the latest that a candidate may count: sent, or its own if it was elected
     VotesForCandidate votes;
     Term requested_in;  // the latest term in which it sent requests as a candidate or leader
 
@@ -68,7 +78,35 @@ struct ObservedServer {
 
     AcksByFollower followers;  // while this server leads
 
+    Term written_term{};  // of the latest write, durable or not
+    Term asked_in{};      // the latest term in which it asked for votes
+    Term started_in{};    // the term that it found on its disk
+    Term lease_term{};
+    std::optional<Term> led_in{};  // the latest term that it has led since it started
+    NodeSet counted{};             // the votes that it has counted in its term
+    // A crash can take a candidate back to a term before that of `votes`.
+    std::vector<VotesForCandidate> earlier_votes{};
+
+    Index promised{};     // a leader may count on its copy of the log up to here
+    EntryId must_keep{};  // like `must_recover`, but promised, too
+    OwedEntry owed_to_leader{};
+    OwedEntry owed_as_committed{};
+    Index beyond_gap{};  // the last entry that it appended after a gap. `log` ends before the gap
+
     bool leads_in(Term t) const { return role == Role::leader && term == t; }
+
+    // Returns the votes that were sent to it in that term. The reference lasts until the next call.
+    VotesForCandidate& votes_in(Term t) {
+        if (t > votes.term) {
+            earlier_votes.push_back(std::exchange(votes, {t, {}, {}}));
+            std::erase_if(earlier_votes,
+                          [this](const auto& old) { return old.term < disk.term(); });
+        }
+        if (t == votes.term) return votes;
+        for (VotesForCandidate& each : earlier_votes)
+            if (each.term == t) return each;
+        return earlier_votes.emplace_back(VotesForCandidate{t, {}, {}});
+    }
 };
 
 }  // namespace whitewater::raft

@@ -5,6 +5,19 @@
 
 namespace whitewater::raft {
 
+void Checkers::persisting(ObservedServer& s, const Observation& o) {
+    monotonic_term_on_disk(s, o.term);
+    keeps_promised_entries(s);
+    s.written_term = o.term;
+    s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
+}
+
+void Checkers::persisted(ObservedServer& s, Token token) {
+    latest_configuration(s, "as long as it counts no votes");
+    s.disk.persisted(token);
+    if (!unproven_.empty()) prove_election(s);
+}
+
 // Resets the server to what survives a crash: its durable term, and its latest vote that was
 // durable or sent. Any other vote is lost with the process, so the server may vote again.
 void Checkers::crashed(ObservedServer& s) {
@@ -12,7 +25,12 @@ void Checkers::crashed(ObservedServer& s) {
     s.term = s.disk.term();
     s.commit = {};
     s.applied = {};
-    s.requested_in = {};
+    s.requested_in = s.asked_in = {};
+    s.led_in.reset();
+    s.counted = {};
+    s.owed_to_leader = s.owed_as_committed = {};
+    s.beyond_gap = {};
+    forget_unproven_elections(s);
     s.lease_end = {};
     s.configuration = configurations_.front().configuration;
     s.log.restart({});
@@ -27,12 +45,13 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
     crashed(s);
     const Index last = s.disk.last_safe_from_crash();
     s.must_recover = s.is_disk_damaged ? EntryId{} : entry_at(s.disk.log(), last);
+    s.must_keep = entry_at(s.disk.log(), std::min(last, s.promised));
     if (!s.is_disk_damaged) {
         monotonic_term(s, o.term);
         durable_state_recovered(s, {o.term, o.peer});
     }
     s.is_disk_damaged = false;
-    s.term = o.term;
+    s.term = s.written_term = s.started_in = o.term;
     if (o.peer != nobody) {
         vote_once_per_term(s, {o.term, o.peer});
         if (o.term >= s.vote.term) s.vote = {o.term, o.peer};
@@ -53,16 +72,19 @@ void Checkers::recovered_entry(ObservedServer& s, const Observation& o) {
         s.log.restart(s.commit);
         s.disk.recovered_snapshot(s.commit);
     }
-    if (!contiguous_log(s, o.entry)) return;
-    record_entry(s, o.entry, o.hash);
-    s.log.extend(o.entry.term, o.entry.index);
-    s.disk.recovered_entry(o.entry);
+    const bool is_in_snapshot = o.entry.index <= s.commit;
+    if (!is_in_snapshot && contiguous_log(s, o.entry)) {
+        record_entry(s, o.entry, o.hash);
+        s.log.extend(o.entry.term, o.entry.index);
+        s.disk.recovered_entry(o.entry);
+    }
     finish_recovery_if_complete(s);
 }
 
 void Checkers::finish_recovery_if_complete(ObservedServer& s) {
-    if (s.log.last().index < s.recovering_to) return;
+    if (std::max(s.log.last().index, s.beyond_gap) < s.recovering_to) return;
     s.is_recovering = false;
+    s.promised = std::min(s.promised, s.log.last().index);
     durable_state_recovered(s);
 }
 
@@ -72,11 +94,14 @@ void Checkers::durable_state_recovered(const ObservedServer& s, CastVote vote) {
     if (s.disk.vote() == nobody || vote.term != s.disk.term()) return;
     count_comparison(Check::durable_state_recovered);
     if (vote.candidate == s.disk.vote()) return;
-    report(Check::durable_state_recovered, [&]() -> ViolationDetails {
+    const bool is_given = s.vote_sent.term == vote.term && s.vote_sent.candidate != nobody;
+    const Excuse excuse = is_given ? Excuse{} : "because nobody could count that vote";
+    report(Check::durable_state_recovered, excuse, [&]() -> ViolationDetails {
         return {fmt::format("{} restarted in term {} with {}, although its vote for {} had been "
-                            "durable. It may now vote twice in that term.",
+                            "durable.{}",
                             name_of(s.self), vote.term.value, vote_for(vote.candidate),
-                            name_of(s.disk.vote())),
+                            name_of(s.disk.vote()),
+                            outlook(excuse, "It may now vote twice in that term.")),
                 "vote",
                 {s.self}};
     });
@@ -89,9 +114,11 @@ void Checkers::durable_state_recovered(const ObservedServer& s) {
     if (s.must_recover.index == Index{}) return;
     count_comparison(Check::durable_state_recovered);
     if (s.log.holds(s.must_recover)) return;
-    report(Check::durable_state_recovered, [&]() -> ViolationDetails {
-        return {fmt::format("{} restarted without entry {}, which had been durable. Its log {}.",
-                            name_of(s.self), text(s.must_recover), end_of(s.log)),
+    const Excuse excuse =
+        s.log.holds(s.must_keep) ? "because it had promised it to nobody" : Excuse{};
+    report(Check::durable_state_recovered, excuse, [&]() -> ViolationDetails {
+        return {fmt::format("{} restarted without entry {}, which had been durable. Its log {}.{}",
+                            name_of(s.self), text(s.must_recover), end_of(s.log), outlook(excuse)),
                 "entries",
                 {s.self},
                 {s.must_recover}};

@@ -1,6 +1,8 @@
 // The public interface of the checkers: validates arguments and passes them on.
 #include "raft/safety/safety.hpp"
 
+#include <utility>
+
 #include "raft/safety/checkers.hpp"
 #include "sim/base/check.hpp"
 
@@ -11,6 +13,10 @@ SafetyChecker::SafetyChecker(NodeSet voters, NodeSet learners)
 SafetyChecker::~SafetyChecker() = default;
 SafetyChecker::SafetyChecker(SafetyChecker&&) noexcept = default;
 SafetyChecker& SafetyChecker::operator=(SafetyChecker&&) noexcept = default;
+
+void SafetyChecker::declare(QuorumSizes sizes) {
+    checkers_->quorums().declare(std::move(sizes));
+}
 
 void SafetyChecker::observe(const Observation& observation, Time now, std::uint64_t event) {
     CHECK(is_node(observation.node), "{} is not a server", name_of(observation.node));

@@ -10,6 +10,7 @@
 #include "raft/observation.hpp"
 #include "raft/safety/findings.hpp"
 #include "raft/safety/names.hpp"
+#include "raft/safety/quorums/quorums.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
@@ -75,6 +76,8 @@ enum class Symptom : std::uint8_t {
 //
 // A check is either a property, which users rely on, or a rule, by which Raft keeps its properties.
 // A broken rule often explains the broken property that follows. Checking continues after both.
+// Where it is certain that a violation can do no harm, it is only advice, and its sentence says
+// why. The folder `quorums` decides what is committed, whoever announces it.
 //
 // An observation costs some tens of nanoseconds and, in the long run, no allocation. Memory grows
 // by 48 bytes per log entry, however many servers have the entry, until all voters have it in a
@@ -86,6 +89,10 @@ class SafetyChecker {
     ~SafetyChecker();
     SafetyChecker(SafetyChecker&&) noexcept;
     SafetyChecker& operator=(SafetyChecker&&) noexcept;
+
+    // Tells the checker of quorums that aren't majorities. Call it before the first observation.
+    // This excuses nothing that is unsafe. Without it, the checker learns the sizes from elections.
+    void declare(QuorumSizes sizes);
 
     // Checks one observation. A violation will refer to it by `now` and `event`, which is your
     // number for it, such as its place in a trace. REQUIRES: is_node(observation.node).

@@ -5,7 +5,12 @@
 
 namespace whitewater::raft {
 
+// If nobody knows what is committed, the snapshot has to say it: it may be loaded later.
 void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
+    discover_commit(s, o.entry);
+    if (!findings_.has(committed_log) && s.log.holds(o.entry) &&
+        s.log.base() <= committed_.last().index)
+        committed_.extend_from(s.log, o.entry.index);
     if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
     s.snapshot = o.entry.index;
     forget_what_snapshots_cover();
@@ -16,12 +21,14 @@ void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
 void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     const Index last = o.entry.index;
     monotonic_commit(s, last);
+    discover_commit(s, o.entry);
     if (state_machine_safety_of_snapshots(s, o.entry)) log_matching_of_prefix(s, o.entry, o.hash);
 
-    const Index from = std::min(TermRuns::first_difference(s.log, committed_), next(last));
+    const TermRuns& covered = log_up_to(o.entry);
+    const Index from = std::min(TermRuns::first_difference(s.log, covered), next(last));
     if (from <= s.log.last().index) remove_from(s, from);
     while (s.log.last().index < last) {
-        EntryId run = committed_.end_of_run(next(s.log.last().index));
+        EntryId run = covered.end_of_run(next(s.log.last().index));
         if (run.term == Term{} || run.index >= last) run = o.entry;
         s.log.extend(run.term, run.index);
         if (s.is_recovering)
@@ -30,11 +37,23 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
             s.disk.appended(run);
     }
     s.snapshot = s.commit = last;
+    s.beyond_gap = {};
     if (s.is_recovering) finish_recovery_if_complete(s);
 }
 
+// A snapshot can also come from a server that never saved it.
+const TermRuns& Checkers::log_up_to(EntryId last) const {
+    if (committed_.holds(last)) return committed_;
+    for (const ObservedServer& each : servers_) {
+        if (each.log.holds(last)) return each.log;
+        if (each.disk.holds(last)) return each.disk.log();
+    }
+    return committed_;
+}
+
 void Checkers::restored(ObservedServer& s, const Observation& o) {
-    if (o.entry.index < s.applied) state_machine_safety_of_order(s, o.entry.index);
+    if (o.entry.index < s.applied)
+        state_machine_safety_of_order(s, o.entry.index, "because a snapshot took its state back");
     apply_within_commit(s, o.entry.index);
     state_machine_safety_of_contents(s, o);
     s.applied = o.entry.index;

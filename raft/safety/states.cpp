@@ -5,7 +5,8 @@ namespace whitewater::raft {
 
 void Checkers::applied(ObservedServer& s, const Observation& o) {
     if (!findings_.has({Evidence::states})) return;
-    state_machine_safety_of_order(s, o.entry.index);
+    discover_commit(s, o.entry);
+    state_machine_safety_of_order(s, o.entry.index, {});
     apply_within_commit(s, o.entry.index);
     s.applied = o.entry.index;
     if (state_machine_safety_of_entries(s, o.entry))
@@ -39,18 +40,18 @@ bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId 
 }
 
 // 2. A state machine applies each index once and in order. Cost: one comparison.
-void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index index) {
+void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index index, Excuse excuse) {
     count_comparison(Check::state_machine_safety);
     const Index expected = next(s.applied);
     if (index == expected) return;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, excuse, [&]() -> ViolationDetails {
         const bool is_again = index < expected;
         const std::string what =
             is_again ? fmt::format("again, although it had already applied the log up to index {}",
                                    s.applied.value)
                      : fmt::format("without applying index {} first", expected.value);
-        return {fmt::format("{} applied index {} {}. Its state no longer matches its log.",
-                            name_of(s.self), index.value, what),
+        return {fmt::format("{} applied index {} {}.{}", name_of(s.self), index.value, what,
+                            outlook(excuse, "Its state no longer matches its log.")),
                 is_again ? "applied_again" : "applied_with_gap",
                 {s.self},
                 {entry_at(s.log, index)}};
@@ -101,7 +102,8 @@ void Checkers::state_machine_safety_of_states(const ObservedServer& s, Index ind
     });
 }
 
-// Figure 3.1: "if commitIndex > lastApplied: increment lastApplied, apply". Cost: one comparison.
+// Figure 3.1: "if commitIndex > lastApplied: increment lastApplied, apply". If the entry isn't
+// committed in fact, State Machine Safety is broken, too. Cost: one comparison.
 void Checkers::apply_within_commit(const ObservedServer& s, Index index) {
     count_comparison(Check::apply_within_commit);
     if (index <= s.commit) return;

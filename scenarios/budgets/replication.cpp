@@ -44,7 +44,8 @@ void Replication::follow_disk(const Record& event) {
     if (!is_write && event.kind != Kind::sync_begun) return;
     Cost& writes = at_.cost(Waste::disk_writes);
     ++writes.all;
-    if (is_write ? !unsaved_.contains(event.node) : event.a == 0) ++writes.needless;
+    const bool saves_more = event.label != 0;  // keys, or a shorter log: no other event shows those
+    if (is_write ? !unsaved_.contains(event.node) && !saves_more : event.a == 0) ++writes.needless;
     if (is_write) unsaved_.erase(event.node);
 }
 
@@ -69,7 +70,8 @@ void Replication::on_answer(const Record& event) {
 }
 
 void Replication::on_sent(const Record& event) {
-    if (carries(event, raft::MessageKind::append_entries)) {
+    // Another Raft may give no index for a heartbeat, or no term at all.
+    if (carries(event, raft::MessageKind::append_entries) && event.a != 0 && event.term != 0) {
         raft::EntryId& last = last_sent_[event.peer.value];
         if (event.term == last.term.value && event.a < last.index.value) {
             ++at_.cost(Waste::repeated_entries).all;

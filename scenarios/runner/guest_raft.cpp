@@ -101,6 +101,14 @@ std::string GuestRaft::title() const {
     return adapter_.name() + (version.empty() ? "" : " " + version);
 }
 
+raft::QuorumSizes GuestRaft::quorums() const {
+    const ww_raft& declared = adapter_.functions();
+    raft::QuorumSizes sizes;
+    for (const ww_quorum& each : std::span(declared.quorums, declared.quorum_count))
+        sizes.push_back({each.voters, each.to_elect, each.to_commit});
+    return sizes;
+}
+
 kv::ConsensusFactory GuestRaft::factory() {
     return [this, declared = adapter_.options()](raft::Settings settings) {
         settings.options = option_values(declared, settings.options);

@@ -32,6 +32,7 @@ class GuestRaft {
     std::set<Setting> fixed_settings() const;
     Duration min_election_timeout() const;
     Duration min_heartbeat() const;
+    raft::QuorumSizes quorums() const;
 
     // Makes the setup say what this Raft does, and leaves out the steps that are `just with` a
     // feature that it lacks. Returns a sentence for each need that affects all runs. run() does

@@ -14,6 +14,7 @@
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/feature_watch.hpp"
 #include "scenarios/runner/judge/figures.hpp"
 #include "scenarios/runner/judge/history.hpp"
@@ -64,6 +65,7 @@ class Run {
             options.raft.empty() ? options.consensus : features.watching(options.consensus);
         settings.can_replace = options.raft.empty();
         settings.known = options.known;
+        if (options.guest != nullptr) settings.quorums = options.guest->quorums();
         settings.fail_on = options.lightest_failure();
         if (settings.fail_on != raft::Gravity::advice) settings.raft.audit = raft::Switch::off;
         settings.raft.is_recorded = options.trace != nullptr;

@@ -55,7 +55,7 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
     const NodeSet servers = cluster_.servers() & context.allowed;
     const NodeSet members = configuration.members() & servers;
     const NodeSet voters = configuration.voters() & servers;
-    const std::uint32_t majority = raft::majority_of(configuration.voters());
+    const std::uint32_t majority = cluster_.membership().quorum_of(configuration.voters());
     const std::uint32_t minority = configuration.voters().size() - majority;
     const auto argument = [this, &item, &context] {
         Context inner = context;

@@ -5,6 +5,19 @@
 
 namespace whitewater::raft {
 
+namespace {
+
+template <class Select>
+std::string ids_in(const Findings& findings, Select select) {
+    std::string ids;
+    for (const Violation& each : findings.all())
+        if (select(each.gravity) && ids.find(each.id + ' ') == std::string::npos)
+            ids += each.id + ' ';
+    return ids;
+}
+
+}  // namespace
+
 Observation CheckerHarness::of(NodeId n, ObservationKind kind) const {
     Observation o;
     o.kind = kind;
@@ -173,6 +186,37 @@ void CheckerHarness::recover(NodeId n) {
     }
 }
 
+void CheckerHarness::configure(NodeId n, const Configuration& next) {
+    append(n, memory(n).term.value);
+    use(n, next, memory(n).log.size());
+}
+
+void CheckerHarness::use(NodeId n, const Configuration& members, std::uint64_t index) {
+    Observation o = of(n, ObservationKind::configured);
+    o.entry = memory(n).log.at(index - 1);
+    o.configuration = members;
+    observe(o);
+}
+
+void CheckerHarness::snapshot(NodeId n, ObservationKind kind, NodeId from, std::uint64_t index) {
+    Observation o = of(n, kind);
+    o.entry = memory(from).log.at(index - 1);
+    o.hash = memory(from).hash.at(index - 1);
+    if (kind == ObservationKind::snapshot_loaded) {
+        memory(n).log = memory(from).log;
+        memory(n).hash = memory(from).hash;
+        memory(n).log.resize(index);
+        memory(n).hash.resize(index);
+    }
+    observe(o);
+}
+
+void CheckerHarness::hide(Evidence evidence) {
+    Observation o = of(n1, ObservationKind::unreported);
+    o.detail = static_cast<std::uint8_t>(evidence);
+    observe(o);
+}
+
 void CheckerHarness::sync(NodeId n) {
     begin_write(n);
     while (!servers_[n.value].writes.empty()) end_write(n);
@@ -183,20 +227,27 @@ void CheckerHarness::elect(NodeId n, std::uint64_t new_term, NodeId voter) {
     role(n, Role::candidate);
     voted(n, n);
     sync(n);
-    if (memory(voter).term != Term{new_term}) term(voter, new_term);
-    role(voter, Role::follower);
-    voted(voter, n);
-    sync(voter);
-    send_vote(voter, n);
-    count_vote(n, voter);
+    vote_for(n, voter);
     role(n, Role::leader);
 }
 
+void CheckerHarness::vote_for(NodeId candidate, NodeId voter) {
+    if (memory(voter).term != memory(candidate).term) term(voter, memory(candidate).term.value);
+    role(voter, Role::follower);
+    voted(voter, candidate);
+    sync(voter);
+    send_vote(voter, candidate);
+    count_vote(candidate, voter);
+}
+
 void CheckerHarness::replicate(NodeId leader, NodeId follower) {
-    const std::uint64_t entry_term = memory(leader).term.value;
-    append(leader, entry_term);
+    append(leader, memory(leader).term.value);
     sync(leader);
-    if (memory(follower).term != memory(leader).term) term(follower, entry_term);
+    catch_up(leader, follower);
+}
+
+void CheckerHarness::catch_up(NodeId leader, NodeId follower) {
+    if (memory(follower).term != memory(leader).term) term(follower, memory(leader).term.value);
     copy_log(leader, follower);
     sync(follower);
     ack(follower, leader, memory(follower).log.size());
@@ -218,6 +269,14 @@ std::string CheckerHarness::broken() const {
         if (safety.findings().count(check) != 0) names += std::string(name_of(check)) + ' ';
     }
     return names;
+}
+
+std::string CheckerHarness::failures() const {
+    return ids_in(safety.findings(), [](Gravity gravity) { return gravity != Gravity::advice; });
+}
+
+std::string CheckerHarness::advice() const {
+    return ids_in(safety.findings(), [](Gravity gravity) { return gravity == Gravity::advice; });
 }
 
 const Violation* CheckerHarness::first(Check check) const {

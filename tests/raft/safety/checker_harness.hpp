@@ -49,13 +49,21 @@ class CheckerHarness {
     void end_write(NodeId n);                         // the oldest that is in progress
     void acknowledge(NodeId n, std::uint64_t index);  // to a client: the write in its log there
     void crash(NodeId n);
-    void recover(NodeId n);  // with what is on its disk
+    void recover(NodeId n);                               // with what is on its disk
+    void configure(NodeId n, const Configuration& next);  // appends it, and uses it
+    void use(NodeId n, const Configuration& members, std::uint64_t index);  // of its entry
+    void snapshot(NodeId n, ObservationKind kind, NodeId from, std::uint64_t index);  // from's log
+    void hide(Evidence evidence);
     void observe(Observation o);
 
     // Writes everything to disk and waits for it.
     void sync(NodeId n);
     // Makes `n` the leader of `term` with its own vote and the vote of `voter`, both durable.
     void elect(NodeId n, std::uint64_t term, NodeId voter);
+    // The voter enters the candidate's term, and sends a durable vote, which is counted.
+    void vote_for(NodeId candidate, NodeId voter);
+    // The follower enters the leader's term, saves its log, and acknowledges it.
+    void catch_up(NodeId leader, NodeId follower);
     // Appends an entry to the leader's log and copies that log to the follower. Both have it on
     // disk before the follower acknowledges it.
     void replicate(NodeId leader, NodeId follower);
@@ -63,6 +71,9 @@ class CheckerHarness {
     // Returns the names of all checks that reported a violation, in the order of Check, each
     // followed by a space.
     std::string broken() const;
+    // These return the IDs that were reported, each once and followed by a space.
+    std::string failures() const;  // harm and hazards
+    std::string advice() const;
     // Succeeds if `check` reported a violation whose sentence contains all these words, such as the
     // names of servers and entries. Whole sentences are in transcripts/violations.txt.
     ::testing::AssertionResult reports(Check check,

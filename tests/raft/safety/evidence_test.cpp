@@ -13,14 +13,6 @@ namespace {
 
 using enum Evidence;
 
-void hide(CheckerHarness& harness, Evidence evidence) {
-    Observation o;
-    o.kind = ObservationKind::unreported;
-    o.node = n3;
-    o.detail = static_cast<std::uint8_t>(evidence);
-    harness.observe(o);
-}
-
 // Returns the names of the checks that are skipped without this evidence.
 std::string skipped_without(EvidenceSet missing) {
     std::string names;
@@ -57,13 +49,12 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "commit_within_log acknowledged_before_durable contiguous_log "
               "removes_only_conflicts keeps_committed durable_state_recovered overlapping_quorums "
               "one_change_at_a_time latest_configuration ");
-    EXPECT_EQ(skipped_without({configurations}),
-              "quorum_recount acknowledged_before_durable latest_configuration ");
+    EXPECT_EQ(skipped_without({configurations}), "latest_configuration ");
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
     CheckerHarness harness;
-    hide(harness, votes_sent);
+    harness.hide(votes_sent);
     harness.term(n1, 1);
     harness.role(n1, Role::candidate);
     harness.count_vote(n1, n2);
@@ -79,7 +70,7 @@ TEST(Evidence, ThatIsMissingLaterKeepsEarlierViolations) {
     harness.term(n1, 1);
     harness.voted(n1, n1);
     harness.voted(n1, n2);
-    hide(harness, votes);
+    harness.hide(votes);
     harness.voted(n1, n3);
     EXPECT_EQ(harness.broken(), "vote_once_per_term ");
     EXPECT_EQ(harness.safety.findings().count(Check::vote_once_per_term), 1U);
@@ -89,7 +80,7 @@ TEST(Evidence, ThatIsMissingLaterKeepsEarlierViolations) {
 // Applied entries are compared even if nobody knows the committed log, and the reverse.
 TEST(Evidence, OfCommitsOrOfStatesIsEnoughForStateMachineSafety) {
     CheckerHarness without_commits;
-    hide(without_commits, commits);
+    without_commits.hide(commits);
     without_commits.append(n1, 1);
     without_commits.append(n2, 1);
     without_commits.apply(n1, 1, 7);
@@ -97,7 +88,7 @@ TEST(Evidence, OfCommitsOrOfStatesIsEnoughForStateMachineSafety) {
     EXPECT_EQ(without_commits.broken(), "state_machine_safety ");
 
     CheckerHarness without_states;
-    hide(without_states, states);
+    without_states.hide(states);
     without_states.elect(n1, 1, n2);
     without_states.replicate(n1, n2);
     without_states.commit(n1, 1);
@@ -110,7 +101,7 @@ TEST(Evidence, OfCommitsOrOfStatesIsEnoughForStateMachineSafety) {
 TEST(Evidence, OfDisksOnlyAddsToTheSentenceAboutALostWrite) {
     for (const bool is_disk_known : {true, false}) {
         CheckerHarness harness;
-        if (!is_disk_known) hide(harness, disk);
+        if (!is_disk_known) harness.hide(disk);
         harness.elect(n1, 1, n2);
         harness.replicate(n1, n2);
         harness.commit(n1, 1);
@@ -128,7 +119,7 @@ TEST(Evidence, OfDisksOnlyAddsToTheSentenceAboutALostWrite) {
 TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
     for (const bool are_states_known : {true, false}) {
         CheckerHarness harness;
-        if (!are_states_known) hide(harness, states);
+        if (!are_states_known) harness.hide(states);
         harness.elect(n1, 1, n2);
         harness.replicate(n1, n2);
         harness.commit(n1, 1);
@@ -148,7 +139,7 @@ TEST(Evidence, IsNamedInTheDescription) {
 
 TEST(Evidence, MustExist) {
     CheckerHarness harness;
-    EXPECT_THROW(hide(harness, static_cast<Evidence>(evidence_count)), CheckFailure);
+    EXPECT_THROW(harness.hide(static_cast<Evidence>(evidence_count)), CheckFailure);
 }
 
 }  // namespace

@@ -7,15 +7,6 @@ namespace {
 struct Changing : CheckerHarness {
     explicit Changing(std::uint32_t voters = 3) : CheckerHarness(voters) {}
 
-    void configure(NodeId n, const Configuration& next) {
-        append(n, memory(n).term.value);
-        Observation said;
-        said.kind = ObservationKind::configured;
-        said.node = n;
-        said.entry = memory(n).log.back();
-        said.configuration = next;
-        observe(said);
-    }
     void lease(NodeId n, Duration lasting) {
         Observation said;
         said.kind = ObservationKind::leased;
@@ -49,10 +40,12 @@ TEST(OverlappingQuorums, AgreesWithTryingEverySplitOfSixServers) {
 TEST(OneChangeAtATime, ReportsOnlyTheSecondUncommittedChange) {
     Changing cluster;
     cluster.elect(n1, 1, n2);
+    cluster.replicate(n1, n2);
+    cluster.commit(n1, 1);
     cluster.configure(n1, Configuration(NodeSet::first(4)));
     EXPECT_EQ(cluster.broken(), "");
     cluster.configure(n1, Configuration(NodeSet::first(5)));
-    EXPECT_EQ(cluster.broken(), "one_change_at_a_time ");
+    EXPECT_EQ(cluster.failures(), "one_change_at_a_time.not_committed ");
 }
 
 TEST(LatestConfiguration, FollowsTheLogAndNotTheServersWord) {
@@ -64,6 +57,22 @@ TEST(LatestConfiguration, FollowsTheLogAndNotTheServersWord) {
     cluster.truncate(n2, 1);
     cluster.sync(n2);
     EXPECT_TRUE(cluster.reports(Check::latest_configuration, {"'n1 n2'", "'n1 n2 n3'"}));
+}
+
+TEST(ExclusiveLease, IsAHazardOnceTheLaterLeaderCommits) {
+    Changing cluster;
+    cluster.elect(n1, 1, n2);
+    cluster.lease(n1, seconds(1));
+    cluster.replicate(n1, n2);
+    cluster.commit(n2, 1);  // its own follower may know first
+    cluster.elect(n2, 2, n3);
+    cluster.lease(n2, seconds(1));
+    EXPECT_EQ(cluster.failures(), "");
+    cluster.replicate(n2, n3);
+    cluster.commit(n2, 2);
+    EXPECT_EQ(cluster.failures(), "exclusive_lease.commit ");
+    cluster.lease(n1, seconds(1));
+    EXPECT_EQ(cluster.failures(), "exclusive_lease.commit exclusive_lease.two_leases ");
 }
 
 TEST(ExclusiveLease, EndsWithItsTimeOrItsHolder) {

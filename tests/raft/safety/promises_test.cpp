@@ -186,6 +186,15 @@ TEST(PersistedBeforeAck, AcceptsAnAcknowledgementIfTheLeadersEntryIsUnknown) {
     EXPECT_EQ(harness.broken(), "");
 }
 
+// The leader may append its own entry there before the answer arrives, and count the copy.
+TEST(PersistedBeforeAck, ReportsAnAcknowledgementOfAnOldEntryBeyondTheLeadersLog) {
+    CheckerHarness harness;
+    harness.append(n2, 1);
+    harness.elect(n1, 2, n2);
+    harness.ack(n2, n1, 1);
+    EXPECT_EQ(harness.failures(), "persisted_before_sent.other_entries ");
+}
+
 TEST(MatchIsAcknowledged, ReportsAMatchIndexThatIsTooHigh) {
     CheckerHarness harness;
     harness.elect(n1, 1, n2);

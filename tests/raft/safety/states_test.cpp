@@ -55,7 +55,8 @@ TEST(StateMachineSafety, ReportsADifferentEntryThatIsApplied) {
 TEST(StateMachineSafety, ReportsAnUncommittedEntryThatIsApplied) {
     CheckerHarness harness;
     harness.elect(n1, 1, n2);
-    harness.replicate(n1, n2);
+    harness.append(n1, 1);
+    harness.sync(n1);
     harness.apply(n1, 1);
     EXPECT_EQ(harness.broken(), "state_machine_safety apply_within_commit ");
     EXPECT_TRUE(harness.reports(Check::state_machine_safety, {"n1", "1 (term 1)"}));

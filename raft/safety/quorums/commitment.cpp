@@ -1,0 +1,102 @@
+// Decides from the disks whether an entry is committed, whoever says so and however it knows.
+#include <algorithm>
+
+#include "raft/safety/checkers.hpp"
+
+namespace whitewater::raft {
+
+namespace {
+
+NodeSet voters_in_any(const std::vector<ConfigurationEntry>& configurations) {
+    NodeSet voters;
+    for (const ConfigurationEntry& each : configurations)
+        voters = voters | each.configuration.voters();
+    return voters;
+}
+
+}  // namespace
+
+// An entry is committed once no server that lacks it can become leader. That is so (§3.6.3) if
+//   - a quorum had it on disk in its own term, or
+//   - a quorum had an entry of a later leader on disk in that leader's term, and the leader had
+//     this entry, too, or
+//   - all voters have it (§3.6.2).
+// If disks are unknown, this takes the server's word.
+//
+// The commits of a leader that counts a majority never get here, so the cost doesn't matter.
+std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId entry) {
+    const bool continues_committed_log = entry.index > committed_.last().index &&
+                                         s.log.holds(entry) && s.log.holds(committed_.last());
+    if (!continues_committed_log) return std::nullopt;
+    if (!findings_.has({Evidence::disk})) return s.term;
+    if (had_quorum_in_its_term(entry)) return entry.term;
+    for (const Election& later : elections_) {
+        const bool builds_on_it = later.term > entry.term && later.log.holds(entry);
+        if (builds_on_it && had_quorum_in_its_term({later.term, next(later.log.last().index)}))
+            return later.term;
+    }
+    if (is_with_all_voters(s, entry)) return std::max(s.term, entry.term);
+    return std::nullopt;
+}
+
+// Each of the holders had the entry before it voted in any later term, so it refuses candidates
+// that lack it.
+bool Checkers::had_quorum_in_its_term(EntryId entry) {
+    const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
+    NodeSet holders;
+    for (const NodeId id : voters_in_any(in_use))
+        if (server(id).disk.had_in_its_term(entry)) holders.insert(id);
+    for (const ConfigurationEntry& each : in_use)
+        if (!quorums_.meets_every_election(holders, each.configuration)) return false;
+    for (const ConfigurationEntry& each : in_use)
+        quorums_.committed_by(holders, each.configuration);
+    return true;
+}
+
+// During a change of members, a voter of another configuration may lack the entry. It must not
+// have a log that the holders would vote for.
+bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const {
+    const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
+    const NodeSet own = counted_by(s).voters();
+    const NodeSet voters = own | voters_in_any(in_use);
+    const NodeSet holders = durable_holders(entry, voters);
+    for (const NodeId id : voters - holders)
+        if (own.contains(id) || servers_[id.value].disk.log().last() > entry) return false;
+    return std::all_of(in_use.begin(), in_use.end(), [&](const ConfigurationEntry& each) {
+        return quorums_.meets_every_election(holders, each.configuration);
+    });
+}
+
+// A candidate that can win has the committed log. So it uses the committed configuration, or a
+// later one that some log still has, perhaps from a leader whose change was never completed.
+std::vector<ConfigurationEntry> Checkers::configurations_without(EntryId entry) const {
+    const EntryId end = committed_.last();
+    std::vector<ConfigurationEntry> in_use{configuration_at(committed_, end.index)};
+    for (const ConfigurationEntry& each : configurations_)
+        if (each.id > end && each.id < entry && !holders_of(each.id).is_empty())
+            in_use.push_back(each);
+    return in_use;
+}
+
+NodeSet Checkers::holders_of(EntryId entry) const {
+    NodeSet holders;
+    for (const NodeId id : NodeSet::first(max_nodes))
+        if (servers_[id.value].log.holds(entry) || servers_[id.value].disk.holds(entry))
+            holders.insert(id);
+    return holders;
+}
+
+Excuse Checkers::excuse_for_commit(const ObservedServer& s, EntryId entry) {
+    if (!term_of_commit(s, entry)) return {};
+    return findings_.has({Evidence::disk})
+               ? "here, because so many disks had the entry that every later leader has it"
+               : "if so many disks had the entry that every later leader has it";
+}
+
+void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
+    if (entry.index <= committed_.last().index || !findings_.has(committed_log)) return;
+    if (const std::optional<Term> term = term_of_commit(s, entry))
+        extend_committed(s, entry, *term);
+}
+
+}  // namespace whitewater::raft

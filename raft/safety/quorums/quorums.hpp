@@ -1,0 +1,52 @@
+// How many servers a Raft needs to elect a leader and to commit an entry.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <vector>
+
+#include "raft/configuration.hpp"
+
+namespace whitewater::raft {
+
+// With this many voters, a candidate needs `to_elect` votes, and an entry `to_commit` copies.
+struct QuorumSize {
+    std::uint32_t voters = 0;
+    std::uint32_t to_elect = 0;
+    std::uint32_t to_commit = 0;
+
+    friend bool operator==(const QuorumSize&, const QuorumSize&) = default;
+};
+// Only those that aren't simple majorities
+using QuorumSizes = std::vector<QuorumSize>;
+
+// Returns the sizes for these voters, which are majorities unless `sizes` has others.
+QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes);
+
+// Safety needs no majority of copies, only enough to meet every quorum that elects. This class
+// knows how large those are: as the Raft declares, or as small as they have been seen to be.
+// Otherwise, they are majorities. They are never smaller, because any two must meet.
+class Quorums {
+  public:
+    void declare(QuorumSizes sizes);
+    // Returns true if these servers are as many as the Raft says that it needs for a commit.
+    bool is_declared_enough(NodeSet holders, const Configuration& members) const;
+
+    // Returns true if no candidate can be elected without a vote from one of these servers.
+    bool meets_every_election(NodeSet holders, const Configuration& members) const;
+
+    // Remembers that these servers were enough for a decision.
+    void committed_by(NodeSet holders, const Configuration& members);
+    void elected_by(NodeSet votes, const Configuration& members);
+    // Returns the fewest copies that committed_by() got for this many voters; 0: it got none.
+    std::uint32_t fewest_copies(std::uint32_t voters) const { return fewest_copies_[voters]; }
+
+  private:
+    using ByVoters = std::array<std::uint32_t, max_nodes + 1>;  // 0: unknown
+
+    QuorumSizes declared_;
+    ByVoters fewest_votes_{};
+    ByVoters fewest_copies_{};
+};
+
+}  // namespace whitewater::raft
