@@ -6,7 +6,7 @@
 namespace whitewater::raft {
 
 // The committed log grows by what a leader commits, even wrongly, because clients will rely on it.
-// What another server claims is added only if it is committed in fact. If some server doesn't
+// Another server's claim is added only if the entry is committed in fact. If some server doesn't
 // report its role, log, or commit index, nobody can say what the committed log is.
 void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     monotonic_commit(s, o.entry.index);

@@ -60,18 +60,18 @@ void Checkers::remove_from(ObservedServer& s, Index from) {
 }
 
 // Compares a new entry with the first one that had the same index and term, or records it as that.
-// A leader may make an entry anew if the first one is gone and nobody has seen it. Should it turn
+// A leader may make an entry again if the first one is gone and nobody has seen it. Should it turn
 // up after all, it differs from the new one.
 void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_t prefix) {
     const KnownEntry reported{
         .term = entry.term, .parent = s.log.last().term, .prefix = prefix, .first_server = s.self};
     const KnownEntry* known = entries_.find(entry);
     if (known == nullptr) return entries_.add(reported, entry.index);
-    const bool is_made_anew = differ(reported, *known) && !s.is_recovering &&
-                              (known->first_server == s.self || s.leads_in(entry.term)) &&
-                              entry.index > committed_.last().index &&
-                              (holders_of(entry) - NodeSet::of(s.self)).is_empty();
-    if (!is_made_anew) return log_matching(entry, reported, *known, {});
+    const bool is_made_again = differ(reported, *known) && !s.is_recovering &&
+                               (known->first_server == s.self || s.leads_in(entry.term)) &&
+                               entry.index > committed_.last().index &&
+                               (holders_of(entry) - NodeSet::of(s.self)).is_empty();
+    if (!is_made_again) return log_matching(entry, reported, *known, {});
     log_matching(entry, reported, *known, "as long as no other server gets the first one");
     entries_.replace(reported, entry.index);
     std::erase_if(configurations_, [entry](const auto& each) { return each.id == entry; });

@@ -140,7 +140,7 @@ inline constexpr std::array rows = {
              Harms{election_safety, leader_completeness}},
     CheckRow{"quorum_recount", "A decision without a majority", rule, "§3.4, §3.5",
              "Whitewater counts again: a majority really voted for each new leader, and each entry "
-             "that it commits is on so many disks that no election can miss it",
+             "that it commits is on enough disks to meet every election",
              EvidenceSet{roles, log, commits, disk, votes_sent, acks_sent}, EvidenceSet{}, hazard,
              Harms{election_safety, leader_completeness}},
     CheckRow{"counts_votes_sent", "A candidate counts a vote that it didn't get", rule, "§3.4",

@@ -8,7 +8,7 @@ namespace whitewater::raft {
 
 namespace {
 
-// What a violation adds if the guest's adapter may merely have reported in the wrong order.
+// A violation adds this if the guest's adapter may merely have reported in the wrong order.
 constexpr std::string_view about_order =
     " The message left before a blocking save of the same call. If the adapter only reports them "
     "in the wrong order, --saves-first lets the saves take effect first.";

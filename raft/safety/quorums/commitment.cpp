@@ -89,8 +89,8 @@ NodeSet Checkers::holders_of(EntryId entry) const {
 Excuse Checkers::excuse_for_commit(const ObservedServer& s, EntryId entry) {
     if (!term_of_commit(s, entry)) return {};
     return findings_.has({Evidence::disk})
-               ? "here, because so many disks had the entry that every later leader has it"
-               : "if so many disks had the entry that every later leader has it";
+               ? "here, because no later leader can be elected without the entry"
+               : "if no later leader can be elected without the entry";
 }
 
 void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {

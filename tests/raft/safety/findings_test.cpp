@@ -133,6 +133,19 @@ TEST(Findings, KeepWhatIsTooLightApartAndOnceForEachId) {
     EXPECT_EQ(findings.first_rule()->gravity, Gravity::hazard);
 }
 
+TEST(Findings, LetAHazardPassTheAdviceOfItsCheck) {
+    Findings findings;
+    Violation light = violation_of(Check::quorum_recount, 1);
+    light.gravity = Gravity::advice;
+    for (int i = 0; i < 9; ++i) findings.add(Check::quorum_recount, light);
+    findings.add(Check::monotonic_term, violation_of(Check::monotonic_term, 2));
+    EXPECT_EQ(findings.first_rule()->event, 1U);
+    for (int i = 0; i < 9; ++i)
+        findings.add(Check::quorum_recount, violation_of(Check::quorum_recount, 3));
+    EXPECT_EQ(findings.first_rule()->event, 3U);
+    EXPECT_EQ(findings.all().size(), 2 * Findings::kept_per_check + 1);
+}
+
 TEST(Findings, RejectAViolationWithTheNameOfAnotherCheck) {
     Findings findings;
     EXPECT_THROW(findings.add(Check::log_matching, violation_of(Check::durability)), CheckFailure);

@@ -32,6 +32,26 @@ void expect_exceeded_only_with(Waste waste, const std::string& text, Change chan
     EXPECT_TRUE(exceeds(changed, budget)) << to_text(changed, budget);
 }
 
+TEST(Budgets, BlameNeitherASaveOfKeysNorAHeartbeatWithoutAnIndex) {
+    const Scenario scenario = parse("wait 1s\n", "test").value();
+    CostMeter meter(scenario.setup);
+    sim::Record event;
+    event.node = node(1);
+    event.kind = static_cast<sim::Kind>(kv::TraceKind::persisting);
+    for (event.label = 0; event.label < 2; ++event.label) meter.on_record(event, "");
+    EXPECT_EQ(meter.costs()[static_cast<std::size_t>(Waste::disk_writes)].needless, 1U);
+
+    event.kind = sim::Kind::send;
+    event.label = static_cast<std::uint8_t>(raft::MessageKind::append_entries);
+    event.peer = node(2);
+    event.term = 1;
+    for (const std::uint64_t index : {9U, 0U, 9U, 8U}) {
+        event.a = index;
+        meter.on_record(event, "");
+    }
+    EXPECT_EQ(meter.costs()[static_cast<std::size_t>(Waste::repeated_entries)].all, 1U);
+}
+
 TEST(Budgets, NoticeALeaderThatNeverPipelines) {
     expect_exceeded_only_with(
         Waste::slow_writes,

@@ -238,6 +238,20 @@ TEST(MemberHabits, AServerMaySwitchLateButNotCountVotesWithOldVoters) {
     }
 }
 
+TEST(MemberHabits, AServerMustGiveUpAConfigurationThatItsLogHasReplaced) {
+    CheckerHarness h;
+    h.term(n2, 1);
+    h.configure(n2, Configuration(NodeSet::first(2)));
+    h.sync(n2);
+    h.term(n2, 2);
+    h.truncate(n2, 1);
+    h.append(n2, 2);
+    h.sync(n2);
+    EXPECT_EQ(h.failures(), "");
+    h.sync(n2);
+    EXPECT_EQ(h.failures(), "latest_configuration.not_in_use ");
+}
+
 TEST(MemberHabits, ARaftThatSwitchesWhenItAppliesIsRecountedWithWhatItUses) {
     CheckerHarness h;
     h.hide(Evidence::configurations);

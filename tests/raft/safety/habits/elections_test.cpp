@@ -77,7 +77,7 @@ TEST(OnlyVoterHabits, ANewTermNeedsNoVote) {
     EXPECT_EQ(h.broken(), "");
 }
 
-TEST(OnlyVoterHabits, ItMustNotMakeACommittedEntryAnew) {
+TEST(OnlyVoterHabits, ItMustNotMakeACommittedEntryAgain) {
     OnlyVoter h;
     h.role(n1, Role::leader);
     h.append(n1, 1, 'a');

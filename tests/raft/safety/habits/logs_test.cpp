@@ -101,6 +101,13 @@ TEST(LogHabits, AGapThatNoSnapshotCanFillAndAFallingTermAreHazards) {
     EXPECT_EQ(h.failures(), "contiguous_log.gap contiguous_log.falling_term ");
 }
 
+TEST(LogHabits, AFallingTermMakesLogsContradictEachOther) {
+    ThreeEntries h;
+    h.append(n3, 2);
+    h.append(n3, 1);
+    EXPECT_EQ(h.failures(), "contiguous_log.falling_term log_matching.different_predecessor ");
+}
+
 TEST(LogHabits, AnEntryMayBeSavedBeforeItsTermButNotAcknowledged) {
     ThreeEntries h;
     h.catch_up(n1, n3);

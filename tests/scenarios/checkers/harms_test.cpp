@@ -1,0 +1,107 @@
+// Shows for each rule that is a hazard that a planted bug breaks it, and then does the harm that
+// the table of checks names.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "raft/safety/names.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+using raft::Check;
+using raft::Gravity;
+using enum Check;
+
+struct Story {
+    const char* bug;
+    std::vector<Check> rules;
+    Check harm;
+};
+
+std::vector<Story> stories() {
+    return {
+        {"vote_before_persist", {persisted_before_sent, quorum_recount}, election_safety},
+        {"ack_before_fsync", {persisted_before_sent, quorum_recount}, leader_completeness},
+        {"prevote_reply_as_vote", {counts_votes_sent}, election_safety},
+        {"match_from_own_log", {match_is_acknowledged}, leader_completeness},
+        {"fig8_commit_old_term", {commits_own_term_only}, leader_completeness},
+        {"restart_commits_log", {leader_commits_first}, state_machine_safety},
+        {"single_node_commit_before_persist", {acknowledged_before_durable}, durability},
+        {"stale_snapshot_installed",
+         {removes_only_conflicts, keeps_committed},
+         leader_completeness},
+        {"forget_vote_on_restart", {durable_state_recovered, vote_once_per_term}, election_safety},
+        {"failed_sync_ignored", {durable_state_recovered}, leader_completeness},
+        {"forget_term_on_restart", {monotonic_term}, election_safety},
+        {"joint_skipped", {overlapping_quorums}, election_safety},
+        {"conf_without_noop", {one_change_at_a_time}, election_safety},
+        {"snapshot_without_config", {latest_configuration}, leader_completeness},
+        {"sole_voter_keeps_term", {quorum_recount}, election_safety},
+        {"half_commits_a_change", {quorum_recount}, leader_completeness},
+        {"lease_clock_drift", {exclusive_lease}, Check::linearizability},
+    };
+}
+
+// In the bug's own scenario, the clients leave the old leader too soon to read anything stale.
+constexpr const char* stale_lease = R"(
+nodes      3
+clients    2
+raft       reads lease drift-bound 50%
+mutation   lease_clock_drift
+
+elect      n1
+await      converged within 2s
+clock      n1 drift -50%
+load       c1 put 100% on 1 keys every 2ms via n2 for 2s   just in case
+load       c2 get 100% on 1 keys every 2ms via n1 for 2s   just in case
+wait       220ms
+partition  n1 | rest
+wait       900ms
+)";
+
+bool tells(const Story& story, const std::vector<Finding>& found) {
+    const auto has = [&found](Check check, Gravity gravity) {
+        return std::any_of(found.begin(), found.end(), [&](const Finding& each) {
+            return each.name == name_of(check) && each.gravity == gravity;
+        });
+    };
+    return has(story.harm, Gravity::harm) &&
+           std::all_of(story.rules.begin(), story.rules.end(),
+                       [&has](Check rule) { return has(rule, Gravity::hazard); });
+}
+
+TEST(Hazards, LeadToTheirHarm) {
+    for (const Story& story : stories()) {
+        Scenario scenario = story.harm == Check::linearizability
+                                ? scenario_of(stale_lease)
+                                : in_library(std::string("bugs/") + story.bug);
+        scenario.setup.must.reset();
+        RunOptions options;
+        options.fail_on = Gravity::hazard;
+        while (options.seed <= 500 && !tells(story, run(scenario, options).findings))
+            ++options.seed;
+        EXPECT_LE(options.seed, 500U) << story.bug;
+    }
+}
+
+TEST(Hazards, EachHaveAStory) {
+    std::set<Check> told{contiguous_log};  // our log refuses a gap or a falling term
+    for (const Story& story : stories())
+        for (const Check rule : story.rules) {
+            EXPECT_TRUE(check_row(rule).leads_to.contains(story.harm)) << name_of(rule);
+            told.insert(rule);
+        }
+    for (std::size_t i = 0; i < raft::check_count; ++i) {
+        const auto check = static_cast<Check>(i);
+        EXPECT_EQ(told.contains(check), check_row(check).gravity == Gravity::hazard)
+            << name_of(check);
+    }
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
