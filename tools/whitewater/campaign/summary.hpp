@@ -72,6 +72,7 @@ class Summary {
     scenarios::Verdict verdict() const;
     std::string run_name(const RunId& run) const;
     std::string line_of(const Problem& problem) const;
+    std::string lines_of(const std::string& id, const std::vector<Problem>& all) const;
     std::string notes_on(std::size_t scenario) const;
     std::string junit() const;
 

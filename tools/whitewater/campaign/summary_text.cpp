@@ -111,7 +111,24 @@ std::string Summary::figures() const {
                        ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));
 }
 
-// Each ID has a line for each scenario with it, and then the leads of its first run.
+// Returns a line for each of the first scenarios with this ID, and only the names of the others.
+std::string Summary::lines_of(const std::string& id, const std::vector<Problem>& all) const {
+    constexpr std::size_t most = 3;
+    std::string text;
+    std::size_t count = 0;
+    Words others;
+    for (const Problem& problem : all) {
+        if (problem.finding.id != id) continue;
+        if (++count <= most || !problem.scenario)
+            text += line_of(problem);
+        else
+            others.push_back(plan_.name_of_scenario(*problem.scenario));
+    }
+    if (others.empty()) return text;
+    return text + indented({fmt::format("also in {}", fmt::join(others, ", "))});
+}
+
+// Each ID has its scenarios, and then the leads of its first run.
 std::string Summary::conclusion() const {
     std::string text = coverage_and_advice(total_, [this](RunId run) { return run_name(run); });
     const std::vector<scenarios::Finding> advice = judge_together().advice;
@@ -123,9 +140,7 @@ std::string Summary::conclusion() const {
     std::set<std::string> listed;
     for (const Problem& first : all) {
         if (!listed.insert(first.finding.id).second) continue;
-        text += printable(first.finding.id) + "\n";
-        for (const Problem& problem : all)
-            if (problem.finding.id == first.finding.id) text += line_of(problem);
+        text += printable(first.finding.id) + "\n" + lines_of(first.finding.id, all);
         text += indented(first.leads);
     }
     const Verdict worst = verdict();
