@@ -32,9 +32,8 @@ Seq ExplanationBuilder::elect_step_of(Seq election) const {
 }
 
 bool ExplanationBuilder::is_before_all_findings(Seq seq) const {
-    for (const raft::Violation* first :
-         {detected_.findings.first_rule(), detected_.findings.first_property()})
-        if (first != nullptr && first->event <= seq) return false;
+    for (const raft::Violation& each : detected_.findings.all())
+        if (each.event <= seq) return false;
     return true;
 }
 
