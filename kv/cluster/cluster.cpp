@@ -121,12 +121,15 @@ void Cluster::on_observation(const raft::Observation& said) {
     }
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
-        last_elected_ = world_.now();
+        unsettled_at_ = world_.now();
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
     }
     if (said.role == raft::Role::pre_candidate) has_seen_pre_vote_ = true;
-    if (Membership::cares_about(said.kind) && membership_.follow(said, view)) members_changed();
+    if (Membership::cares_about(said.kind) && membership_.follow(said, view)) {
+        unsettled_at_ = world_.now();
+        members_changed();
+    }
     safety_.observe(said, world_.now(), event);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
 }

@@ -130,6 +130,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // Returns true if the leader has appended nothing, an election timeout after it won. It can't
     // commit anything then (§3.6.2), or remove what a follower has beyond the end of its log.
     bool has_idle_leader() const;
+    // Returns the leader, unless it is still changing the members or may be about to hand over. A
+    // learner that was elected doesn't have to.
+    std::optional<NodeId> lasting_leader() const;
     // Returns the running members that the leader has to bring up to date.
     NodeSet converging_members() const;
     // Returns true if there is one leader, and all running members have the same term, log, and
@@ -172,6 +175,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
 
     void report_lease(NodeId node, Time end);
     void report_moved_leases();
+    bool has_settled() const;
     void members_changed();
     void add_server(NodeId id);
     void add_client(NodeId id);
@@ -186,7 +190,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
     std::map<NodeId, Lease> leases_;
     raft::Term last_led_;  // the highest term that had a leader
-    Time last_elected_;
+    Time unsettled_at_;    // by an election or a committed configuration
     bool has_seen_pre_vote_ = false;
     sim::Actor* notified_ = nullptr;
     std::vector<Replica*> replicas_;  // by NodeId; null while down

@@ -49,10 +49,21 @@ const Store* Cluster::store(NodeId node) const {
     return replica == nullptr ? nullptr : &replica->store();
 }
 
+// Returns true if an election timeout has passed since the last election or change of members. By
+// then, a leader has done what it does by itself.
+bool Cluster::has_settled() const {
+    return world_.now() >= unsettled_at_ + settings_.raft.election_min;
+}
+
 bool Cluster::has_idle_leader() const {
     const std::optional<NodeId> leading = leader(servers_);
-    if (!leading || world_.now() < last_elected_ + settings_.raft.election_min) return false;
-    return view(*leading).last == view(*leading).inherited();
+    return leading && has_settled() && view(*leading).last == view(*leading).inherited();
+}
+
+std::optional<NodeId> Cluster::lasting_leader() const {
+    if (has_idle_leader()) return leader(servers_);
+    if (membership_.is_changing()) return std::nullopt;
+    return leader(has_settled() ? configuration().members() : configuration().voters());
 }
 
 NodeSet Cluster::converging_members() const {
@@ -62,8 +73,8 @@ NodeSet Cluster::converging_members() const {
 
 bool Cluster::is_converged() const {
     const bool is_idle = has_idle_leader();
-    const std::optional<NodeId> leading = leader(is_idle ? servers_ : configuration().voters());
-    if (!leading || (membership_.is_changing() && !is_idle)) return false;
+    const std::optional<NodeId> leading = lasting_leader();
+    if (!leading) return false;
     const ServerView& model = view(*leading);
     const auto has_caught_up = [&](const ServerView& other) {
         if (is_idle)

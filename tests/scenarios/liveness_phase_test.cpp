@@ -152,7 +152,7 @@ class IdleLeader : public ::testing::Test {
 
     static kv::ClusterSettings silent_pair() {
         kv::ClusterSettings settings;
-        settings.nodes = 2;
+        settings.nodes = settings.learners = 1;
         settings.raft.election_min = settings.raft.election_max = seconds(10);
         settings.consensus = [](raft::Settings own) {
             own.election_min = own.election_max = seconds(100);
@@ -195,6 +195,16 @@ TEST_F(IdleLeader, MustPassOnItsLogAndWhatItHasAppliedButCutsNoLongerLog) {
     EXPECT_FALSE(cluster.is_converged());
     say(node(2), raft::ObservationKind::applied, {1});
     EXPECT_TRUE(cluster.is_converged());
+}
+
+TEST_F(IdleLeader, MayBeFollowedByALearnerThatNeverHandsOver) {
+    say(node(1), raft::ObservationKind::recovered);
+    say(node(2), raft::ObservationKind::role_changed);
+    say(node(2), raft::ObservationKind::appended, {2});
+    EXPECT_FALSE(cluster.lasting_leader().has_value());
+    wait_for_a_timeout();
+    EXPECT_FALSE(cluster.has_idle_leader());
+    EXPECT_TRUE(cluster.lasting_leader() == node(2));
 }
 
 TEST(MustViolate, ExpectsAFailureOfLivenessByItsVerdictOrItsId) {

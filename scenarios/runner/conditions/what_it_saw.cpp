@@ -42,9 +42,7 @@ std::string describe_leaders(const kv::Cluster& cluster) {
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return describe_leaders(cluster);
     if (cluster.is_converged()) return "all running nodes agree";
-    const bool is_changing =
-        cluster.membership().is_changing() || !cluster.leader(cluster.configuration().voters());
-    if (is_changing && !cluster.has_idle_leader()) return "a membership change is not complete";
+    if (!cluster.lasting_leader()) return "a membership change is not complete";
     const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
     const auto differs = [&](auto value_of) {
         for (const NodeId id : cluster.converging_members())
