@@ -22,9 +22,12 @@ Violation violation_of(Check check, std::string_view variant, std::string senten
 
 std::set<std::string> excuses_for(std::string_view id, std::string_view signature,
                                   const std::set<std::string>& known) {
+    // The disks of guests used to refuse such a log, with a finding of this name.
+    const std::string_view former = check_in(id) == "contiguous_log" ? "impossible log" : "";
     std::set<std::string> excuses;
     for (const std::string& word : known)
-        if (!word.empty() && (word == id || word == check_in(id) || word == signature))
+        if (!word.empty() &&
+            (word == id || word == check_in(id) || word == signature || word == former))
             excuses.insert(word);
     return excuses;
 }
