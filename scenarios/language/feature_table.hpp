@@ -1,4 +1,4 @@
-// What a scenario can require of a Raft. Our own has all of it.
+// The features that a scenario can require of a Raft. Our own has all of them.
 #pragma once
 
 #include <optional>

@@ -2,6 +2,9 @@
 #include "scenarios/language/features.hpp"
 
 #include <algorithm>
+#include <vector>
+
+#include "scenarios/language/vocabulary.hpp"
 
 namespace whitewater::scenarios {
 
@@ -75,6 +78,20 @@ void add_requests(const Scenario& scenario, std::set<Feature>& used) {
 }
 
 }  // namespace
+
+template <>
+std::string_view noun<Feature>() {
+    return "a requirement";
+}
+template <>
+std::span<const Entry<Feature>> entries<Feature>() {
+    static const std::vector<Entry<Feature>> table = [] {
+        std::vector<Entry<Feature>> all;
+        for (const FeatureRow& row : feature_rows) all.push_back({row.word, row.feature});
+        return all;
+    }();
+    return table;
+}
 
 bool writes(const Scenario& scenario, Setting setting) {
     const auto& lines = scenario.source.setup;

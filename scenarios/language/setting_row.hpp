@@ -89,7 +89,7 @@ struct SettingRow {
         std::string_view key{};  // of the random draw, if that isn't the setting's last word
     };
 
-    // What another Raft must have to obey the setting. See feature_for().
+    // The feature that another Raft needs to obey the setting. See feature_for().
     struct Guests {
         std::optional<Feature> need{};
         std::optional<Feature> if_off{};  // replaces `need` for the value "off"

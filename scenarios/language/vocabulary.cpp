@@ -104,20 +104,6 @@ VOCABULARY(Outcome::Kind, "an outcome",                     //
 
 #undef VOCABULARY
 
-template <>
-std::string_view noun<Feature>() {
-    return "a requirement";
-}
-template <>
-std::span<const Entry<Feature>> entries<Feature>() {
-    static const std::vector<Entry<Feature>> table = [] {
-        std::vector<Entry<Feature>> all;
-        for (const FeatureRow& row : feature_rows) all.push_back({row.word, row.feature});
-        return all;
-    }();
-    return table;
-}
-
 namespace {
 
 // The words of new settings aren't reserved, because no name stands beside them.

@@ -55,7 +55,7 @@ struct RunOptions {
     std::optional<raft::Gravity> fail_on{};
     // If set, the run ends just before it would kill its process again, and has that finding.
     std::optional<Abort> abort{};
-    // What the Raft of `consensus` declares, to which each scenario is fitted. Null: it is ours.
+    // The declarations of another Raft, to which each scenario is fitted. Null: the Raft is ours.
     const GuestRaft* guest = nullptr;
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }

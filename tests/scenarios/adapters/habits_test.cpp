@@ -123,7 +123,7 @@ TEST(AFaultForOneKindOfMessage, ProvesNothingIfTheRaftNamesNoKinds) {
     EXPECT_EQ(play(steps + "expect log of deaf holds 1\n").verdict, Verdict::expectation);
 }
 
-// What the committed configurations of some runs with random changes did.
+// The kinds of changes that some runs with random requests committed.
 struct Changes {
     explicit Changes(const ww_raft& raft) {
         const Scenario scenario = scenario_of(
