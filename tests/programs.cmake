@@ -72,6 +72,21 @@ if(TARGET whitewater-server)
   whitewater_test(tools/server LINKS world_harness whitewater::server)
 endif()
 
+# Our Raft behind whitewater.h. Its copy of the sources has the habits as well as the bugs. The
+# adapter is optimized, because every event passes through it.
+file(GLOB habits CONFIGURE_DEPENDS dialects/woven/*.habit)
+whitewater_woven_copy(woven_habits ${habits})
+target_compile_options(woven_habits PRIVATE -include tests/dialects/spoken.hpp)
+file(GLOB adapter CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} dialects/*.cpp)
+list(FILTER adapter EXCLUDE REGEX "(_test|/run_dialects)\\.cpp$")
+list(APPEND shared_sources ${adapter} dialects/run_dialects.cpp)
+add_library(dialects STATIC ${adapter})
+target_link_libraries(dialects PUBLIC whitewater::testing PRIVATE whitewater::warnings test_support)
+whitewater_unite(dialects)
+whitewater_test(dialects LINKS woven_habits dialects)
+add_executable(run_dialects dialects/run_dialects.cpp)
+whitewater_test_code(run_dialects woven_habits dialects test_support)
+
 add_library(hostile_adapter MODULE raft/guest/hostile/adapter.cpp)
 target_link_libraries(hostile_adapter PRIVATE whitewater::warnings)
 target_include_directories(hostile_adapter PRIVATE ${PROJECT_SOURCE_DIR})

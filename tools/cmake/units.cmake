@@ -37,7 +37,7 @@ function(whitewater_unite target)
   foreach(source ${sources})
     cmake_path(ABSOLUTE_PATH source NORMALIZE)
     # A copy with planted bugs belongs to the group of its original.
-    string(REPLACE "${PROJECT_BINARY_DIR}/scenarios/bugs/weave/" "" path ${source})
+    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/woven/" "" path ${source})
     string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path ${path})
     whitewater_group_of(${path} group)
     list(APPEND groups ${group})

@@ -7,34 +7,41 @@ target_compile_options(whitewater_weave PRIVATE -O0)
 set_target_properties(whitewater_weave PROPERTIES OUTPUT_NAME weave)
 
 include(sources.cmake)
-find_planted_bugs(${PROJECT_SOURCE_DIR} bugs changed)
-list(TRANSFORM changed PREPEND ${CMAKE_CURRENT_BINARY_DIR}/ OUTPUT_VARIABLE woven)
-list(TRANSFORM changed PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE originals)
-add_custom_command(OUTPUT ${woven} ${CMAKE_CURRENT_BINARY_DIR}/planted_bugs.cpp
-  DEPENDS whitewater_weave ${bugs} ${originals}
-  COMMAND whitewater_weave ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR} ${bugs}
-  COMMENT "Planting bugs" VERBATIM)
 
-# The linker can replace only whole units. So the copy also has the neighbors of these sources.
-set(groups)
-foreach(path ${changed})
-  whitewater_group_of(${path} group)
-  list(APPEND groups ${group})
-endforeach()
-file(GLOB_RECURSE paths RELATIVE ${PROJECT_SOURCE_DIR}
-  ${PROJECT_SOURCE_DIR}/raft/*.cpp ${PROJECT_SOURCE_DIR}/kv/*.cpp)
-set(sources)
-foreach(path ${paths})
-  whitewater_group_of(${path} group)
-  if(path IN_LIST changed)
-    list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/${path})
-  elseif(WHITEWATER_FROM_SCRATCH AND group IN_LIST groups)
-    list(APPEND sources ${PROJECT_SOURCE_DIR}/${path})
-  endif()
-endforeach()
+# Adds an object library with such a copy. Further arguments are more files for the weaver.
+function(whitewater_woven_copy target)
+  set(copy ${CMAKE_CURRENT_BINARY_DIR}/woven)
+  find_planted_bugs(${PROJECT_SOURCE_DIR} bugs changed ${ARGN})
+  list(TRANSFORM changed PREPEND ${copy}/ OUTPUT_VARIABLE woven)
+  list(TRANSFORM changed PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE originals)
+  add_custom_command(OUTPUT ${woven} ${copy}/planted_bugs.cpp
+    DEPENDS whitewater_weave ${bugs} ${originals}
+    COMMAND whitewater_weave ${PROJECT_SOURCE_DIR} ${copy} ${bugs}
+    COMMENT "Planting bugs" VERBATIM)
 
-add_library(whitewater_planted_bugs OBJECT ${sources})
+  # The linker can replace only whole units. So the copy also has the neighbors of these sources.
+  set(groups)
+  foreach(path ${changed})
+    whitewater_group_of(${path} group)
+    list(APPEND groups ${group})
+  endforeach()
+  file(GLOB_RECURSE paths RELATIVE ${PROJECT_SOURCE_DIR}
+    ${PROJECT_SOURCE_DIR}/raft/*.cpp ${PROJECT_SOURCE_DIR}/kv/*.cpp)
+  set(sources)
+  foreach(path ${paths})
+    whitewater_group_of(${path} group)
+    if(path IN_LIST changed)
+      list(APPEND sources ${copy}/${path})
+    elseif(WHITEWATER_FROM_SCRATCH AND group IN_LIST groups)
+      list(APPEND sources ${PROJECT_SOURCE_DIR}/${path})
+    endif()
+  endforeach()
+
+  add_library(${target} OBJECT ${sources})
+  target_link_libraries(${target} PUBLIC whitewater::kv whitewater::bugs)
+  whitewater_unite(${target})
+  target_sources(${target} PRIVATE ${copy}/planted_bugs.cpp)
+endfunction()
+
+whitewater_woven_copy(whitewater_planted_bugs)
 add_library(whitewater::planted_bugs ALIAS whitewater_planted_bugs)
-target_link_libraries(whitewater_planted_bugs PUBLIC whitewater::kv whitewater::bugs)
-whitewater_unite(whitewater_planted_bugs)
-target_sources(whitewater_planted_bugs PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/planted_bugs.cpp)

@@ -33,7 +33,9 @@
 // - Statements end with `;`, or with the `}` of a block. Anything else is an expression. Text
 //   inside a macro such as CHECK can't be changed, so replace the whole statement.
 //
-// The changes of guards.bug apply whenever any bug is planted.
+// The changes of guards.bug apply whenever any bug is planted. A file that doesn't end in .bug is
+// no bug. Its changes apply whenever the C++ condition in its line `# when: ...` is true, also
+// together with a bug. If both change the same text, the bug wins.
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
@@ -53,6 +55,7 @@ namespace fs = std::filesystem;
 
 // The bug file whose changes apply whenever any bug is planted.
 constexpr std::string_view guards = "guards";
+constexpr std::string_view when = "# when:";
 
 std::string read(const fs::path& path) {
     std::ifstream file(path, std::ios::binary);
@@ -125,6 +128,7 @@ struct Change {
     std::string removed;
     std::string added;
     std::string after;
+    std::string when;  // empty for a bug
 
     bool is_empty() const { return removed.empty() && added.empty(); }
 };
@@ -137,11 +141,12 @@ std::vector<Change> changes_of(const fs::path& path) {
     int number = 0;
     const auto finish = [&] {
         if (!change.is_empty()) changes.push_back(change);
-        change = {path.stem().string(), change.source, {}, {}, {}, {}, {}, {}};
+        change = {path.stem().string(), change.source, {}, {}, {}, {}, {}, {}, change.when};
     };
     finish();
     for (std::string line; std::getline(lines, line);) {
         ++number;
+        if (line.starts_with(when)) change.when = line.substr(when.size());
         if (!line.empty() && line[0] == '#') continue;
         const bool is_change = !line.empty() && (line[0] == '-' || line[0] == '+');
         if (is_change && change.is_empty()) {
@@ -258,8 +263,9 @@ class Weaver {
     static std::string choice(const Edit& edit, const std::string& correct) {
         const Change& change = *edit.change;
         const std::string planted =
-            edit.number == 0 ? "::whitewater::bugs::planted != 0"
-                             : "::whitewater::bugs::planted == " + std::to_string(edit.number);
+            !change.when.empty() ? change.when
+            : edit.number == 0   ? "::whitewater::bugs::planted != 0"
+                                 : "::whitewater::bugs::planted == " + std::to_string(edit.number);
         const std::string added = "\n#line " + change.line + "\n" + change.added;
         if (is_statement(tokens_of(change.removed)))
             return "{ if (" + planted + ") {" + added + "} else {" + correct + "\n} }";
@@ -291,7 +297,8 @@ void weave_all(const fs::path& project, const fs::path& output, std::vector<fs::
     std::vector<std::string> names;
     std::vector<Change> changes;
     for (const fs::path& file : files) {
-        if (file.stem() != guards) names.push_back(file.stem().string());
+        if (file.extension() == ".bug" && file.stem() != guards)
+            names.push_back(file.stem().string());
         for (Change& change : changes_of(file)) changes.push_back(std::move(change));
     }
     std::map<std::string, std::vector<const Change*>> by_source;

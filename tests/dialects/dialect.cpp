@@ -1,0 +1,125 @@
+// The names of the habits, and which of them fit together.
+#include "tests/dialects/dialect.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/base/prng.hpp"
+
+namespace whitewater::dialects {
+
+namespace {
+
+// In the order of Habit.
+constexpr std::array names = {"blocking_saves",
+                              "idle_leader",
+                              "retires_at_once",
+                              "resets_match",
+                              "leads_alone",
+                              "switches_when_saved",
+                              "switches_when_applied",
+                              "adds_learners_early",
+                              "repeats_members",
+                              "small_commits",
+                              "backs_off",
+                              "more_heartbeats",
+                              "always_pre_vote",
+                              "never_pre_vote",
+                              "always_check_quorum",
+                              "never_check_quorum",
+                              "leaves",
+                              "two_terms",
+                              "vote_apart",
+                              "compacts_apart",
+                              "saves_commit",
+                              "more_syncs",
+                              "applies_first",
+                              "applies_late",
+                              "state_at_once",
+                              "commit_zero",
+                              "two_events",
+                              "receipts",
+                              "reports",
+                              "declares_nothing",
+                              "changes_members_anyway"};
+static_assert(names.size() == static_cast<std::size_t>(changes_members_anyway) + 1);
+
+struct Conflict {
+    Habit one;
+    Habit other;
+};
+constexpr Conflict conflicts[] = {
+    // These contradict each other.
+    {always_pre_vote, never_pre_vote},
+    {always_check_quorum, never_check_quorum},
+    {idle_leader, repeats_members},
+    {switches_when_saved, switches_when_applied},
+    {applies_late, switches_when_applied},
+    // These need their declarations.
+    {leaves, declares_nothing},
+    {small_commits, declares_nothing},
+    // A restarted server takes every configuration but the last for committed. A repeated one would
+    // make it switch too early.
+    {repeats_members, switches_when_applied},
+    // One of two voters removes itself, and leaves. If the other never hears that this was
+    // committed, it waits for that vote forever.
+    {leaves, switches_when_applied},
+};
+
+bool fits(Habit habit, Dialect dialect) {
+    return std::none_of(std::begin(conflicts), std::end(conflicts), [&](const Conflict& conflict) {
+        return (conflict.one == habit && dialect.has(conflict.other)) ||
+               (conflict.other == habit && dialect.has(conflict.one));
+    });
+}
+
+}  // namespace
+
+std::string name_of(Dialect dialect) {
+    std::string name;
+    for (std::size_t i = 0; i < names.size(); ++i)
+        if (dialect.has(static_cast<Habit>(i)))
+            name.append(name.empty() ? "" : "+").append(names[i]);
+    return name.empty() ? "plain" : name;
+}
+
+std::optional<Dialect> dialect_named(std::string_view name) {
+    Dialect dialect;
+    while (!name.empty() && name != "plain") {
+        const std::string_view word = name.substr(0, name.find('+'));
+        const auto position =
+            static_cast<std::size_t>(std::find(names.begin(), names.end(), word) - names.begin());
+        if (position == names.size()) return std::nullopt;
+        dialect.add(static_cast<Habit>(position));
+        name.remove_prefix(std::min(name.size(), word.size() + 1));
+    }
+    return dialect;
+}
+
+std::vector<Habit> all_habits() {
+    std::vector<Habit> habits;
+    for (std::size_t i = 1; i + 1 < names.size(); ++i) habits.push_back(static_cast<Habit>(i));
+    return habits;
+}
+
+std::vector<Dialect> all_dialects() {
+    std::vector<Dialect> all = {{}, {blocking_saves}};
+    for (const Habit habit : all_habits())
+        all.insert(all.end(), {{habit}, {blocking_saves, habit}});
+    return all;
+}
+
+Dialect random_mixture(std::uint64_t seed) {
+    const Key key = Key(seed).with("mixture");
+    Dialect mixture;
+    if (chance(key, Ratio::percent(50))) mixture.add(blocking_saves);
+    for (const Habit habit : all_habits()) {
+        // These two rule out changes of members, where most of the others show.
+        const Ratio often =
+            Ratio::percent(habit == leads_alone || habit == small_commits ? 10 : 25);
+        if (chance(key.with(name_of({habit})), often) && fits(habit, mixture)) mixture.add(habit);
+    }
+    return mixture;
+}
+
+}  // namespace whitewater::dialects

@@ -1,0 +1,85 @@
+// Dialects: our own Raft with the habits of other correct ones.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace whitewater::dialects {
+
+// A habit is in the adapter, unless woven/ has a change of the core for it.
+enum class Habit : std::uint8_t {
+    blocking_saves,  // otherwise, saves have IDs, and messages wait for them
+
+    // The algorithm
+    idle_leader,      // each disk has a first entry, and a new leader appends nothing
+    retires_at_once,  // commits and then steps down, or leaves a joint configuration, in one call
+    resets_match,
+    leads_alone,  // without a vote or a new term
+    switches_when_saved,
+    switches_when_applied,
+    adds_learners_early,
+    repeats_members,  // each term begins with an unchanged configuration
+    small_commits,    // half of an even number of voters commit
+    backs_off,
+    more_heartbeats,
+    always_pre_vote,
+    never_pre_vote,
+    always_check_quorum,
+    never_check_quorum,
+    leaves,  // a removed server shuts down for good
+
+    // The disk
+    two_terms,  // in one call
+    vote_apart,
+    compacts_apart,
+    saves_commit,
+    more_syncs,
+
+    // The calls of the harness
+    applies_first,  // before it saves
+    applies_late,   // in the next call, which may then save a snapshot
+    state_at_once,
+    commit_zero,  // after a restart from a snapshot
+    two_events,   // keeps a message, and handles it together with the next event
+    receipts,     // plain messages
+    reports,      // its status between actions, and members_index
+    declares_nothing,
+
+    // This is a bug, so no dialect draws it: leads_alone and small_commits without their condition.
+    changes_members_anyway,
+};
+using enum Habit;
+
+class Dialect {
+  public:
+    Dialect() = default;
+    Dialect(std::initializer_list<Habit> habits) {
+        for (const Habit habit : habits) add(habit);
+    }
+
+    bool has(Habit habit) const { return (bits_ & bit(habit)) != 0; }
+    bool has_all(Dialect other) const { return (bits_ & other.bits_) == other.bits_; }
+    void add(Habit habit) { bits_ |= bit(habit); }
+
+  private:
+    static std::uint64_t bit(Habit habit) { return std::uint64_t{1} << static_cast<int>(habit); }
+
+    std::uint64_t bits_ = 0;
+};
+
+// Returns "blocking_saves+idle_leader", or "plain".
+std::string name_of(Dialect dialect);
+std::optional<Dialect> dialect_named(std::string_view name);
+
+// Returns the habits that a correct Raft may have, except for blocking_saves.
+std::vector<Habit> all_habits();
+// Returns the plain dialect and one for each habit, all with both kinds of saves.
+std::vector<Dialect> all_dialects();
+// Returns habits that fit together.
+Dialect random_mixture(std::uint64_t seed);
+
+}  // namespace whitewater::dialects

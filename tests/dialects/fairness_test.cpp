@@ -1,0 +1,71 @@
+// Without a bug, no dialect raises an alarm.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "sim/base/hash.hpp"
+#include "tests/dialects/runs.hpp"
+#include "tests/dialects/spoken.hpp"
+
+namespace whitewater::dialects {
+namespace {
+
+using scenarios::Scenario;
+
+void expect_silence(const Scenario& scenario) {
+    if (const std::string alarm = alarm_of(scenario, run(scenario)); !alarm.empty())
+        ADD_FAILURE() << alarm;
+}
+
+class Dialects : public ::testing::TestWithParam<Dialect> {};
+
+TEST_P(Dialects, PassTheLibraryAndTheSwarm) {
+    speak(GetParam());
+    shown = {};
+    const std::vector<Scenario> all = library();
+    EXPECT_GT(all.size(), 100U);
+    for (const Scenario& scenario : all) expect_silence(scenario);
+    const std::uint64_t first = hash_text(name_of(GetParam())) % 1'000'000;
+    for (std::uint64_t seed = first; seed < first + 20; ++seed)
+        expect_silence(swarm_scenario(seed));
+    EXPECT_EQ(name_of(shown), name_of(GetParam())) << "a habit never made a difference";
+}
+
+TEST_P(Dialects, CanBeMadeTheLeader) {
+    speak(GetParam());
+    auto scenario = adapted(
+        "nodes 5\nelect n4 within 1s\nawait converged within 5s\nelect n2 within 1s\n"
+        "expect n2 is leader\n",
+        "elect");
+    ASSERT_TRUE(scenario);
+    for (scenario->setup.seed = 1; scenario->setup.seed <= 20; ++scenario->setup.seed)
+        expect_silence(*scenario);
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), [](const auto& test) {
+    std::string name = name_of(test.param);
+    std::replace(name.begin(), name.end(), '+', '_');
+    return name;
+});
+
+TEST(Mixtures, PassTheLibrary) {
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+        speak(random_mixture(seed));
+        for (const Scenario& scenario : library()) expect_silence(scenario);
+    }
+}
+
+TEST(Mixtures, PassTheSwarm) {
+    shown = {};
+    for (std::uint64_t seed = 1; seed <= 600; ++seed) {
+        speak(random_mixture(seed));
+        expect_silence(swarm_scenario(seed));
+    }
+    for (const Habit habit : all_habits()) EXPECT_TRUE(shown.has(habit)) << name_of({habit});
+}
+
+}  // namespace
+}  // namespace whitewater::dialects

@@ -1,0 +1,77 @@
+// Runs many seeds in dialects, and prints each alarm.
+//
+// usage: run_dialects FIRST LAST [DIALECT [SCENARIO-FILE [BUG]]]
+//
+// Each seed draws its own mixture of habits and its own scenario, unless they are given. A dialect
+// is `plain`, or habits joined by `+`. If the only seed fails, its scenario is shrunk and saved
+// with its trace.
+#include <fmt/format.h>
+
+#include <charconv>
+#include <cstdio>
+#include <fstream>
+#include <iterator>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "scenarios/testing/scenario_test.hpp"
+#include "tests/dialects/runs.hpp"
+
+namespace whitewater::dialects {
+namespace {
+
+using Words = std::vector<std::string>;
+
+std::uint64_t seed_in(const std::string& word) {
+    std::uint64_t seed = 0;
+    const auto read = std::from_chars(word.data(), word.data() + word.size(), seed);
+    if (read.ec != std::errc{} || *read.ptr != '\0') throw std::runtime_error(word + " is no seed");
+    return seed;
+}
+
+scenarios::Scenario prepare(std::uint64_t seed, const Words& words) {
+    const auto dialect = words.size() > 2 ? dialect_named(words[2]) : random_mixture(seed);
+    if (!dialect) throw std::runtime_error(words[2] + " is no dialect");
+    speak(*dialect);
+    if (words.size() < 4) return swarm_scenario(seed);
+    std::ifstream file(words[3]);
+    if (!file) throw std::runtime_error("cannot read " + words[3]);
+    auto scenario = adapted({std::istreambuf_iterator<char>(file), {}}, words[3]);
+    if (!scenario) throw std::runtime_error(testing::take_exemptions());
+    scenario->setup.seed = seed;
+    if (words.size() > 4) scenario->setup.mutation = words[4];
+    return *scenario;
+}
+
+int run_seeds(const Words& words) {
+    if (words.size() < 2 || words.size() > 5)
+        throw std::runtime_error("usage: run_dialects FIRST LAST [DIALECT [SCENARIO-FILE [BUG]]]");
+    const std::uint64_t first = seed_in(words[0]);
+    const std::uint64_t last = seed_in(words[1]);
+    std::uint64_t alarms = 0;
+    for (std::uint64_t seed = first; seed <= last; ++seed) {
+        const scenarios::Scenario scenario = prepare(seed, words);
+        const std::string alarm = alarm_of(scenario, run(scenario));
+        alarms += alarm.empty() ? 0 : 1;
+        fmt::print("{}", alarm);
+        if (!alarm.empty() && first == last)
+            fmt::print("{}", testing::first_failure(scenario, seed, seed, "dialect"));
+        if (seed % 1000 == 0 || seed == last)
+            fmt::print("seeds {}..{}: {} alarms\n", first, seed, alarms);
+        std::fflush(stdout);
+    }
+    return alarms == 0 ? 0 : 1;
+}
+
+}  // namespace
+}  // namespace whitewater::dialects
+
+int main(int count, char** arguments) {
+    try {
+        return whitewater::dialects::run_seeds({arguments + 1, arguments + count});
+    } catch (const std::exception& error) {
+        fmt::print(stderr, "{}\n", error.what());
+        return 2;
+    }
+}

@@ -1,0 +1,73 @@
+// Finds the scenarios for a dialect, and runs them.
+#include "tests/dialects/runs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <stdexcept>
+#include <utility>
+
+#include "scenarios/runner/tally.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/testing/scenario_test.hpp"
+#include "tests/dialects/adapter.hpp"
+#include "tests/dialects/spoken.hpp"
+#include "tests/support/project_file.hpp"
+
+namespace whitewater::dialects {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+
+void speak(Dialect dialect) {
+    testing::use_raft(adapter_for(dialect));
+}
+
+std::optional<Scenario> adapted(const std::string& text, const std::string& name) {
+    Result<Scenario> scenario = scenarios::parse(text, name);
+    if (!scenario) throw std::runtime_error(to_text(scenario.errors().front()));
+    if (!testing::obstacle(scenario.value()).empty()) return std::nullopt;
+    return std::move(scenario.value());
+}
+
+std::vector<Scenario> library() {
+    namespace fs = std::filesystem;
+    const fs::path folder = testing::project_file("scenarios/library");
+    std::set<std::string> files;
+    for (const auto& entry : fs::recursive_directory_iterator(folder))
+        if (entry.path().extension() == ".scenario")
+            files.insert(entry.path().lexically_relative(folder).generic_string());
+    std::vector<Scenario> all;
+    for (const std::string& file : files) {
+        auto scenario = adapted(testing::read_project_file("scenarios/library/" + file), file);
+        if (scenario && std::find(all.begin(), all.end(), *scenario) == all.end())
+            all.push_back(std::move(*scenario));
+    }
+    return all;
+}
+
+Scenario swarm_scenario(std::uint64_t seed) {
+    Scenario scenario = random_scenario(seed, testing::swarm());
+    scenario.setup.seed = seed;
+    scenario.source.file = "swarm";
+    if (const std::string obstacle = testing::obstacle(scenario); !obstacle.empty())
+        throw std::runtime_error(
+            fmt::format("the swarm's seed {} doesn't fit {}: {}", seed, name_of(spoken), obstacle));
+    return scenario;
+}
+
+RunResult run(const Scenario& scenario) {
+    RunResult result = run_here(scenario, testing::run_options());
+    if (scenario.source.is_random) excuse_vacuous(result);
+    return result;
+}
+
+std::string alarm_of(const Scenario& scenario, const RunResult& result) {
+    if (result.verdict == scenarios::Verdict::passed) return {};
+    return fmt::format("{}  {}  {}  seed {}: {}\n", result.findings.front().id, name_of(spoken),
+                       scenario.source.file, result.seed, result.findings.front().sentence);
+}
+
+}  // namespace whitewater::dialects

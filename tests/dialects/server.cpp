@@ -1,0 +1,160 @@
+// How a server starts, and which steps of the core an event leads to.
+#include "tests/dialects/server.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "raft/codec.hpp"
+#include "raft/guest/adapter.hpp"
+#include "raft/guest/observer.hpp"
+
+namespace whitewater::dialects {
+
+using namespace raft;
+using guest::view_of;
+
+namespace {
+
+// How long a server puts off a kept message, or its commands.
+constexpr Duration chores_delay = milliseconds(2);
+
+Switch chosen(std::uint32_t wanted, Habit always, Habit never) {
+    const bool is_on = wanted != 0 ? !shows(never) : shows(always);
+    return is_on ? Switch::on : Switch::off;
+}
+
+Settings settings_of(const ww_start& from) {
+    Settings settings;
+    settings.self = {from.id};
+    const Configuration first = guest::configuration_of({from.members, from.member_count});
+    settings.voters = first.voters();
+    settings.learners = first.learners();
+    settings.keep = from.keep;
+    if (from.lease_reads != 0) settings.reads = ReadMode::lease;
+    settings.drift_bound = {from.drift_bound_ppm};
+    settings.seed = from.seed;
+    settings.incarnation = from.incarnation;
+    settings.election_min = milliseconds(from.election_timeout_min_ms);
+    settings.election_max = milliseconds(from.election_timeout_max_ms);
+    settings.heartbeat =
+        milliseconds(from.heartbeat_interval_ms) / (shows(more_heartbeats) ? 2 : 1);
+    settings.pre_vote = chosen(from.pre_vote, always_pre_vote, never_pre_vote);
+    settings.check_quorum = chosen(from.check_quorum, always_check_quorum, never_check_quorum);
+    if (shows(declares_nothing)) return settings;
+    settings.batch = static_cast<std::uint32_t>(from.batch);
+    settings.inflight = static_cast<std::uint32_t>(from.inflight);
+    settings.chunk = from.chunk;
+    return settings;
+}
+
+ChangeMembers change_of(const ww_event& event) {
+    const std::span target(static_cast<const ww_member*>(event.data.data),
+                           event.data.size / sizeof(ww_member));
+    return {guest::configuration_of(target), static_cast<ChangeMembers::Method>(event.peer)};
+}
+
+}  // namespace
+
+Server::Server(ww_harness* harness, const ww_start& from, Found found)
+    : harness_(harness),
+      settings_(settings_of(from)),
+      raft_(settings_, found.hard_state, std::move(found.log)),
+      saves_(harness, raft_),
+      now_{static_cast<std::int64_t>(from.now_us)},
+      applied_(found.snapshot.last().index),
+      recovered_(applied_) {
+    memory = &memory_;
+    memory_.known_commit = found.commit;
+    raft_.recover_snapshots(std::move(found.snapshot), {});
+    raft_.start(now_, output_);  // the harness has restored the snapshot
+    if (found.has_stale_log) saves_.remove_stale_log();
+    run(DeadlinePassed{});  // none has, but the woven changes now take in what the disk held
+    if (found.has_left) harness_->leave(harness_);
+}
+
+void Server::step(const ww_event& event) {
+    memory = &memory_;
+    now_ = {static_cast<std::int64_t>(event.now_us)};
+    chores_due_ = LocalTime::never();
+    if (has(applies_late)) apply();
+    if (kept_from_ != nobody) {
+        receive(std::exchange(kept_from_, nobody), kept_);
+        handle(event);
+    } else if (event.kind == WW_MESSAGE && shows(two_events)) {
+        kept_from_ = {event.peer};
+        kept_.assign(view_of(event.data).begin(), view_of(event.data).end());
+        chores_due_ = now_ + chores_delay;
+    } else {
+        handle(event);
+    }
+    if (has(leaves)) leave_if_removed();
+}
+
+void Server::handle(const ww_event& event) {
+    const ByteView data = view_of(event.data);
+    switch (event.kind) {
+        case WW_MESSAGE:
+            return receive({event.peer}, data);
+        case WW_SAVED:
+            if (Saves::token_of(event.id) <= raft_.durable()) return;
+            return run(Persisted{Saves::token_of(event.id)});
+        case WW_PROPOSE:
+            return run(Propose{data}, event.id);
+        case WW_READ:
+            return run(ReadRequest{{event.id}});
+        case WW_CHANGE_MEMBERS:
+            return run(change_of(event));
+        case WW_TRANSFER_LEADERSHIP:
+            return run(TransferLeadership{{event.peer}});
+        case WW_SNAPSHOT_TAKEN:
+            if (has(state_at_once) && snapshot_every_ > 0) return;
+            snapshot_every_ = event.id - std::min(event.id, raft_.snapshot().last().index.value);
+            return run(Compact{{event.id}, data});
+        default:
+            return run(DeadlinePassed{});
+    }
+}
+
+void Server::receive(NodeId from, ByteView bytes) {
+    const std::optional<Message> message = decode(bytes);
+    if (!message) return;  // a receipt
+    const auto* append = std::get_if<AppendEntries>(&*message);
+    const bool asks_for_write = std::holds_alternative<RequestVote>(*message) ||
+                                (append != nullptr && append->entries.count > 0);
+    if (asks_for_write && shows(receipts)) send_receipt(from);
+    run(Received{from, *message});
+}
+
+// Takes a step, and those that follow from it. `id` is that of the proposal, if the event is one.
+void Server::run(const Event& event, std::uint64_t id) {
+    raft_.step(now_, event, output_);
+    act(id);
+    if (applied_ < raft_.commit() && shows(applies_late)) chores_due_ = now_ + chores_delay;
+    if (const std::optional<Event> next = next_step()) run(*next);
+}
+
+std::optional<Event> Server::next_step() {
+    if (has(blocking_saves) && written_ > raft_.durable()) return Persisted{written_};
+    if (has(retires_at_once) && raft_.role() == Role::leader &&
+        std::exchange(led_up_to_, raft_.commit()) != raft_.commit())
+        return DeadlinePassed{};
+    const Index due{raft_.snapshot().last().index.value + snapshot_every_};
+    if (snapshot_every_ > 0 && applied_ >= due && applied_ <= raft_.commit() &&
+        shows(state_at_once)) {
+        const ByteView state = view_of(harness_->state(harness_, applied_.value));
+        if (!state.empty()) return Compact{applied_, state};  // otherwise, the run has failed
+    }
+    return std::nullopt;
+}
+
+void Server::leave_if_removed() {
+    const Configuration& committed = raft_.configurations().at(raft_.commit()).configuration;
+    const bool is_member = committed.members().contains(settings_.self);
+    was_member_ = was_member_ || is_member;
+    if (is_member || !was_member_ || raft_.role() == Role::leader || !shows(leaves)) return;
+    saves_.write_farewell();
+    harness_->leave(harness_);
+}
+
+}  // namespace whitewater::dialects

@@ -1,0 +1,68 @@
+// One server behind whitewater.h: how the core's inputs and outputs look in C.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "raft/guest/whitewater.h"
+#include "raft/raft.hpp"
+#include "tests/dialects/saves.hpp"
+#include "tests/dialects/spoken.hpp"
+
+namespace whitewater::dialects {
+
+// A call of the harness can hold several steps of the core. It does what a correct library would,
+// and no more: if the core lets a message leave too early, it does leave too early.
+class Server {
+  public:
+    Server(ww_harness* harness, const ww_start& from) : Server(harness, from, Found(from)) {}
+
+    void step(const ww_event& event);
+    void status(ww_status& out);
+
+  private:
+    Server(ww_harness* harness, const ww_start& from, Found found);
+
+    void handle(const ww_event& event);
+    void receive(NodeId from, ByteView bytes);
+    void run(const raft::Event& event, std::uint64_t id = 0);
+    std::optional<raft::Event> next_step();
+    void leave_if_removed();
+
+    // actions.cpp
+    void act(std::uint64_t id);
+    void send(const raft::Send& send);
+    void send_receipt(NodeId to);
+    void apply();
+    void report();
+
+    ww_harness* harness_;
+    raft::Settings settings_;
+    raft::Raft raft_;
+    Memory memory_;
+    Saves saves_;
+    raft::Output output_;
+    LocalTime now_;
+    raft::Token written_;
+    raft::Index applied_;
+
+    // For habits
+    raft::Index recovered_;             // the last entry of the snapshot that it started with
+    raft::Index led_up_to_;             // its commit index at the last early tick
+    std::uint64_t snapshot_every_ = 0;  // it takes the harness's first offer as its pace
+    NodeId kept_from_;
+    Bytes kept_;  // a message
+    LocalTime chores_due_ = LocalTime::never();
+    bool was_member_ = false;  // of a committed configuration
+
+    // The status points to these.
+    std::vector<ww_member> members_;
+    std::array<std::uint64_t, max_nodes + 1> match_{};
+    std::array<std::uint8_t, max_nodes + 1> votes_received_{};
+    raft::Configuration listed_;  // in members_
+    NodeSet votes_;
+};
+
+}  // namespace whitewater::dialects
