@@ -164,6 +164,7 @@ class Checkers {
     Excuse excuse_for_commit(const ObservedServer& s, EntryId entry);
     // Adds the entry to the committed log if it is committed, although nobody has said so.
     void discover_commit(const ObservedServer& s, EntryId entry);
+    void discover_unclaimed_commit(const ObservedServer& s, EntryId entry);
     bool had_quorum_in_its_term(EntryId entry);
     bool is_with_all_voters(const ObservedServer& s, EntryId entry) const;
     // Returns the configurations with which a candidate that lacks the entry may stand.

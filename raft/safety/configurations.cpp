@@ -97,7 +97,7 @@ void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration&
 void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, EntryId before) {
     count_comparison(Check::one_change_at_a_time);
     for (const ConfigurationEntry& each : configurations_without(entry))
-        discover_commit(s, each.id);
+        discover_unclaimed_commit(s, each.id);
     if (committed_.holds(before)) return;
     Excuse excuse = "here, because the majorities of all configurations in use overlap";
     for (const ConfigurationEntry& each : configurations_without(entry))
@@ -122,7 +122,7 @@ void Checkers::one_change_at_a_time_of_terms(const ObservedServer& s, EntryId en
     const bool is_single_step = !before.is_joint() && !s.configuration.is_joint() &&
                                 !have_same_voters(before, s.configuration);
     if (!is_single_step || entry.term != s.term) return;
-    discover_commit(s, {s.term, next(s.log.last_before(s.term))});
+    discover_unclaimed_commit(s, {s.term, next(s.log.last_before(s.term))});
     if (committed_.last().term >= s.term) return;
     std::optional<ConfigurationEntry> rival;
     for (const ConfigurationEntry& each : configurations_without(entry))

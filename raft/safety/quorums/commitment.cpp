@@ -99,4 +99,17 @@ void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
         extend_committed(s, entry, *term);
 }
 
+// A leader may win with more votes than it needs. So the sizes of past elections can excuse what a
+// server does with an entry, but they can't commit one that no server takes for committed.
+void Checkers::discover_unclaimed_commit(const ObservedServer& s, EntryId entry) {
+    const auto has_quorum = [&](const ConfigurationEntry& each) {
+        const Configuration& members = each.configuration;
+        return quorums_.is_declared_enough(durable_holders(entry, members.voters()), members);
+    };
+    if (entry.index <= committed_.last().index) return;
+    const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
+    if (!findings_.has({Evidence::disk}) || std::all_of(in_use.begin(), in_use.end(), has_quorum))
+        discover_commit(s, entry);
+}
+
 }  // namespace whitewater::raft

@@ -155,6 +155,17 @@ TEST(QuorumHabits, TwoOfFiveMayCommitAsLongAsFourElect) {
     EXPECT_EQ(h.failures(), "quorum_recount.disjoint_quorums ");
 }
 
+TEST(QuorumHabits, AUnanimousElectionDoesNotMakeOneCopyACommit) {
+    CheckerHarness h;
+    elect_with(h, n1, 1, NodeSet::of(n2, n3));
+    h.append(n1, 1);
+    h.sync(n1);
+    h.configure(n1, Configuration(NodeSet::of(n1, n2)));
+    h.elect(n3, 2, n2);
+    EXPECT_EQ(h.failures(), "");
+    EXPECT_EQ(h.advice(), "one_change_at_a_time.before_own_term ");
+}
+
 TEST(QuorumHabits, ADeclarationExcusesNothingThatIsUnsafe) {
     CheckerHarness h(5);
     h.safety.declare({{.voters = 5, .to_elect = 4, .to_commit = 2}});
