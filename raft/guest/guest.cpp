@@ -170,9 +170,8 @@ void Guest::set_clock(LocalTime now) {
 void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
-    if (envelope->vote != Term{}) observer_.got_vote(packet.from, envelope->vote);
     accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,
-                 envelope->claim});
+                 envelope->claim, envelope->vote});
 }
 
 void Guest::accept(const Compact& state) {
@@ -209,6 +208,7 @@ void Guest::deliver(const Event& event) {
     begin_call();
     if (event.kind == WW_MESSAGE) call_.message = event.message;
     observer_.got_event(event.peer, event.claim);
+    if (event.vote != Term{}) observer_.got_vote(event.peer, event.vote);
     adapter_.step(server_, out);
     end_call();
 }

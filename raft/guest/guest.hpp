@@ -64,6 +64,7 @@ class Guest final : public Consensus {
         NodeId peer = nobody;
         MessageKind message = MessageKind::other;  // if it is a message
         Envelope::Claim claim{};
+        Term vote{};  // the term in which the message grants one
     };
     // An event that came while the server was busy, with its data.
     struct Waiting {

@@ -139,7 +139,8 @@ void Reporter::show_knowledge(const ww_status& status, Index commit) {
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
     const std::optional<EntryId> source = source_of_members(status);
-    if (!source || source->index >= first_hidden()) return;
+    // It waits for the save that brings the new entry, or that removes the one in use.
+    if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
     const bool is_first = source->index <= bootstrapped_;
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);

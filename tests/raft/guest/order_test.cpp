@@ -95,13 +95,17 @@ class GuestOrder : public ::testing::Test {
 
     Script script_;
     ww_status& status_ = script_.status;
+    NodeSet counted_votes_;
 
   private:
     void tell(std::string& story) {
         const auto add = [&story](const std::string& words) {
             if (!words.empty()) story += (story.empty() ? "" : ", ") + words;
         };
-        for (const Observation& seen : effects_.observations) add(words_for(seen));
+        for (const Observation& seen : effects_.observations) {
+            add(words_for(seen));
+            if (seen.kind == ObservationKind::vote_received) counted_votes_.insert(seen.peer);
+        }
         if (!effects_.writes.empty()) add("write");
         syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
         for (const Outgoing& message : effects_.messages)
@@ -219,6 +223,18 @@ TEST_F(GuestOrder, AServerWhoseMessagesWaitForItsVoteLeadsOnceThatIsDurable) {
     EXPECT_EQ(end_sync(), "leader");
 }
 
+TEST_F(GuestOrder, AVoteThatStillWaitsForTheServerIsNotCounted) {
+    start();
+    call([this](ww_harness& h) {
+        Script::append(h, 0, 1, 1, "a");
+        status_.role = WW_LEADER;
+        status_.term = 1;
+    });
+    call([](ww_harness&) {}, {1, 1, Term{1}, MessageKind::request_vote_reply});
+    EXPECT_EQ(end_sync(), "leader");
+    EXPECT_EQ(counted_votes_, NodeSet::of(node(1)));
+}
+
 TEST_F(GuestOrder, AReportShowsAStateThatTheCallOnlyPassesThrough) {
     start();
     EXPECT_EQ(call([this](ww_harness& h) {
@@ -237,6 +253,27 @@ TEST_F(GuestOrder, MembersThatChangeWhenAWriteEndsComeFromThatWrite) {
     status_.members = two.data();
     status_.member_count = 2;
     EXPECT_EQ(end_sync(), "members of 2");
+}
+
+TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry) {
+    lead();
+    const std::vector<ww_member> two = {{1, 1}, {2, 1}};
+    call([&](ww_harness& h) {
+        append_configuration(h, 0, 2);
+        status_.members = two.data();
+        status_.member_count = 2;
+    });
+    end_sync();
+    const auto replace = [this](ww_harness& h) {
+        Script::save(h, 0, 2);
+        Script::append(h, 0, 2, 2, "b");
+        status_.role = WW_FOLLOWER;
+        status_.term = 2;
+        status_.members = nullptr;
+        status_.member_count = 0;
+    };
+    EXPECT_EQ(call(replace, {1, 1, {}, MessageKind::append_entries}), "follower, term 2, write");
+    EXPECT_EQ(end_sync(), "truncate 2, append 2, members of 0, write");
 }
 
 TEST_F(GuestOrder, ARequestThatWaitedWhileTheMembersChangedIsDropped) {
