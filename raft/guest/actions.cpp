@@ -119,8 +119,8 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
             g.wanted_ = {index};
         });
     };
-    restore = [](ww_harness* h, std::uint64_t index, ww_bytes state) {
-        Guest::perform(h, "restore", [&](Guest& g) { g.restore({index}, view_of(state)); });
+    restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
+        Guest::perform(h, "restore", [&](Guest& g) { g.restore({index}, view_of(given)); });
     };
     report = [](ww_harness* h) {
         Guest::perform(h, "report", [](Guest& g) {
