@@ -4,8 +4,12 @@
 #include "scenarios/testing/googletest.hpp"
 
 WHITEWATER_RAFT(whitewater_raft());
+WHITEWATER_KNOWN("expect");
 
 WHITEWATER_SCENARIO("restart.scenario");
+
+// A known finding ends each of its runs, so these tests are skipped.
+WHITEWATER_SCENARIO("nodes 1\nexpect leaders = 2\n");
 
 WHITEWATER_SCENARIO(R"(
     nodes  1

@@ -109,9 +109,11 @@ TEST(Exemptions, NameKnownFindings) {
     RunOptions options;
     options.known = {"expect: expect leaders = 2", "limit"};
     const RunResult result = play("nodes 3\nwait 1s\nexpect leaders = 2\n", options);
-    EXPECT_EQ(result.verdict, Verdict::passed);
-    ASSERT_EQ(result.exemptions.size(), 1U);
+    EXPECT_EQ(result.verdict, Verdict::vacuous);
+    ASSERT_EQ(result.exemptions.size(), 2U);
     EXPECT_TRUE(result.exemptions[0].id.starts_with("known.expect"));
+    EXPECT_EQ(result.exemptions[1].id, rest_of_run);
+    EXPECT_EQ(result.exemptions[1].under, result.exemptions[0].id);
 }
 
 TEST(Exemptions, AreInEveryFormOfTheResult) {

@@ -91,7 +91,7 @@ TEST(Known, TakesEachNameOfAFailureOfTheConsensus) {
         result.verdict = Verdict::safety;
         result.findings = {finding_of(broken)};
         ignore_known(result, {word});
-        EXPECT_EQ(result.verdict, Verdict::passed) << word;
+        EXPECT_TRUE(was_ended_by_known(result)) << word;
     }
 }
 

@@ -14,6 +14,8 @@ _whitewater() {
             sed -n 's/^  \(-. \[ \)\?\(--[a-z0-9-]\+\).*/\2/p')
     elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == cluster ]]; then
         words=$("$program" cluster --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p')
+    elif [[ ${COMP_WORDS[COMP_CWORD - 1]} == --fail-on ]]; then
+        words='advice hazard'
     elif [[ $word == @* ]]; then
         words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all"
     else

@@ -4,17 +4,20 @@
 namespace whitewater::raft {
 
 ObservedCluster Checkers::observed() const {
-    return {servers_, committed_, committed_in_, [this](NodeSet holders, Index index) {
-                return is_majority(holders, configuration_at(committed_, index).configuration) ||
-                       is_majority(holders, configurations_.back().configuration);
-            }};
+    const auto can_commit = [this](NodeSet holders, Index index) {
+        for (const Configuration& members : {configuration_at(committed_, index).configuration,
+                                             configurations_.back().configuration})
+            if (is_majority(holders, members) || quorums_.is_declared_enough(holders, members))
+                return true;
+        return false;
+    };
+    return {servers_, committed_, committed_in_, can_commit};
 }
 
 // The checks of one event report harm before the hazard behind it. So each new violation may
 // explain those that came before it in its event.
 void Checkers::add_unless_it_follows(Check check, Violation violation) {
     const ObservedCluster cluster = observed();
-    violation.gravity = std::max(violation.gravity, check_row(check).gravity);
     if (const std::string word = findings_.word_for(violation); !word.empty())
         known_hazards_.note(violation, word, cluster);
     findings_.add(check, std::move(violation));

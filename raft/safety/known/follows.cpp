@@ -32,12 +32,14 @@ constexpr std::pair<Check, Check> broken_next[] = {
     {latest_configuration, overlapping_quorums},
     {overlapping_quorums, acknowledged_before_durable},
     {one_change_at_a_time, acknowledged_before_durable},
+    {exclusive_lease, exclusive_lease},
 };
 
 // Returns true if a correct server keeps this rule, whatever the logs of the others hold.
 bool is_kept_alone(const Violation& violation) {
-    constexpr Check rules[] = {counts_votes_sent, vote_once_per_term,    monotonic_term,
-                               match_is_acknowledged, commits_own_term_only, durable_state_recovered};
+    constexpr Check rules[] = {counts_votes_sent,     vote_once_per_term,
+                               monotonic_term,        match_is_acknowledged,
+                               commits_own_term_only, durable_state_recovered};
     return stake_of(violation) == Stake::promised_vote ||
            std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
 }
@@ -75,12 +77,14 @@ const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excus
     return nullptr;
 }
 
-// A hazard of the same event is the reason for the harm, and not its consequence.
+// A hazard of the same event that leads to the harm is its reason, and not its consequence.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
     const ExcusedViolation* harm = divergence_in(excused);
     if (harm == nullptr || violation.event < harm->violation.event) return {};
     if (violation.gravity != Gravity::hazard) return harm->word;
-    return violation.event == harm->violation.event || is_kept_alone(violation) ? "" : harm->word;
+    const bool is_reason = violation.event == harm->violation.event &&
+                           can_lead_to(check_of(violation), check_of(harm->violation));
+    return is_reason || is_kept_alone(violation) ? "" : harm->word;
 }
 
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,

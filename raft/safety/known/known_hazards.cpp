@@ -71,7 +71,7 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
         const bool is_count = check_of(rule) == Check::quorum_recount;
         const bool is_open = hazard.stake == Stake::promised_vote
                                  ? is_count || hazard.is_forgotten
-                                 : hazard.stake == Stake::election;
+                                 : hazard.stake == Stake::election || hazard.stake == Stake::lease;
         return is_open && is_up_to(hazard.term, rule, cluster) &&
                (is_count || rule.involved.front() == hazard.server);
     }

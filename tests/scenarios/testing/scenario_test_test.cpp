@@ -89,6 +89,41 @@ TEST(Exemptions, AreCountedUntilTheyAreTaken) {
     EXPECT_EQ(take_exemptions(), "");
 }
 
+// Makes a word known until the test ends.
+struct Knowing {
+    explicit Knowing(const std::string& word) {
+        run_options().known = {word};
+        take_exemptions();
+    }
+    ~Knowing() { run_options() = {}; }
+};
+
+TEST(KnownFindings, ExcuseTheirConsequences) {
+    const Knowing knowing("persisted_before_sent");
+    scenarios::Scenario scenario =
+        scenario_of(read_project_file("scenarios/library/bug_demos/ack_before_fsync.scenario"));
+    scenario.setup.must.reset();
+    const std::uint64_t seed = scenario.setup.seed;
+    EXPECT_EQ(first_real_failure(scenario, seed, seed, "known"), "");
+    EXPECT_NE(take_exemptions().find("durability.at_election in 1 run"), std::string::npos);
+}
+
+TEST(KnownFindings, ThatEndEveryRunAreNoPass) {
+    const Knowing knowing("expect");
+    const scenarios::Scenario scenario = scenario_of("nodes 1\nexpect leaders = 2\n");
+    EXPECT_NE(first_failure(scenario, 1, 2, "ended").find("no run passed"), std::string::npos);
+    EXPECT_TRUE(have_all_ended());
+    EXPECT_EQ(first_failure(scenario_of("nodes 1\nwait 1s\n"), 1, 1, "fine"), "");
+    EXPECT_FALSE(have_all_ended());
+    EXPECT_EQ(vacuity(), "");
+}
+
+TEST(Properties, FailIfKnownFindingsEndEveryRun) {
+    const Knowing knowing("events");
+    run_options().max_events = 1;
+    EXPECT_FALSE(holds_for_random_scenarios());
+}
+
 TEST(Properties, HoldForRandomScenarios) {
     std::uint64_t runs = 0;
     EXPECT_TRUE(holds_for_random_scenarios([&runs](const scenarios::RunResult&) {

@@ -22,6 +22,14 @@ using scenarios::Verdict;
 
 namespace {
 
+// These checks are the same for each scenario, so the summary names them once.
+RunResult without_skipped(RunResult result) {
+    std::vector<scenarios::Exemption> skipped;
+    exempt_skipped(result.skipped, skipped);
+    for (const scenarios::Exemption& each : skipped) std::erase(result.exemptions, each);
+    return result;
+}
+
 class Runner {
   public:
     explicit Runner(const RunCommandOptions& options) : options_(options) {}
@@ -196,7 +204,7 @@ class Runner {
                       last.findings.front().sentence);
         } else if (tally().failed == 0) {
             print_out("{}\n", headline(scenario(), last));
-            if (!options_.quiet) print_wrapped(details(last));
+            if (!options_.quiet) print_wrapped(details(is_many() ? without_skipped(last) : last));
             explain(last.seed);
         }
     }

@@ -17,6 +17,7 @@ void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions opti
     RunResult whole = answer_of(again).result;
     if (again.death || whole.figures.steps != steps) return;  // the run doesn't repeat
     whole.raft = result.raft;
+    whole.standard_error = result.standard_error;
     result = std::move(whole);
 }
 

@@ -1,0 +1,105 @@
+// Runs in which nothing was answered, or in which a feature never worked, are vacuous together.
+#include "scenarios/runner/judge/substance.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <variant>
+
+#include "tests/scenarios/judge/altered_raft.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+template <class Request>
+Alteration ignoring() {
+    return {.ignores = [](const raft::Input& in) { return std::holds_alternative<Request>(in); }};
+}
+
+Tally tally_of(const std::string& text, const Alteration& alteration, std::uint64_t seeds = 2) {
+    const Scenario scenario = scenario_of("nodes 3\nliveness off\n" + text);
+    RunOptions options = options_with(alteration);
+    Tally tally;
+    for (options.seed = 1; options.seed <= seeds; ++options.seed) tally.add(run(scenario, options));
+    EXPECT_EQ(tally.failed, 0U) << text << tally.worst.example.sentence;
+    return tally;
+}
+
+// Returns the IDs, each followed by a space.
+std::string lacks_of(const Tally& tally, const std::set<std::string>& known = {}) {
+    std::string ids;
+    for (const Finding& each : judge_substance(tally, known).findings) ids += each.id + " ";
+    return ids;
+}
+
+const char* const transfer = "elect n1\ntransfer leadership to n2 for 300ms\n";
+
+TEST(Substance, NeedsEachFeatureThatWasAskedForToWorkOnce) {
+    const struct {
+        const char* text;
+        Alteration alteration;
+        const char* lacks;
+    } cases[] = {
+        {transfer, ignoring<raft::TransferLeadership>(), "unused_feature.transfers "},
+        {"elect n1\nc1 put x 1 -> ok\nc1 get x\n", ignoring<raft::ReadRequest>(),
+         "unused_feature.reads "},
+        {"raft reads lease\nelect n1\nc1 put x 1 -> ok\nwait 100ms\nc1 get x\n",
+         {.ignores = ignoring<raft::ReadRequest>().ignores,
+          .change = [](raft::Effects& effects) { effects.lease_end.reset(); }},
+         "unused_feature.reads unused_feature.leases "},
+        {"raft snapshot-every 20\nelect n1\nload c1 put 100% on 1 keys every 1ms for 130 operations\n",
+         ignoring<raft::Compact>(), "unused_feature.snapshots "},
+        {"spares 1\nelect n1\nadd learner n4 for 300ms\n", ignoring<raft::ChangeMembers>(),
+         "unused_feature.membership unused_feature.learners "},
+        {"spares 2\nelect n1\nmembers n1 n4 n5 for 500ms\n", ignoring<raft::ChangeMembers>(),
+         "unused_feature.membership unused_feature.joint_consensus "},
+    };
+    for (const auto& each : cases) {
+        EXPECT_EQ(lacks_of(tally_of(each.text, each.alteration)), each.lacks) << each.text;
+        EXPECT_EQ(lacks_of(tally_of(each.text, {})), "") << each.text;
+    }
+}
+
+TEST(Substance, DoesNotTakeAnOrdinaryElectionForATransfer) {
+    const Tally tally = tally_of(std::string(transfer) + "wait 300ms\ncrash n1\nelect n2\n",
+                                 ignoring<raft::TransferLeadership>());
+    EXPECT_TRUE(tally.asked.contains("transfers"));
+    EXPECT_FALSE(tally.worked.contains("transfers"));
+}
+
+TEST(Substance, IsNotJudgedByOneRunOrByRequestsThatTheScenarioSpoils) {
+    const Tally one = tally_of(transfer, ignoring<raft::TransferLeadership>(), 1);
+    EXPECT_EQ(lacks_of(one), "");
+    EXPECT_NE(coverage_line(one).find("too few chances: transfers"), std::string::npos);
+    EXPECT_EQ(lacks_of(tally_of("elect n1\nisolate n2\ntransfer leadership to n2 for 100ms\n", {}, 12)),
+              "");
+}
+
+TEST(Substance, LetsALibraryWaitWithItsSnapshotWhileTheLogIsShort) {
+    EXPECT_EQ(lacks_of(tally_of("raft snapshot-every 1\nelect n1\nc1 put x 1 -> ok\n",
+                                ignoring<raft::Compact>())),
+              "");
+}
+
+TEST(Substance, MayLackAFeatureIfThatIsKnown) {
+    const Tally tally = tally_of(transfer, ignoring<raft::TransferLeadership>());
+    EXPECT_EQ(lacks_of(tally, {"unused_feature.transfers"}), "");
+}
+
+TEST(Substance, NeedsAnAnswerIfAnybodyAsked) {
+    const Tally tally = tally_of("crash all\nc1 put x 1 -> timeout\n", {});
+    EXPECT_EQ(lacks_of(tally, {"campaign"}), "campaign.nothing_answered ");
+    EXPECT_EQ(lacks_of(tally_of("wait 1s\n", {})), "");
+}
+
+TEST(Coverage, CountsOnlyChecksThatComparedSomething) {
+    const std::string idle = coverage_line(tally_of("elect n1\n", {}));
+    EXPECT_NE(idle.find("linearizability"), std::string::npos) << idle;
+    EXPECT_EQ(idle.find("election_safety"), std::string::npos) << idle;
+    const std::string busy = coverage_line(tally_of("elect n1\nc1 put x 1 -> ok\n", {}));
+    EXPECT_EQ(busy.find("linearizability"), std::string::npos) << busy;
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
