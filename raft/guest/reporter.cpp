@@ -131,7 +131,13 @@ void Reporter::show_knowledge(const ww_status& status, Index commit) {
     if (observer_.role() == Role::leader && Term{status.term} != observer_.term() &&
         hears_a_leader())
         observer_.step_down();
-    if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
+    if (!adapter_.supports(WW_APPLIES_MEMBERS)) {
+        show_members(status);
+    } else if (const std::optional<EntryId> source = source_of_members(status);
+               source && source->index > bootstrapped_ && source->index < commit) {
+        // It may have applied the new members and then committed more by counting those.
+        observer_.missing(Evidence::configurations);
+    }
     if (commit > observer_.commit()) observer_.commit(commit, disk_.log(), bootstrapped_);
 }
 

@@ -44,7 +44,7 @@ class GuestOrder : public ::testing::Test {
     void start(std::uint64_t needs = 0) {
         raft_ = guest_tests::adapter_for(script_);
         raft_.needs = needs;
-        raft_.supports = WW_SUPPORTS_MEMBERSHIP;
+        raft_.supports = supports_;
         Settings settings;
         settings.self = node(1);
         settings.voters = NodeSet::first(3);
@@ -96,6 +96,8 @@ class GuestOrder : public ::testing::Test {
     Script script_;
     ww_status& status_ = script_.status;
     NodeSet counted_votes_;
+    std::uint64_t supports_ = WW_SUPPORTS_MEMBERSHIP;
+    Index recounted_;  // the last commit while the members were known
 
   private:
     void tell(std::string& story) {
@@ -105,6 +107,11 @@ class GuestOrder : public ::testing::Test {
         for (const Observation& seen : effects_.observations) {
             add(words_for(seen));
             if (seen.kind == ObservationKind::vote_received) counted_votes_.insert(seen.peer);
+            if (seen.kind == ObservationKind::unreported &&
+                seen.detail == static_cast<std::uint8_t>(Evidence::configurations))
+                knows_members_ = false;
+            if (seen.kind == ObservationKind::commit_advanced && knows_members_)
+                recounted_ = seen.entry.index;
         }
         if (!effects_.writes.empty()) add("write");
         syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
@@ -132,6 +139,7 @@ class GuestOrder : public ::testing::Test {
 
     std::vector<std::uint64_t> matches_ = std::vector<std::uint64_t>(3);
     ww_raft raft_{};
+    bool knows_members_ = true;
     std::optional<Adapter> adapter_;
     std::optional<Guest> guest_;
     Effects effects_;
@@ -253,6 +261,25 @@ TEST_F(GuestOrder, MembersThatChangeWhenAWriteEndsComeFromThatWrite) {
     status_.members = two.data();
     status_.member_count = 2;
     EXPECT_EQ(end_sync(), "members of 2");
+}
+
+TEST_F(GuestOrder, ACommitBeyondMembersThatWereJustAppliedIsNotRecountedByTheOldOnes) {
+    supports_ |= WW_APPLIES_MEMBERS;
+    lead();
+    call([this](ww_harness& h) {
+        append_configuration(h, 1, 2);
+        Script::append(h, 2, 3, 1, "b");
+        status_.commit_index = 1;
+    });
+    const std::vector<ww_member> one = {{1, 1}};
+    const auto shrink = [&](ww_harness&) {
+        status_.members = one.data();
+        status_.member_count = 1;
+        status_.members_index = 2;
+        status_.commit_index = 3;
+    };
+    EXPECT_EQ(call(shrink), "commit 3, members of 2");
+    EXPECT_EQ(recounted_, Index{1});
 }
 
 TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry) {
