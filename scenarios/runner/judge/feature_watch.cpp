@@ -23,6 +23,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
         now_ = now;
+        count_pending();
         inner_->step(now, input, effects);
         std::visit([&](const auto& each) { note_request(each, effects); }, input);
         note(effects);
@@ -39,36 +40,46 @@ class FeatureWatch::Server final : public raft::Consensus {
     // A library that decides itself when to take a snapshot may wait for this many entries.
     static constexpr std::uint64_t long_log = 100;
 
+    void ask(Position feature) {
+        if (pending_.none()) pending_since_ = now_;
+        pending_.set(feature);
+    }
+
+    // A request had no chance if its server crashed or the run ended right after it.
+    void count_pending() {
+        if (pending_.any() && now_ >= pending_since_ + settings_.election_min)
+            watch_.asked_ |= std::exchange(pending_, {});
+    }
+
     template <class Other>
     void note_request(const Other& /*input*/, const raft::Effects& /*effects*/) {}
 
     // Without a lease, only a single voter can serve a read at once.
     void note_request(const raft::ReadRequest& read, const raft::Effects& effects) {
-        watch_.asked_.set(reads);
+        ask(reads);
         if (settings_.reads != raft::ReadMode::lease || members_.voters().size() < 2) return;
-        watch_.asked_.set(leases);
+        ask(leases);
         for (const raft::ReadAnswer& answer : effects.reads)
             if (answer.id == read.id && is_served(answer)) watch_.worked_.set(leases);
     }
 
     void note_request(const raft::Compact& state, const raft::Effects& /*effects*/) {
-        if (state.applied.value >= long_log) watch_.asked_.set(snapshots);
+        if (state.applied.value >= long_log) ask(snapshots);
     }
 
     // A change of one voter needs no joint configuration.
     void note_request(const raft::ChangeMembers& request, const raft::Effects& /*effects*/) {
         const NodeSet before = members_.voters();
         const NodeSet after = request.target.voters();
-        if (request.target != members_) watch_.asked_.set(members);
-        if (!(request.target.learners() - settings_.learners).is_empty())
-            watch_.asked_.set(learners);
+        if (request.target != members_) ask(members);
+        if (!(request.target.learners() - settings_.learners).is_empty()) ask(learners);
         if (request.method == raft::ChangeMembers::Method::joint &&
             ((before | after) - (before & after)).size() > 1)
-            watch_.asked_.set(joint);
+            ask(joint);
     }
 
     void note_request(const raft::TransferLeadership& request, const raft::Effects& /*effects*/) {
-        watch_.asked_.set(transfers);
+        ask(transfers);
         watch_.handovers_[request.to] = {settings_.self, term_};
     }
 
@@ -119,6 +130,8 @@ class FeatureWatch::Server final : public raft::Consensus {
     std::unique_ptr<raft::Consensus> inner_;
     raft::Configuration members_ = first_members();
     LocalTime now_;
+    Features pending_;  // asked for, but not long enough ago
+    LocalTime pending_since_;
     raft::Role role_ = raft::Role::follower;
     raft::Term term_;
     std::optional<LocalTime> called_;  // by a leader that should hand over to this server

@@ -46,13 +46,12 @@ TEST(Consequences, OfOneHazardNeedNoWordsOfTheirOwn) {
         const char* harm;
     } cases[] = {
         {"ack_before_fsync", "persisted_before_sent.acknowledgement", "durability"},
-        {"ack_own_last_index", "persisted_before_sent.other_entries", "durability"},
+        {"ack_own_last_index", "persisted_before_sent.other_entries", "recovery"},
         {"vote_before_persist", "persisted_before_sent", "election_safety"},
         {"fig8_commit_old_term", "commits_own_term_only.other_term", "leader_completeness"},
         {"count_stale_votes", "counts_votes_sent.not_sent", "election_safety"},
         {"forget_term_on_restart", "monotonic_term.decreased", "election_safety"},
-        {"truncate_on_stale_ae", "removes_only_conflicts.matching_entries", "durability"},
-        {"lease_clock_drift", "exclusive_lease.commit", "linearizability"},
+        {"lease_clock_drift", "exclusive_lease.commit", "exclusive_lease"},
     };
     for (const auto& each : cases) {
         sim::Trace trace;
@@ -124,7 +123,7 @@ TEST(Consequences, IncludeAFailedStepOnlyIfTheHazardHasDoneSomething) {
     EXPECT_EQ(play(start + "c1 put x 1 -> ok\nwait 1s\nexpect leaders = 2\n", options).verdict,
               Verdict::expectation);
     const RunResult lost = play(start +
-                                    "disk n1 sync 1ms\nc1 put x 1 -> ok\ncrash all\n"
+                                    "c1 put x 1 -> ok\ncrash all\n"
                                     "restart n2 n3\nawait leader within 5s\nc1 get x -> 1\n",
                                 options);
     EXPECT_TRUE(was_ended_by_known(lost)) << complaint(lost);

@@ -18,7 +18,7 @@ Alteration ignoring() {
 }
 
 Tally tally_of(const std::string& text, const Alteration& alteration, std::uint64_t seeds = 2) {
-    const Scenario scenario = scenario_of("nodes 3\nliveness off\n" + text);
+    const Scenario scenario = scenario_of("nodes 3\nliveness off\n" + text + "wait 400ms\n");
     RunOptions options = options_with(alteration);
     Tally tally;
     for (options.seed = 1; options.seed <= seeds; ++options.seed) tally.add(run(scenario, options));
@@ -48,9 +48,11 @@ TEST(Substance, NeedsEachFeatureThatWasAskedForToWorkOnce) {
          {.ignores = ignoring<raft::ReadRequest>().ignores,
           .change = [](raft::Effects& effects) { effects.lease_end.reset(); }},
          "unused_feature.reads unused_feature.leases "},
-        {"raft snapshot-every 20\nelect n1\nload c1 put 100% on 1 keys every 1ms for 130 operations\n",
+        {"raft snapshot-every 20\nelect n1\nload c1 put 100% on 1 keys every 1ms for 130 "
+         "operations\n"
+         "await load done within 9s\n",
          ignoring<raft::Compact>(), "unused_feature.snapshots "},
-        {"spares 1\nelect n1\nadd learner n4 for 300ms\n", ignoring<raft::ChangeMembers>(),
+        {"spares 1\nelect n1\nadd n4 as learner for 300ms\n", ignoring<raft::ChangeMembers>(),
          "unused_feature.membership unused_feature.learners "},
         {"spares 2\nelect n1\nmembers n1 n4 n5 for 500ms\n", ignoring<raft::ChangeMembers>(),
          "unused_feature.membership unused_feature.joint_consensus "},
@@ -72,8 +74,9 @@ TEST(Substance, IsNotJudgedByOneRunOrByRequestsThatTheScenarioSpoils) {
     const Tally one = tally_of(transfer, ignoring<raft::TransferLeadership>(), 1);
     EXPECT_EQ(lacks_of(one), "");
     EXPECT_NE(coverage_line(one).find("too few chances: transfers"), std::string::npos);
-    EXPECT_EQ(lacks_of(tally_of("elect n1\nisolate n2\ntransfer leadership to n2 for 100ms\n", {}, 12)),
-              "");
+    EXPECT_EQ(
+        lacks_of(tally_of("elect n1\nisolate n2\ntransfer leadership to n2 for 100ms\n", {}, 12)),
+        "");
 }
 
 TEST(Substance, LetsALibraryWaitWithItsSnapshotWhileTheLogIsShort) {
