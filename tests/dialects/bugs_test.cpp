@@ -19,6 +19,10 @@ using scenarios::RunResult;
 using scenarios::Scenario;
 using scenarios::Verdict;
 
+std::string scenario_of(const std::string& bug) {
+    return testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario");
+}
+
 // Returns false for a guard of our own Raft, and for a failed step, unless the scenario expects the
 // cluster to stop. Neither shows that the checks see the bug.
 bool is_harm_or_hazard(const Finding& finding, const std::string& check) {
@@ -47,9 +51,9 @@ class PlantedBugs : public ::testing::TestWithParam<std::string_view> {};
 
 TEST_P(PlantedBugs, AreFoundInEachDialect) {
     const std::string bug(GetParam());
-    const std::string text =
-        testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario");
+    const std::string text = scenario_of(bug);
     const std::string check = scenarios::parse(text, bug).value().setup.must->property;
+    int mistakes = 0;
     for (const Dialect dialect : all_dialects()) {
         speak(dialect);
         const Exception* exception = exception_for(bug, dialect);
@@ -60,6 +64,7 @@ TEST_P(PlantedBugs, AreFoundInEachDialect) {
         if (seen == expected) continue;
         ADD_FAILURE() << bug << (seen < expected ? " is missed in " : " needs no exception in ")
                       << name_of(dialect) << (scenario ? "" : ", which skips its scenario");
+        if (++mistakes == 2) return;  // a search in vain takes long
     }
 }
 
@@ -98,7 +103,7 @@ chaos for 10s
 
 TEST(Conditions, SmallCommitsMustNotMeetAChangeOfMembers) {
     speak({small_commits, changes_members_anyway});
-    const auto scenario = adapted("nodes 4\nspares 1\nawait leader within 5s\nadd n5\n", "grows");
+    const auto scenario = adapted(scenario_of("half_commits_a_change"), "changes");
     ASSERT_TRUE(scenario);
     EXPECT_EQ(search(*scenario, ""), Seen::failure);
 }

@@ -15,6 +15,7 @@ std::span<const Exception> exceptions() {
         {"match_not_monotonic", {}, "the leader only sends entries again", Seen::advice},
         {"leader_grants_vote", {}, "it steps down, so its first vote is void", Seen::advice},
         {"forget_vote_on_stepdown", {}, "its vote for itself no longer counts", Seen::advice},
+        {"ack_from_old_term", {}, "the follower still has what it acknowledged", Seen::advice},
         {"async_append_aba", {blocking_saves}, "no entry is replaced while it is being saved"},
     };
     return all;

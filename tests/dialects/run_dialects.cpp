@@ -55,6 +55,7 @@ int run_seeds(const Words& words) {
         const std::string alarm = alarm_of(scenario, run(scenario));
         alarms += alarm.empty() ? 0 : 1;
         fmt::print("{}", alarm);
+        std::fflush(stdout);
         if (!alarm.empty() && first == last)
             fmt::print("{}", testing::first_failure(scenario, seed, seed, "dialect"));
         if (seed % 1000 == 0 || seed == last)

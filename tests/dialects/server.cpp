@@ -108,7 +108,7 @@ void Server::handle(const ww_event& event) {
         case WW_TRANSFER_LEADERSHIP:
             return run(TransferLeadership{{event.peer}});
         case WW_SNAPSHOT_TAKEN:
-            if (has(state_at_once) && snapshot_every_ > 0) return;
+            if ((has(state_at_once) && snapshot_every_ > 0) || !may_compact({event.id})) return;
             snapshot_every_ = event.id - std::min(event.id, raft_.snapshot().last().index.value);
             return run(Compact{{event.id}, data});
         default:
@@ -140,12 +140,17 @@ std::optional<Event> Server::next_step() {
         std::exchange(led_up_to_, raft_.commit()) != raft_.commit())
         return DeadlinePassed{};
     const Index due{raft_.snapshot().last().index.value + snapshot_every_};
-    if (snapshot_every_ > 0 && applied_ >= due && applied_ <= raft_.commit() &&
-        shows(state_at_once)) {
+    if (snapshot_every_ > 0 && applied_ >= due && may_compact(applied_) && shows(state_at_once)) {
         const ByteView state = view_of(harness_->state(harness_, applied_.value));
         if (!state.empty()) return Compact{applied_, state};  // otherwise, the run has failed
     }
     return std::nullopt;
+}
+
+// A snapshot needs the configuration at its index.
+bool Server::may_compact(Index index) const {
+    return index <= raft_.commit() &&
+           (memory_.waiting.empty() || memory_.waiting.front().id.index > index);
 }
 
 void Server::leave_if_removed() {

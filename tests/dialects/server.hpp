@@ -29,6 +29,7 @@ class Server {
     void receive(NodeId from, ByteView bytes);
     void run(const raft::Event& event, std::uint64_t id = 0);
     std::optional<raft::Event> next_step();
+    bool may_compact(raft::Index index) const;
     void leave_if_removed();
 
     // actions.cpp

@@ -159,7 +159,7 @@ Observation nonsense(std::uint64_t& state) {
 TEST(Checkers, SurviveAnySequenceOfObservations) {
     std::uint64_t found = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
-        SafetyChecker safety(NodeSet::first(1 + seed % 3));
+        SafetyChecker safety(NodeSet::first(static_cast<std::uint32_t>(1 + seed % 3)));
         std::uint64_t state = seed;
         for (std::uint64_t event = 1; event <= 200; ++event) {
             const Observation o = nonsense(state);
