@@ -171,11 +171,13 @@ class SetupDraw {
     }
 
     // Each retry is another entry. If clients retry faster than a small window lets the leader
-    // commit, the log grows faster than it drains, and no Raft ever recovers from that.
+    // commit, the log grows faster than it drains, and no Raft ever recovers from that. A
+    // Raft that doesn't obey `inflight` may wait for the answer to each message.
     void avoid_overload() {
         RaftSettings& raft = setup_.raft;
         const Duration round = round_trip(setup_) + raft.heartbeat / 4;  // after a loss, it waits
-        const std::uint64_t window = std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
+        const std::uint64_t window =
+            lacks(Feature::inflight) ? 1 : std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
         const Duration least =
             two_digits(round * 2 * setup_.clients / static_cast<std::int64_t>(raft.batch * window));
         if (setup_.attempt >= least) return;

@@ -46,6 +46,19 @@ TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
     EXPECT_GT(with_changes, 30);
 }
 
+TEST(Swarm, DoesNotOverloadARaftThatSendsOneMessageAtATime) {
+    Swarm swarm;
+    swarm.missing = {Feature::inflight};
+    int with_small_batches = 0;
+    for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+        const scenarios::Setup setup = random_scenario(seed, swarm).setup;
+        if (setup.raft.batch != 1) continue;
+        ++with_small_batches;
+        EXPECT_GE(setup.attempt, setup.network.latency.max * 2 * setup.clients) << seed;
+    }
+    EXPECT_GT(with_small_batches, 10);
+}
+
 TEST(Swarm, DrawsManyKindsOfClusters) {
     std::set<std::uint32_t> sizes;
     std::uint64_t idle = 0;
