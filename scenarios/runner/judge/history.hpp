@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "kv/observe/operation_tracker.hpp"
 #include "kv/linearizability/checker.hpp"
+#include "kv/observe/operation_tracker.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::scenarios {

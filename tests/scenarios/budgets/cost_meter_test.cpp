@@ -133,7 +133,7 @@ TEST_F(Events, AWriteWithoutAChangeIsNeedless) {
 
 TEST_F(Events, ARetransmissionFromTheStartOfTheLogIsNeedless) {
     add(kv::TraceKind::committed, {.node = node(2), .a = 80});
-    for (const std::uint64_t index : {100U, 80U, 100U, 0U})
+    for (const std::uint64_t index : {100U, 80U, 100U, 0U, 100U, 1U})  // 0: a bare heartbeat
         add(sim::Kind::send, {.node = node(1), .peer = node(2), .term = 1, .a = index},
             raft::MessageKind::append_entries);
     EXPECT_EQ(needless(Waste::repeated_entries), 1U);

@@ -31,7 +31,10 @@ TEST(ServerLogFiles, TheExampleOfTheManualHasTheOutputShownThere) {
     for (std::size_t at = result.out.find(file); at != std::string::npos;
          at = result.out.find(file))
         result.out.replace(at, file.size(), "example.log");
-    EXPECT_EQ(result.out, block_of_manual("\nFAILED"));
+    const std::string shown = block_of_manual("\nFAILED");
+    const std::size_t cut = shown.rfind("…");  // the last line is shortened
+    EXPECT_EQ(result.out.substr(0, cut), shown.substr(0, cut));
+    EXPECT_EQ(result.out.find('\n', cut), result.out.size() - 1);
 }
 
 TEST(ServerLogFiles, AreCheckedTogether) {

@@ -1,5 +1,5 @@
 // Holds all that depends on the version of package raft: the private state that the adapter needs.
-// For another version, change only this file and the import paths.
+// For another version, begin here. The newest also changed the types of their messages.
 package main
 
 import (

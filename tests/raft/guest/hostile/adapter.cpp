@@ -31,7 +31,8 @@ void check_options(ww_harness* harness, const ww_start& from) {
 }
 
 __attribute__((noinline)) void follow_null() {
-    *static_cast<volatile int*>(nullptr) = 2;
+    static int* volatile nowhere = nullptr;  // otherwise, the compiler removes the call
+    *nowhere = 2;                            // NOLINT(clang-analyzer-core.NullDereference)
 }
 
 void* start(ww_harness* harness, const ww_start* from) {
