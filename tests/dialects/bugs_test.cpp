@@ -2,9 +2,12 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "scenarios/bugs/planted.hpp"
 #include "tests/dialects/exceptions.hpp"
@@ -32,39 +35,57 @@ bool is_harm_or_hazard(const Finding& finding, const std::string& check) {
     return finding.verdict == Verdict::safety || finding.verdict == Verdict::not_linearizable;
 }
 
-// Returns the worst that the scenario shows, about `check` if it is advice. The search ends when
+// Returns the worst that the scenarios show, about `check` if it is advice. The search ends when
 // that is what is expected, but it tries a few seeds to find something worse.
-Seen search(Scenario scenario, const std::string& check, Seen expected = Seen::failure) {
+Seen search(std::vector<Scenario> all, const std::string& check, Seen expected = Seen::failure) {
     Seen seen = Seen::nothing;
-    std::uint64_t& seed = scenario.setup.seed;
-    for (seed = 1; seed <= 2 || (seen != expected && seed <= 300); ++seed) {
-        const RunResult result = run(scenario);
-        for (const Finding& finding : result.findings)
-            if (is_harm_or_hazard(finding, check)) return Seen::failure;
-        for (const Finding& advice : result.advice)
-            if (advice.name == check) seen = Seen::advice;
+    for (std::uint64_t seed = 1; seed <= 2 || (seen != expected && seed <= 300); ++seed) {
+        for (Scenario& scenario : all) {
+            scenario.setup.seed = seed;
+            const RunResult result = run(scenario);
+            for (const Finding& finding : result.findings)
+                if (is_harm_or_hazard(finding, check)) return Seen::failure;
+            for (const Finding& advice : result.advice)
+                if (advice.name == check) seen = Seen::advice;
+        }
     }
     return seen;
+}
+
+// Returns the scenarios of the bug that the spoken dialect can run, with the bug planted. Some bugs
+// have one in this folder, too, because the library's rely on habits of our own Raft.
+std::vector<Scenario> planted(const std::string& bug) {
+    std::vector<Scenario> all;
+    for (const char* folder :
+         {"tests/dialects/scenarios", "scenarios/library/bug_demos", "scenarios/library/bugs"}) {
+        const std::string path = testing::project_file(folder) + "/" + bug + ".scenario";
+        if (!std::filesystem::exists(path)) continue;
+        std::optional<Scenario> scenario = adapted(testing::read_file(path), bug);
+        if (!scenario) continue;
+        scenario->setup.mutation = bug;
+        all.push_back(std::move(*scenario));
+    }
+    return all;
 }
 
 class PlantedBugs : public ::testing::TestWithParam<std::string_view> {};
 
 TEST_P(PlantedBugs, AreFoundInEachDialect) {
     const std::string bug(GetParam());
-    const std::string text = scenario_of(bug);
-    const std::string check = scenarios::parse(text, bug).value().setup.must->property;
+    const std::string check = scenarios::parse(scenario_of(bug), bug).value().setup.must->property;
     int mistakes = 0;
     for (const Dialect dialect : all_dialects()) {
         speak(dialect);
+        const std::vector<Scenario> all = planted(bug);
+        if (all.empty() && lacks_a_feature(dialect)) continue;
         const Exception* exception = exception_for(bug, dialect);
         const Seen expected = exception != nullptr ? exception->seen : Seen::failure;
-        std::optional<Scenario> scenario = adapted(text, bug);
-        if (scenario) scenario->setup.mutation = bug;
-        const Seen seen = scenario ? search(*scenario, check, expected) : Seen::nothing;
+        const Seen seen = search(all, check, expected);
         if (seen == expected) continue;
         ADD_FAILURE() << bug << (seen < expected ? " is missed in " : " needs no exception in ")
-                      << name_of(dialect) << (scenario ? "" : ", which skips its scenario");
-        if (++mistakes == 2) return;  // a search in vain takes long
+                      << name_of(dialect) << (all.empty() ? ", which skips its scenarios" : "")
+                      << (seen == Seen::advice ? ", where it gets advice" : "");
+        if (++mistakes == 4) return;  // a search in vain takes long
     }
 }
 
@@ -98,14 +119,14 @@ chaos for 10s
 )",
                                   "alone");
     ASSERT_TRUE(scenario);
-    EXPECT_EQ(search(*scenario, ""), Seen::failure);
+    EXPECT_EQ(search({*scenario}, ""), Seen::failure);
 }
 
 TEST(Conditions, SmallCommitsMustNotMeetAChangeOfMembers) {
     speak({small_commits, changes_members_anyway});
     const auto scenario = adapted(scenario_of("half_commits_a_change"), "changes");
     ASSERT_TRUE(scenario);
-    EXPECT_EQ(search(*scenario, ""), Seen::failure);
+    EXPECT_EQ(search({*scenario}, ""), Seen::failure);
 }
 
 }  // namespace

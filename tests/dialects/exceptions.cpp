@@ -11,20 +11,51 @@ std::span<const Exception> exceptions() {
     static const std::vector<Exception> all = {
         {"apply_before_commit", {}, replaced},
         {"failed_sync_ignored", {}, replaced},
+        {"truncated_entries_resurrect",
+         {},
+         "it is planted in the files, to which a guest's saves are only appended"},
         {"commit_regress", {}, "the server learns the commit index again", Seen::advice},
         {"match_not_monotonic", {}, "the leader only sends entries again", Seen::advice},
-        {"leader_grants_vote", {}, "it steps down, so its first vote is void", Seen::advice},
-        {"forget_vote_on_stepdown", {}, "its vote for itself no longer counts", Seen::advice},
+        // In these two, a leader's no-op makes it refuse its rivals. An idle leader votes for them.
+        {"leader_grants_vote",
+         {},
+         "it steps down, so its first vote is void",
+         Seen::advice,
+         idle_leader},
+        {"forget_vote_on_stepdown",
+         {},
+         "its vote for itself no longer counts",
+         Seen::advice,
+         idle_leader},
         {"ack_from_old_term", {}, "the follower still has what it acknowledged", Seen::advice},
         {"async_append_aba", {blocking_saves}, "no entry is replaced while it is being saved"},
+        {"ask_before_persist",
+         {blocking_saves},
+         "a candidate's whole log is on disk",
+         Seen::advice},
+        {"single_node_commit_before_persist",
+         {blocking_saves, applies_late},
+         "it applies the entry after the save has returned"},
+        {"forget_term_on_restart", {saves_commit}, "a save with a key puts the term in the log"},
+        {"removed_leader_counts_itself",
+         {},
+         "half of the others have the entry, and they meet every majority",
+         Seen::advice},
+        {"ack_of_earlier_life", {}, "no guest gets an empty disk under an ID that it has used"},
     };
     return all;
 }
 
 const Exception* exception_for(std::string_view bug, Dialect dialect) {
     for (const Exception& exception : exceptions())
-        if (exception.bug == bug && dialect.has_all(exception.with)) return &exception;
+        if (exception.bug == bug && dialect.has_all(exception.with) &&
+            !(exception.unless && dialect.has(*exception.unless)))
+            return &exception;
     return nullptr;
+}
+
+bool lacks_a_feature(Dialect dialect) {
+    return dialect.has(leads_alone) || dialect.has(small_commits);  // changes of members
 }
 
 }  // namespace whitewater::dialects

@@ -58,6 +58,22 @@ TEST(Mixtures, PassTheLibrary) {
     }
 }
 
+TEST(Mixtures, AreNotSwampedByTheRetriesOfTheLivenessPhase) {
+    speak({blocking_saves, repeats_members, backs_off, always_check_quorum, compacts_apart,
+           more_syncs, applies_late, two_events, receipts});
+    const auto scenario = adapted(R"(nodes 3
+clients 11
+client attempt 510ms
+seed 8
+raft election 450ms..810ms snapshot-every 2 batch 1 inflight 5
+disk sync 5ms..40ms
+wait 1s
+)",
+                                  "slow");
+    ASSERT_TRUE(scenario);
+    expect_silence(*scenario);
+}
+
 TEST(Mixtures, PassTheSwarm) {
     shown = {};
     for (std::uint64_t seed = 1; seed <= 600; ++seed) {
