@@ -32,11 +32,18 @@ void Guest::require_entries() {
         fail("impossible state", mismatch->variant, std::move(mismatch->sentence));
 }
 
-// The adapter needn't know the index. Then this is the next command in the log.
+// A server may save a snapshot, and apply older entries before it restores that one.
 std::optional<Guest::Mismatch> Guest::find_entry(Call::Applying& applying) {
-    const Log& log = disk_.log();
+    if (applied_ < disk_.log().base().index)
+        for (const Log& replaced : disk_.replaced_logs())
+            if (!find_entry_in(replaced, applying)) return std::nullopt;
+    return find_entry_in(disk_.log(), applying);
+}
+
+// The adapter needn't know the index. Then this is the next command in the log.
+std::optional<Guest::Mismatch> Guest::find_entry_in(const Log& log, Call::Applying& applying) {
     const Index expected =
-        next(skip_others(applying.index == 0 ? log.last().index : previous({applying.index})));
+        next(skip_others(log, applying.index == 0 ? log.last().index : previous({applying.index})));
     const Index at = applying.index == 0 ? expected : Index{applying.index};
     if (at != expected)
         return Mismatch{"out_of_order", fmt::format("it applied the command at index {}, but the "
@@ -56,7 +63,7 @@ std::optional<Guest::Mismatch> Guest::find_entry(Call::Applying& applying) {
                         fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
                                     "of the entry that it saved there",
                                     command.size(), at.value, saved.size())};
-    applying.entries = apply_others_up_to(previous(at));
+    applying.entries = apply_others_up_to(log, previous(at));
     call_.applied.push_back({{entry.term, at}, entry.kind, applying.command});
     ++applying.entries.end;
     applied_ = last_command_ = at;
@@ -64,8 +71,7 @@ std::optional<Guest::Mismatch> Guest::find_entry(Call::Applying& applying) {
 }
 
 // Returns the last index up to `end` before the next command.
-Index Guest::skip_others(Index end) const {
-    const Log& log = disk_.log();
+Index Guest::skip_others(const Log& log, Index end) const {
     Index index = applied_;
     if (index < log.base().index) return index;
     while (index < std::min(end, log.last().index) &&
@@ -75,10 +81,9 @@ Index Guest::skip_others(Index end) const {
 }
 
 // Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
-Call::Part Guest::apply_others_up_to(Index end) {
-    const Log& log = disk_.log();
+Call::Part Guest::apply_others_up_to(const Log& log, Index end) {
     const std::size_t begin = call_.applied.size();
-    for (const Index last = skip_others(end); applied_ < last;) {
+    for (const Index last = skip_others(log, end); applied_ < last;) {
         applied_ = next(applied_);
         call_.applied.push_back({log.id_at(applied_), log.at(applied_).kind, {}});
     }
@@ -88,7 +93,7 @@ Call::Part Guest::apply_others_up_to(Index end) {
 // Does the same in an action of its own.
 void Guest::apply_others(Index end) {
     if (end <= applied_ || !unplaced_.empty()) return;
-    const Call::Part entries = apply_others_up_to(end);
+    const Call::Part entries = apply_others_up_to(disk_.log(), end);
     if (entries.begin != entries.end) call_.actions.emplace_back(Call::Applying{0, {}, entries});
 }
 

@@ -2,6 +2,7 @@
 #include "raft/guest/disk.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/guest/adapter.hpp"
 
@@ -76,6 +77,7 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
 }
 
 void Disk::load_snapshot() {
+    if (log_.size() > 0) replaced_logs_.push_back(std::move(log_));
     log_ = Log(snapshot().last(), snapshot().log_hash());
     configurations_ = ConfigurationLog({contents_.state().configured, {}});
 }
@@ -105,6 +107,7 @@ void Disk::follow_entries(Index from, std::vector<Observation>& seen) {
 }
 
 void Disk::compact(Index applied) {
+    if (applied >= log_.base().index) replaced_logs_.clear();
     const Index last = std::min(applied, snapshot().last().index);
     if (last <= log_.base().index) return;
     log_.compact_up_to(last);

@@ -43,6 +43,8 @@ class Disk {
     HardState hard_state() const { return contents_.hard_state(); }
     // Each entry's data follows the adapter's tag.
     const Log& log() const { return log_; }
+    // Returns the logs that snapshots have replaced since the applied index was last in log().
+    const std::vector<Log>& replaced_logs() const { return replaced_logs_; }
     // Returns the last configuration entry up to `index`; 0^0 if there is none.
     EntryId configured_at(Index index) const { return configurations_.at(index).id; }
     // Frees the entries that are both applied and in the snapshot.
@@ -64,6 +66,7 @@ class Disk {
     DiskContents contents_;
     DiskFiles files_;
     Log log_;
+    std::vector<Log> replaced_logs_;
     ConfigurationLog configurations_{ConfigurationEntry{}};  // only their IDs are known
     Bytes tagged_;                                           // the latest result of encoded()
 };

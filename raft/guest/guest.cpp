@@ -178,7 +178,21 @@ void Guest::accept(const Compact& state) {
     const Index index = offered_ = state.applied;
     if (index <= disk_.snapshot().last().index || index > disk_.log().last().index) return;
     const Snapshot sealed = SealedState::seal(state, disk_.log(), disk_.configured_at(index));
-    accept(Event{WW_SNAPSHOT_TAKEN, sealed.bytes(), index.value});
+    if (has_applied(index)) return accept(Event{WW_SNAPSHOT_TAKEN, sealed.bytes(), index.value});
+    early_state_ = sealed;
+}
+
+// The state machine passes entries without a command as soon as they are committed. A server that
+// reports its applied index may get there later, for example once they are on its disk.
+bool Guest::has_applied(Index index) const {
+    const bool never_says = said_applied_ == Index{} && last_command_ != Index{};
+    return never_says || index <= std::max(said_applied_, last_command_);
+}
+
+bool Guest::is_early_state_due() const {
+    if (!early_state_) return false;
+    const Index index = early_state_->last().index;
+    return index > disk_.snapshot().last().index && has_applied(index);
 }
 
 void Guest::accept(const ChangeMembers& request) {
@@ -232,6 +246,7 @@ void Guest::end_call() {
     report();
     const ww_status& status = call_.statuses[call_.status_count - 1].fields;
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
+    said_applied_ = {status.applied_index};
     lease_end_us_ = std::min(lease_end_us_, static_cast<std::int64_t>(status.lease_end_us));
     if (adapter_.needs(WW_NEEDS_SAVES_FIRST))
         std::stable_partition(call_.actions.begin(), call_.actions.end(), [](const auto& action) {
@@ -285,6 +300,10 @@ void Guest::go_on() {
     if (is_blocked()) return;
     if (call_.leaves || played_ < call_.actions.size()) return play();
     if (saved_ != 0) return deliver({WW_SAVED, {}, std::exchange(saved_, 0)});
+    if (is_early_state_due()) {
+        const Snapshot state = *std::exchange(early_state_, std::nullopt);
+        return deliver({WW_SNAPSHOT_TAKEN, state.bytes(), state.last().index.value});
+    }
     if (waiting_.empty()) return;
     Waiting next = std::move(waiting_.front());
     waiting_.pop_front();
@@ -298,7 +317,7 @@ void Guest::go_on() {
 void Guest::conclude() {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
-    const bool has_work = is_busy() || saved_ != 0 || !waiting_.empty();
+    const bool has_work = is_busy() || saved_ != 0 || !waiting_.empty() || is_early_state_due();
     effects_->has_more = failure_ || (has_work && !is_blocked() && !effects_->has_left);
     const std::uint64_t every = settings_.snapshot_every;
     const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||

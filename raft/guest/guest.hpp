@@ -89,6 +89,8 @@ class Guest final : public Consensus {
     void accept(const Packet& packet);
     void accept(const Event& event);
     void accept(const Compact& state);
+    bool has_applied(Index index) const;
+    bool is_early_state_due() const;
     void accept(const ChangeMembers& request);
     void deliver(const Event& event);
     static std::string_view word_for(const Event& event);
@@ -116,8 +118,9 @@ class Guest final : public Consensus {
     std::optional<Mismatch> find_entries();
     void require_entries();
     std::optional<Mismatch> find_entry(Call::Applying& applying);
-    Index skip_others(Index end) const;
-    Call::Part apply_others_up_to(Index end);
+    std::optional<Mismatch> find_entry_in(const Log& log, Call::Applying& applying);
+    Index skip_others(const Log& log, Index end) const;
+    Call::Part apply_others_up_to(const Log& log, Index end);
     void apply_others(Index end);
     void restore(Index index, ByteView state);
     ByteView state_at(Index index);
@@ -166,10 +169,12 @@ class Guest final : public Consensus {
     std::vector<std::size_t> unplaced_;  // the call's Applying actions that have no entry yet
     Index applied_;                      // including the actions that haven't taken effect
     Index last_command_;
+    Index said_applied_;  // in its last status
     Snapshot restored_;
-    Snapshot asked_state_;  // the latest result of state()
-    Index offered_;         // the last index of WW_SNAPSHOT_TAKEN
-    Index wanted_;          // the last index of take_snapshot()
+    Snapshot asked_state_;                 // the latest result of state()
+    std::optional<Snapshot> early_state_;  // waits until the server has applied its index
+    Index offered_;                        // the last index of WW_SNAPSHOT_TAKEN
+    Index wanted_;                         // the last index of take_snapshot()
     Effects* effects_ = nullptr;
 };
 

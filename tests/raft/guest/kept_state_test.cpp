@@ -177,6 +177,100 @@ TEST(GuestState, IsRefusedForAnIndexThatIsNotTheAppliedOne) {
     EXPECT_EQ(result.findings.front().id, "adapter.bad_argument");
 }
 
+// A follower that the test steps itself, and whose saves never end.
+class GuestThatAppliesLate : public ::testing::Test {
+  protected:
+    GuestThatAppliesLate() {
+        script_.status.role = WW_FOLLOWER;
+        script_.status.term = 1;
+        guest_.start(LocalTime{1}, raft::DiskImage{}, effects_);
+    }
+
+    // Returns the indexes that the state machine applies after that call.
+    std::string call(const std::function<void(ww_harness&)>& act) {
+        script_.step = [this, act](ww_harness& harness, const ww_event& event) {
+            if (event.kind == WW_MESSAGE) act(harness);
+            if (event.kind == WW_SNAPSHOT_TAKEN) offered_.push_back(event.id);
+        };
+        Bytes packet;
+        raft::guest::Envelope{}.write(packet);
+        return step(raft::Packet{node(2), packet});
+    }
+
+    std::string step(const raft::Input& input) {
+        std::string applied;
+        for (guest_.step(LocalTime{2}, input, effects_);; guest_.resume(effects_)) {
+            for (const raft::Applied& each : effects_.applied)
+                applied += std::to_string(each.entry.index.value);
+            if (!effects_.has_more) return applied;
+        }
+    }
+
+    // Saves the commands 1 and 3, and two no-ops. Then a leader's snapshot up to 9 replaces them.
+    void save_a_log_and_a_snapshot() {
+        call([this](ww_harness& h) {
+            ww_save fields = in_term(1, 1);
+            fields.id = 1;
+            const ww_entry command{1, WW_COMMAND, 0, {"a", 1}};
+            save(h, fields, {command, noop(1), command, noop(1)});
+            const raft::Snapshot state =
+                raft::guest::SealedState::seal({{9}, {}, 0}, raft::Log({{1}, {9}}, 0), {});
+            fields = in_term(1);
+            fields.id = 2;
+            fields.snapshot = {9, 1, raft::guest::bytes_of(state.bytes()), {}};
+            save(h, fields);
+            script_.status.commit_index = 9;
+        });
+    }
+
+    Script script_;
+    std::vector<std::uint64_t> offered_;
+
+  private:
+    static raft::Settings first_of_three() {
+        raft::Settings settings;
+        settings.self = node(1);
+        settings.voters = NodeSet::first(3);
+        return settings;
+    }
+
+    ww_raft raft_ = guest_tests::adapter_for(script_);
+    raft::guest::Adapter adapter_{raft_};
+    raft::guest::Guest guest_{adapter_, first_of_three()};
+    raft::Effects effects_;
+};
+
+TEST_F(GuestThatAppliesLate, GetsNoSnapshotBeforeItHasAppliedTheIndex) {
+    call([this](ww_harness& h) {
+        ww_save fields = in_term(1, 1);
+        fields.id = 1;
+        save(h, fields, {noop(1), noop(1)});
+        script_.status.commit_index = 2;
+        script_.status.applied_index = 1;
+    });
+    step(raft::Compact{{2}, {}, 0});
+    EXPECT_TRUE(offered_.empty());
+    call([this](ww_harness&) { script_.status.applied_index = 2; });
+    EXPECT_EQ(offered_, std::vector<std::uint64_t>{2});
+}
+
+TEST_F(GuestThatAppliesLate, MayApplyOlderEntriesBeforeItRestoresASavedSnapshot) {
+    save_a_log_and_a_snapshot();
+    EXPECT_EQ(call([](ww_harness& h) { h.apply(&h, 1, {"a", 1}); }), "1");
+    EXPECT_EQ(call([](ww_harness& h) { h.apply(&h, 0, {"a", 1}); }), "23");
+}
+
+TEST_F(GuestThatAppliesLate, MustRestoreASavedSnapshotBeforeItAppliesLaterEntries) {
+    save_a_log_and_a_snapshot();
+    call([](ww_harness& h) { Script::append(h, 3, 10, 1, "b"); });
+    try {
+        call([](ww_harness& h) { h.apply(&h, 0, {"b", 1}); });
+        FAIL() << "it was applied";
+    } catch (const raft::ConsensusFailure& failure) {
+        EXPECT_EQ(failure.variant, "not_restored");
+    }
+}
+
 TEST(GuestLog, IsInTheTraceAndChangesNothingElse) {
     const auto run_with = [](const char* line, sim::Trace* trace) {
         Script script;
