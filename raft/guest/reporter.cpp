@@ -17,6 +17,15 @@ bool removes_entries(const Observation& change) {
            change.kind == ObservationKind::snapshot_loaded;
 }
 
+// Returns true if these changes remove the entry at `index`.
+bool truncates(const Call& call, Call::Part changes, Index index) {
+    for (std::size_t i = changes.begin; i < changes.end; ++i) {
+        const Observation& change = call.changes[i];
+        if (change.kind == ObservationKind::truncated && change.entry.index <= index) return true;
+    }
+    return false;
+}
+
 bool leads_in(const ww_status& status, Term term) {
     return status.role == WW_LEADER && Term{status.term} == term;
 }
@@ -32,6 +41,14 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
     }
     if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
     observer_.wrote(call_.changes[saving.changes.end]);
+    if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
+    // The members in use have lost their entry, so the next ones can't wait for a later save.
+    const Index in_use = observer_.configured().index;
+    if (!truncates(call_, saving.changes, in_use)) return;
+    const std::optional<EntryId> source = source_of_members(status);
+    if (!source) return;
+    show_log_up_to(status, std::max(source->index, in_use));
+    show_members(status);
 }
 
 // Messages carry the commit index, so no receiver may know it before the checkers do.
@@ -141,11 +158,12 @@ void Reporter::show_knowledge(const ww_status& status, Index commit) {
     if (commit > observer_.commit()) observer_.commit(commit, disk_.log(), bootstrapped_);
 }
 
-// A leader may have committed one configuration and appended the next. Then the commit is first.
+// A leader may have committed one configuration and appended the next. Then the commit is first,
+// unless only the new voters can have made it.
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
     const std::optional<EntryId> source = source_of_members(status);
-    // It waits for the save that brings the new entry, or that removes the one in use.
+    // It waits until a save brings the new entry, or removes the one in use.
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
     const bool is_first = source->index <= bootstrapped_;
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
@@ -155,7 +173,8 @@ void Reporter::show_members(const ww_status& status) {
         if (commit >= source->index)
             commit = std::max(observer_.configured().index,
                               disk_.log().first_with_term_at_least(observer_.term()));
-        if (commit > observer_.commit() && commit < source->index)
+        if (commit > observer_.commit() && commit < source->index &&
+            observer_.could_commit(status, commit))
             observer_.commit(commit, disk_.log(), bootstrapped_);
     }
     observer_.configuration(status, is_first ? EntryId{} : *source);

@@ -303,6 +303,43 @@ TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry
     EXPECT_EQ(end_sync(), "truncate 2, append 2, members of 0, write");
 }
 
+TEST_F(GuestOrder, MembersWhoseEntryWasRemovedDoNotWaitForALaterSave) {
+    lead();
+    const std::vector<ww_member> two = {{1, 1}, {2, 1}};
+    status_.members = two.data();
+    status_.member_count = 2;
+    call([](ww_harness& h) { append_configuration(h, 0, 2); });
+    end_sync();
+    const auto replace = [this](ww_harness& h) {
+        ww_save truncation{};
+        truncation.struct_size = sizeof truncation;
+        truncation.term = status_.term = 2;
+        truncation.first_index = 2;
+        h.save(&h, &truncation);
+        Script::append(h, 0, 2, 2, "b");
+        status_.role = WW_FOLLOWER;
+        status_.members = nullptr;
+    };
+    EXPECT_EQ(call(replace, {1, 1, {}, MessageKind::append_entries}),
+              "follower, term 2, truncate 2, append 2, members of 0, write");
+}
+
+TEST_F(GuestOrder, ACommitThatOnlyTheNewVotersCanMakeFollowsTheirEntry) {
+    lead();
+    const std::vector<ww_member> two = {{1, 1}, {2, 1}};
+    const std::vector<ww_member> three = {{1, 1}, {2, 1}, {3, 1}};
+    const std::vector<std::uint64_t> matches = {2, 0, 2};
+    status_.members = two.data();
+    status_.member_count = 2;
+    call([](ww_harness& h) { append_configuration(h, 1, 2); });
+    status_.members = three.data();
+    status_.member_count = 3;
+    status_.match_index = matches.data();
+    status_.commit_index = 2;
+    EXPECT_EQ(call([](ww_harness& h) { append_configuration(h, 2, 3); }),
+              "append 3, members of 3, commit 2, write");
+}
+
 TEST_F(GuestOrder, ARequestThatWaitedWhileTheMembersChangedIsDropped) {
     lead();
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};
