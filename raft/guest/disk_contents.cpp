@@ -11,7 +11,7 @@ namespace whitewater::raft::guest {
 void DiskContents::apply(const ww_save& save) {
     if (save.snapshot.index != 0) save_snapshot(save);
     hard_state_ = {{save.term}, {save.voted_for}};
-    compact({save.compact_index});
+    if (save.compact_index != 0) compact({save.compact_index});
     if (save.first_index != 0) replace_entries(save);
     for (const ww_key& each : std::span(save.keys, save.key_count)) {
         const std::string key(as_text(view_of(each.key)));
@@ -30,33 +30,46 @@ void DiskContents::save_snapshot(const ww_save& save) {
     if (save.keeps_log != 0) return;
     if (continues_snapshot()) return compact(last.index);
     entries_.clear();
+    data_.clear();
     first_ = next(last.index);
 }
 
 void DiskContents::compact(Index up_to) {
     for (; first_ <= up_to && !entries_.empty(); first_ = next(first_)) entries_.pop_front();
     first_ = std::max(first_, next(up_to));
+    free_unused_data();
+}
+
+// Waits until half of it is unused, so that each byte moves only a few times.
+void DiskContents::free_unused_data() {
+    const std::size_t unused = entries_.empty() ? data_.size() : entries_.front().begin;
+    if (unused <= data_.size() / 2) return;
+    data_.erase(data_.begin(), data_.begin() + static_cast<std::ptrdiff_t>(unused));
+    for (StoredEntry& entry : entries_) entry.begin -= unused;
 }
 
 // Entries that were compacted stay so. After a gap, the log begins again.
 void DiskContents::replace_entries(const ww_save& save) {
     Index index{save.first_index};
     if (index > next(last()) && save.entry_count > 0) compact(previous(index));
-    while (!entries_.empty() && last() >= index) entries_.pop_back();
+    for (; !entries_.empty() && last() >= index; entries_.pop_back())
+        data_.resize(entries_.back().begin);
     if (save.entry_count == 0 && index < first_)
         first_ = std::max(index, std::min(first_, next(snapshot_.last().index)));
     for (const ww_entry& entry : std::span(save.entries, save.entry_count)) {
         const ByteView data = view_of(entry.data);
         if (index > snapshot_.last().index) first_ = std::min(first_, index);
-        if (index >= first_)
-            entries_.push_back({entry.term, entry.kind, entry.tag, {data.begin(), data.end()}});
+        if (index >= first_) {
+            entries_.push_back({entry.term, entry.kind, entry.tag, data_.size(), data.size()});
+            data_.insert(data_.end(), data.begin(), data.end());
+        }
         index = next(index);
     }
 }
 
 ww_entry DiskContents::at(Index index) const {
     const StoredEntry& entry = entries_[static_cast<std::size_t>(index.value - first_.value)];
-    return {entry.term, entry.kind, entry.tag, bytes_of(entry.data)};
+    return {entry.term, entry.kind, entry.tag, {data_.data() + entry.begin, entry.size}};
 }
 
 bool DiskContents::continues_snapshot() const {

@@ -37,11 +37,13 @@ class DiskContents {
         std::uint64_t term = 0;
         std::uint32_t kind = 0;
         std::uint32_t tag = 0;
-        Bytes data;
+        std::size_t begin = 0;  // in data_
+        std::size_t size = 0;
     };
 
     void save_snapshot(const ww_save& save);
     void compact(Index up_to);
+    void free_unused_data();
     void replace_entries(const ww_save& save);
 
     HardState hard_state_;
@@ -50,6 +52,7 @@ class DiskContents {
     SealedState state_;
     Index first_{1};
     std::deque<StoredEntry> entries_;
+    Bytes data_;  // of all entries, and of some that were removed
 };
 
 }  // namespace whitewater::raft::guest

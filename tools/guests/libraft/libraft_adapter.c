@@ -14,6 +14,8 @@
 #include "server_memory.h"
 #include "version.h"
 
+enum { MAX_SERVERS = 64 }; /* Whitewater has no more */
+
 /* A callback of libraft that runs after the current event, or once a save is on disk. */
 typedef struct callback {
     struct callback *next;
@@ -38,13 +40,29 @@ typedef struct {
     uint64_t term, last_index, last_save, saved;
     uint32_t voted_for;
     callback *callbacks;
-    uint64_t match_index[64]; /* Whitewater has at most 64 servers */
-    uint8_t votes[64];
+    void *scratch;
+    size_t scratch_size;
+    uint64_t match_index[MAX_SERVERS];
+    uint8_t votes[MAX_SERVERS];
 } server;
 
 static struct raft_buffer copy_of(ww_bytes bytes) {
     void *copy = memcpy(raft_malloc(bytes.size), bytes.data, bytes.size);
     return (struct raft_buffer){.base = copy, .len = bytes.size};
+}
+
+/* libraft wants an address for each server. The result stays valid. */
+static const char *address_of(uint32_t id) {
+    static char addresses[MAX_SERVERS + 1][11];
+    if (addresses[id][0] == 0) snprintf(addresses[id], sizeof addresses[id], "%u", id);
+    return addresses[id];
+}
+
+/* Returns zeroed memory that is valid until the next call. The harness copies what it gets. */
+static void *scratch(server *self, size_t size) {
+    if (size > self->scratch_size)
+        self->scratch = raft_realloc(self->scratch, self->scratch_size = size);
+    return memset(self->scratch, 0, size);
 }
 
 static void call_later(server *self, callback what) {
@@ -113,14 +131,13 @@ static int append(struct raft_io *io, struct raft_io_append *request,
     static const uint32_t kinds[] = {
         [RAFT_COMMAND] = WW_COMMAND, [RAFT_BARRIER] = WW_NOOP, [RAFT_CHANGE] = WW_CONFIGURATION};
     server *self = io->impl;
-    ww_entry *copy = raft_calloc(count, sizeof *copy);
+    ww_entry *copy = scratch(self, count * sizeof *copy);
     for (unsigned i = 0; i < count; ++i)
         copy[i] = (ww_entry){.term = entries[i].term, .kind = kinds[entries[i].type],
                              .tag = entries[i].type,
                              .data = {entries[i].buf.base, entries[i].buf.len}};
     save(self, (ww_save){.id = ++self->last_save, .first_index = self->last_index + 1,
                          .entries = copy, .entry_count = count});
-    raft_free(copy);
     self->last_index += count;
     request->cb = done;
     call_later(self, (callback){.after_save = self->last_save, .appended = request});
@@ -142,7 +159,7 @@ static int send(struct raft_io *io, struct raft_io_send *request,
     struct raft_message copy = *message;
     message_bytes bytes = {NULL};
     pass_message(&bytes, &copy); /* counts the bytes */
-    bytes = (message_bytes){.data = raft_calloc(1, bytes.size)};
+    bytes = (message_bytes){.data = scratch(self, bytes.size)};
     pass_message(&bytes, &copy);
 
     ww_message to_send = describe(message);
@@ -150,16 +167,14 @@ static int send(struct raft_io *io, struct raft_io_send *request,
     to_send.to = message->server_id;
     to_send.data = (ww_bytes){bytes.data, bytes.size};
     self->harness->send(self->harness, &to_send);
-    raft_free(bytes.data);
     request->cb = done; /* libraft still uses the request when send() has returned */
     if (done != NULL) call_later(self, (callback){.sent = request});
     return 0;
 }
 
 static void receive(server *self, const ww_event *event) {
-    char address[21];
-    snprintf(address, sizeof address, "%u", event->peer);
-    struct raft_message message = {.server_id = event->peer, .server_address = address};
+    struct raft_message message = {.server_id = event->peer,
+                                   .server_address = address_of(event->peer)};
     message_bytes bytes = {.data = copy_of(event->data).base, .reading = true};
     pass_message(&bytes, &message);
     /* libraft frees the bytes itself if there are entries in them. */
@@ -216,9 +231,7 @@ static void *start(ww_harness *harness, const ww_start *from) {
         .set_term = set_term, .set_vote = set_vote, .append = append, .truncate = truncate_log,
         .send = send, .time = now_ms, .random = random_between};
 
-    char address[21];
-    snprintf(address, sizeof address, "%u", from->id);
-    raft_init(&self->raft, &self->io, &self->fsm, from->id, address);
+    raft_init(&self->raft, &self->io, &self->fsm, from->id, address_of(from->id));
     self->tracer = tracer_for(harness);
     if (from->is_recorded) self->raft.tracer = &self->tracer;
     raft_set_election_timeout(&self->raft, from->election_timeout_min_ms);
@@ -315,8 +328,7 @@ static ww_entry bootstrap_entry(const ww_member *members, uint32_t count) {
     struct raft_buffer bytes;
     raft_configuration_init(&configuration);
     for (uint32_t i = 0; i < count; ++i) {
-        char address[21];
-        snprintf(address, sizeof address, "%u", members[i].id);
+        const char *address = address_of(members[i].id);
         raft_configuration_add(&configuration, members[i].id, address, RAFT_VOTER);
     }
     raft_configuration_encode(&configuration, &bytes);
