@@ -8,6 +8,7 @@ namespace whitewater::dialects {
 std::span<const Exception> exceptions() {
     constexpr std::string_view replaced =
         "the adapter replaces raft/server.cpp, where it is planted";
+    constexpr std::string_view only_committed = "it uses only committed configurations";
     static const std::vector<Exception> all = {
         {"apply_before_commit", {}, replaced},
         {"failed_sync_ignored", {}, replaced},
@@ -38,10 +39,27 @@ std::span<const Exception> exceptions() {
          "it applies the entry after the save has returned"},
         {"forget_term_on_restart", {saves_commit}, "a save with a key puts the term in the log"},
         {"removed_leader_counts_itself",
+         {switches_when_applied},
+         "harmless as below, and quorum_recount has no advice for a Raft that switches late"},
+        {"removed_leader_counts_itself",
          {},
          "half of the others have the entry, and they meet every majority",
          Seen::advice},
         {"ack_of_earlier_life", {}, "no guest gets an empty disk under an ID that it has used"},
+        {"conf_without_noop",
+         {repeats_members},
+         "a leader's first entry is a configuration, and the next one waits for it"},
+        {"no_conf_rollback",
+         {repeats_members},
+         "a new leader's configuration takes the place of the overwritten one"},
+        {"conf_without_noop", {switches_when_applied}, only_committed},
+        {"no_conf_rollback", {switches_when_applied}, only_committed},
+        {"stale_effective_membership", {switches_when_applied}, only_committed},
+        {"leave_joint_early", {switches_when_applied}, only_committed},
+        // This bug can occur, but the liveness phase doesn't see it.
+        {"learner_never_stands",
+         {switches_when_applied},
+         "a voter must stay down, but recovery.late_configuration restarts all"},
     };
     return all;
 }
