@@ -22,6 +22,7 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
     const bool led_already = s.leads_in(o.term);
     term_changed(s, o.term);
     s.role = o.role;
+    if (o.role == Role::follower && is_node(o.peer) && o.peer != s.self) s.followed_in = o.term;
     if (o.role == Role::leader && !led_already) elected(s);
 }
 
@@ -86,10 +87,21 @@ void Checkers::election_safety_of_restart(const ObservedServer& s, Term term, Ex
 // quorum_recount, for elections (§3.4): "a candidate wins an election if it receives votes from a
 // majority of the servers in the full cluster for the same term". Counts the votes that were
 // durable when they were sent to the candidate, and its own vote if that is durable. If only its
-// own vote is missing, the leader is judged when somebody hears from it.
+// own vote is missing, the leader is judged when somebody hears from it. A candidacy ends when the
+// server follows the winner, so its votes count for no later leadership.
 // Cost: O(1), with sets of bits.
 void Checkers::quorum_recount_of_votes(ObservedServer& s) {
     count_comparison(Check::quorum_recount);
+    const Election* earlier = election_in(s.term);
+    if (s.followed_in == s.term && earlier != nullptr && earlier->leader != s.self)
+        return report(Check::quorum_recount, [&]() -> ViolationDetails {
+            return {fmt::format("{} became leader of term {} without a new election, although it "
+                                "had followed {} in that term.",
+                                name_of(s.self), s.term.value, name_of(earlier->leader)),
+                    "votes",
+                    {s.self}};
+        });
+
     const NodeSet self = NodeSet::of(s.self);
     const bool has_voted = has_own_vote(s, s.term);
     if (has_voted) s.vote_sent = {s.term, s.self};
@@ -98,7 +110,6 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
 
     const bool has_voted_for_other =
         s.vote.term == s.term && s.vote.candidate != nobody && s.vote.candidate != s.self;
-    const Election* earlier = election_in(s.term);
     const bool may_be_unproven =
         !has_voted && !has_voted_for_other && (earlier == nullptr || earlier->leader == s.self) &&
         (is_majority_for(s, votes | self) || findings_.is_skipped(Check::quorum_recount));

@@ -29,6 +29,11 @@ std::set<std::string> excuses_for(std::string_view id, std::string_view signatur
         if (!word.empty() &&
             (word == id || word == check_in(id) || word == signature || word == former))
             excuses.insert(word);
+    // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
+    if (id == "persisted_before_sent.vote_request") {
+        constexpr std::string_view later = "persisted_before_sent.replication";
+        excuses.merge(excuses_for(later, old_signature(later), known));
+    }
     return excuses;
 }
 
@@ -95,7 +100,7 @@ void Findings::excuse(ExcusedViolation added) {
 
 void Findings::excuse_consequences(
     std::uint64_t event, const std::function<std::string(const Violation&)>& hazard_behind) {
-    for (std::size_t i = kept_.size(); i > 0 && kept_[i - 1].event == event;) {
+    for (std::size_t i = kept_.size(); i > 0 && kept_[i - 1].event >= event;) {
         Violation& violation = kept_[--i];
         std::string word = harm_behind(violation, excused_);
         if (word.empty()) word = hazard_behind(violation);

@@ -80,6 +80,7 @@ struct ObservedServer {
 
     Term written_term{};  // of the latest write, durable or not
     Term asked_in{};      // the latest term in which it asked for votes
+    Term followed_in{};   // the latest term in which it followed another server
     Term started_in{};    // the term that it found on its disk
     Term lease_term{};
     std::optional<Term> led_in{};  // the latest term that it has led since it started

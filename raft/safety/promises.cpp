@@ -36,6 +36,7 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
 void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
     const bool is_durable = persisted_before_sent_of_ack(s, o);
     s.promised = std::max(s.promised, std::min(o.entry.index, s.log.last().index));
+    if (o.peer != s.self) s.followed_in = std::max(s.followed_in, o.term);
     if (!is_node(o.peer) || !server(o.peer).leads_in(o.term)) return;
     FollowerAcks& acks = server(o.peer).followers[s.self];
     acks.sent = std::max(acks.sent, o.entry.index);
@@ -50,7 +51,7 @@ void Checkers::sent(const SentMessage& m) {
     if (!is_from_leader && m.kind != MessageKind::request_vote) return;
     ObservedServer& s = server(m.from);
     if (m.term > s.requested_in && (is_from_leader || m.term > s.asked_in)) {
-        s.asked_in = m.term;
+        if (!is_from_leader) s.asked_in = m.term;
         if (persisted_before_sent_of_request(s, m)) s.requested_in = m.term;
     }
     if (is_from_leader && !unproven_.empty()) heard_from_leader(m.term, m.to);

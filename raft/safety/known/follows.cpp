@@ -21,6 +21,7 @@ constexpr std::pair<Check, Check> broken_next[] = {
     {match_is_acknowledged, acknowledged_before_durable},
     {quorum_recount, acknowledged_before_durable},
     {leader_commits_first, acknowledged_before_durable},
+    {contiguous_log, keeps_committed},
     {removes_only_conflicts, keeps_committed},
     {removes_only_conflicts, acknowledged_before_durable},
     {keeps_committed, acknowledged_before_durable},

@@ -1,8 +1,9 @@
 // Decides what follows from a known violation, as far as that needs no look at the servers.
 //
-// A finding follows from a known one only if it isn't earlier, and if the table of checks says that
-// one can lead to the other. A known hazard may fire in every run, so that is not enough for it:
-// both must also be about the same term, entry, or server. known_hazards.hpp decides that.
+// A finding follows from a known one only if it isn't of an earlier call, and if the table of
+// checks says that one can lead to the other. A known hazard may fire in every run, so that is not
+// enough for it: both must also be about the same term, entry, or server. known_hazards.hpp decides
+// that.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@
 
 namespace whitewater::raft {
 
-// What a hazard puts at risk.
+// The thing that a hazard puts at risk.
 enum class Stake : std::uint8_t {
     election,          // the outcome of an election in the term of its server
     promised_vote,     // the same, but only if a restart makes the server forget its promise
