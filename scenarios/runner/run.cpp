@@ -218,8 +218,11 @@ class Run {
 
     void judge() {
         const raft::SafetyChecker& safety = cluster_.safety();
-        if (is_aborted()) result_.findings.push_back(options_.abort->finding);
         add_violations(safety.findings(), result_);
+        if (is_aborted())  // a broken property came first, but a death is graver than a broken rule
+            result_.findings.insert(
+                cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
+                options_.abort->finding);
         judge_failed_check();
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());

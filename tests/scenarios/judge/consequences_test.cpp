@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kv/observe/offline.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tests/scenarios/judge/altered_raft.hpp"
 #include "tests/scenarios/play.hpp"
@@ -128,6 +129,25 @@ TEST(Consequences, IncludeAFailedStepOnlyIfTheHazardHasDoneSomething) {
                                 options);
     EXPECT_TRUE(was_ended_by_known(lost)) << complaint(lost);
     EXPECT_TRUE(has_led_to(lost, "outcome"));
+}
+
+TEST(Known, AFailedRecoveryEndsTheRun) {
+    RunOptions options =
+        options_with({.change = [](raft::Effects& effects) { effects.messages.clear(); }});
+    options.known = {"recovery.no_leader"};
+    const RunResult result = play("nodes 3\nwait 1s\n", options);
+    EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
+}
+
+TEST(Death, IsListedAfterAPropertyThatBrokeBeforeIt) {
+    const Scenario scenario = in_library("bug_demos/fig8_commit_old_term");
+    RunOptions options;
+    options.seed = scenario.setup.seed;
+    const RunResult whole = run(scenario, options);
+    options.abort = {whole.figures.steps, make_finding(Verdict::safety, "crash.here", "it died")};
+    const RunResult result = run(scenario, options);
+    EXPECT_EQ(result.findings.at(0).id, whole.findings.at(0).id);
+    EXPECT_EQ(result.findings.back().id, "crash.here");
 }
 
 TEST(Advice, FailsOurRaftButNotAnotherOne) {

@@ -28,9 +28,8 @@ Task task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
 // Returns the answer of that task. If the worker died, the result has a finding that says how.
 ScenarioAnswer answer_of(const Outcome& outcome);
 
-// A worker takes the findings of its run with it. But a known death must not hide them, and a known
-// one among them may explain the death. So if any are known, this repeats the run up to its death,
-// and replaces `result`, which is that of answer_of().
+// A worker takes the findings of its run with it. But they may be the cause of its death. So this
+// repeats the run up to the death, and replaces `result`, which is that of answer_of().
 void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions options,
                  const Assignment& assignment, scenarios::RunResult& result);
 
