@@ -30,6 +30,7 @@ TEST(AdapterOptions, MustBeKnown) {
         {run_with_options("", {"--raft-option", "disk=on"}), "known: storage cache"},
         {run_with_options("", {"--raft-option", "storage=fast"}), "known: sync async"},
         {run_with_options("", {"--raft-option", "storage"}), "has no '='"},
+        {run_with_options("", {"--raft-option", "storage="}), "is not NAME=VALUE"},
         {run_with_options("option cache on\noption cache off"), "'cache' is already set"},
         {with_hostile("options", explore_command, {"--swarm", "--raft-option", "a=b"}), "known: "},
         {result_of(run_command, {short_scenario("option a b")}), "our own Raft has no option 'a'"},
@@ -79,6 +80,27 @@ TEST(SavesFirst, IsAnExemptionAndPartOfTheCommandEvenBeyondNeeds) {
     const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs"});
     EXPECT_HAS(result.out, exemption);
     EXPECT_HAS(result.out, " --beyond-needs --saves-first ");
+}
+
+TEST(SavesFirst, CannotChangeWithinACampaign) {
+    for (const char* flag : {"--saves-first", "--beyond-needs"}) {
+        const std::string folder = temporary_file("campaign");
+        std::filesystem::remove_all(folder);
+        Words words = {short_scenario(), "--seeds", "1", "--no-shrink", "--resume", folder, flag};
+        EXPECT_EQ(with_hostile("options", explore_command, words).code, 4);
+        words.pop_back();
+        const CommandResult without = with_hostile("options", explore_command, words);
+        EXPECT_EQ(without.code, 2) << flag;
+        EXPECT_HAS(without.err, "other options");
+    }
+}
+
+TEST(SavesFirst, IsNamedByAReplayThatLacksItAndOptionsStayInTheCommand) {
+    const std::string trace = temporary_file("trace");
+    run_with_options("", {"--saves-first", "--raft-option", "storage=async", "--trace", trace});
+    const CommandResult replayed = with_hostile("options", replay_command, {trace});
+    EXPECT_HAS(replayed.err, "the saved run had --saves-first");
+    EXPECT_HAS(replayed.out, " --raft-option storage=async ");
 }
 
 }  // namespace

@@ -81,11 +81,16 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
 std::string difference(const Plan& a, const Plan& b) {
     if (a.version != b.version || a.sources != b.sources)
         return fmt::format("another version of Whitewater ({}, not {})", maker_of(b), maker_of(a));
+    if (has_saves_first(a.raft) != has_saves_first(b.raft)) return "other options";
     if (a.raft != b.raft) return "another Raft";
     if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
     if (a.seeds != b.seeds) return "other seeds";
     if (a.shard.count != b.shard.count) return "another number of shards";
-    if (a.options != b.options || a.has_planned_failure != b.has_planned_failure)
+    const auto is_beyond_needs = [](const Plan& plan) {
+        return plan.raft_option.find(" --beyond-needs") != std::string::npos;
+    };
+    if (a.options != b.options || a.has_planned_failure != b.has_planned_failure ||
+        is_beyond_needs(a) != is_beyond_needs(b))
         return "other options";
     return {};
 }

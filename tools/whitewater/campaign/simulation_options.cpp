@@ -23,12 +23,16 @@ constexpr std::string_view option_prefix = "option ";
 void read_raft_options(const Words& given, SimulationOptions& options,
                        std::vector<Diagnostic>& errors) {
     for (const std::string& option : given) {
-        if (option.find('=') != std::string::npos)
+        const std::size_t equals = option.find('=');
+        const bool is_pair = equals != 0 && equals + 1 != option.size() &&
+                             equals == option.rfind('=') && option.find(' ') == std::string::npos;
+        if (equals != std::string::npos && is_pair)
             options.add_settings({std::string(option_prefix) + option});
         else
-            errors.push_back(
-                about("--raft-option",
-                      fmt::format("'{}' has no '='; write, for example, storage=async", option)));
+            errors.push_back(about(
+                "--raft-option",
+                fmt::format("'{}' {}; write, for example, storage=async", option,
+                            equals == std::string::npos ? "has no '='" : "is not NAME=VALUE")));
     }
 }
 

@@ -37,6 +37,9 @@ std::string hash_of_files_in(const std::string& command) {
     return digits_of(hash);
 }
 
+// Ends the name of a Raft in saved results, because they prove less.
+constexpr std::string_view saves_first_mark = ", with --saves-first";
+
 // The order of its actions is a property of the adapter, and no promise of the Raft, so it stays.
 ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
@@ -50,9 +53,13 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
 
 }  // namespace
 
+bool has_saves_first(std::string_view title_and_hash) {
+    return title_and_hash.ends_with(saves_first_mark);
+}
+
 Guest::Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms)
     : raft_(on_terms(raft, terms)),
-      hash_(std::move(hash)),
+      hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
       option_(std::move(option) + (terms.is_beyond_needs ? " --beyond-needs" : "") +
               (terms.saves_first ? " --saves-first" : "")) {}
 

@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
@@ -11,6 +12,9 @@
 #include "sim/base/result.hpp"
 
 namespace whitewater::tools {
+
+// Returns true if the Raft of a saved result ran with --saves-first.
+bool has_saves_first(std::string_view title_and_hash);
 
 class Guest {
   public:

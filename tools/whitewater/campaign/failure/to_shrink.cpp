@@ -99,6 +99,8 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
 std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options) {
     if (!file.saved.raft.empty() && options.guest == nullptr)
         return unnamed_raft(file.scenario.source.file, file.saved.raft);
+    if (has_saves_first(file.saved.raft) && !has_saves_first(options.raft()))
+        print_err("the saved run had --saves-first; without it, this is another run\n");
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;
