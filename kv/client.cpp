@@ -63,7 +63,8 @@ void Client::begin() {
     ++sequence_;
     attempts_ = 0;
     refused_ = 0;
-    give_up_at_ = machine_.now() + queue_.front().timeout.value_or(settings_.timeout);
+    const Task& task = queue_.front();
+    give_up_at_ = machine_.now() + task.timeout.value_or(settings_.timeout) * task.patience;
     listener_.on_invoke(machine_.id(), queue_.front());
     attempt();
 }
@@ -97,7 +98,8 @@ void Client::attempt() {
     label.index = attempts_;
     label.op = task.op;
     label.is_numbered = true;
-    machine_.set_timer(std::min(give_up_at_, machine_.now() + settings_.attempt));
+    const Duration wait = settings_.attempt * queue_.front().patience;
+    machine_.set_timer(std::min(give_up_at_, machine_.now() + wait));
     machine_.send(target_, label, scratch_);
 }
 

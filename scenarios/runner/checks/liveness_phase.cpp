@@ -60,7 +60,7 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
       core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
       limit_(setup, cluster, patience),
-      clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8)) {
+      clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8), patience) {
     prepare(setup);
     clients_.start();
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");
@@ -182,6 +182,8 @@ bool LivenessPhase::is_excused() const {
 
 // Returns the variant of the finding, and a clause that describes it.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
+    if (const NodeSet gone = missing_members() & cluster_.departed(); !gone.is_empty())
+        return {"refused_files", list_of(gone) + " called leave(), although still a member"};
     if (const NodeSet down = missing_members(); !down.is_empty())
         return {"refused_files",
                 list_of(down) + " refused to start, although no fault had destroyed synced data"};

@@ -8,8 +8,9 @@
 
 namespace whitewater::scenarios {
 
-RecoveryClients::RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout)
-    : cluster_(cluster), seed_(seed), read_timeout_(read_timeout) {}
+RecoveryClients::RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout,
+                                 Patience patience)
+    : cluster_(cluster), seed_(seed), read_timeout_(read_timeout), patience_(patience) {}
 
 void RecoveryClients::start() {
     for (const NodeId id : cluster_.clients()) workers_.push_back({id.value - client(0).value});
@@ -41,6 +42,7 @@ void RecoveryClients::write(Worker& worker) {
     ++worker.attempt;
     kv::Task task;
     task.op = operation_id(worker, "closing write");
+    task.patience = patience_of(worker);
     task.request =
         kv::Request::put("closing", fmt::format("closing{}.{}", worker.ordinal, worker.attempt));
     task.done = [this, &worker](const kv::OperationResult& result) {
@@ -56,6 +58,7 @@ void RecoveryClients::read(Worker& worker) {
     task.op = operation_id(worker, "closing read");
     task.request = kv::Request::get("closing");
     task.timeout = read_timeout_;
+    task.patience = patience_of(worker);
     task.done = [this, &worker](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
         finish(worker);
@@ -68,6 +71,13 @@ void RecoveryClients::finish(Worker& worker) {
     const auto next = std::find_if(workers_.begin(), workers_.end(),
                                    [](const Worker& other) { return other.attempt == 0; });
     if (next != workers_.end()) write(*next);
+}
+
+// Each retry is another entry. If they come faster than a slow Raft commits, every answer is too
+// late. So a client waits twice as long after each failed operation, up to eight times as long.
+std::int64_t RecoveryClients::patience_of(const Worker& worker) const {
+    if (patience_ == Patience::usual) return 1;
+    return std::int64_t{1} << std::min<std::uint64_t>(worker.attempt - 1, 3);
 }
 
 OperationId RecoveryClients::operation_id(const Worker& worker, const char* name) const {

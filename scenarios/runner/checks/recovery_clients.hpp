@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/checks/recovery_limit.hpp"
 
 namespace whitewater::scenarios {
 
@@ -14,7 +15,8 @@ class RecoveryClients {
   public:
     // Adds a client if there is none. A read counts as failed after `read_timeout`. `cluster` must
     // outlive this object.
-    RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout);
+    RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout,
+                    Patience patience);
     RecoveryClients(const RecoveryClients&) = delete;
 
     void start();
@@ -38,11 +40,13 @@ class RecoveryClients {
     void write(Worker& worker);
     void read(Worker& worker);
     void finish(Worker& worker);
+    std::int64_t patience_of(const Worker& worker) const;
     OperationId operation_id(const Worker& worker, const char* name) const;
 
     kv::Cluster& cluster_;
     std::uint64_t seed_;
     Duration read_timeout_;
+    Patience patience_;
     std::vector<Worker> workers_;
     bool takes_turns_ = false;
 };
