@@ -178,7 +178,11 @@ void Guest::save(ww_save save) {
 void Guest::send(const ww_message& message) {
     const NodeId to{message.to};
     const NodeSet servers = settings_.voters | settings_.learners | settings_.spares;
-    if (!is_node(to) || !servers.contains(to) || to == settings_.self)
+    if (to == settings_.self)
+        return fail(
+            "adapter", "receiver",
+            "send() got the sender as the receiver; let the adapter hand such messages back");
+    if (!is_node(to) || !servers.contains(to))
         return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));

@@ -85,8 +85,11 @@ void Cursor::expect_end(Words options) {
         return fail_here(
             fmt::format("unexpected '{}'; to start a comment, put a space after '#'", token.text));
     }
+    if (is("just") && is("with", 1))
+        return fail_here("'just with' is only for faults and conditions, once in a line");
     if (is("just"))
-        return fail_here("'just in case' is only for faults, clauses of chaos, and loads");
+        return fail_here(
+            "'just in case' is only for faults, clauses of chaos, and loads, before 'just with'");
     const std::string guess = did_you_mean(token.text, std::vector<std::string_view>(options));
     fail_here(fmt::format("unexpected {}{}", here(),
                           guess.empty() ? "; the line should end here" : guess));

@@ -98,6 +98,7 @@ TEST(Errors, OnlyAFaultCanBeAPrecaution) {
                                     {"crash n1 just in time", 18, "expected 'case'"},
                                     {"crash n1 just in case for 1s", 23, "'for'"},
                                     {"wait 1s just in case", 9, "only for faults"},
+                                    {"wait 1s just with batch", 9, "'just with' is only"},
                                     {"await leader within 1s just in case", 24, "only for faults"},
                                     {"never leader for 1s just in case", 21, "only for faults"},
                                     {"c1 get x just in case", 10, "only for faults"},
