@@ -136,6 +136,7 @@ void Cluster::on_observation(const raft::Observation& said) {
 
 void Cluster::report_new_violations() {
     const std::vector<raft::Violation>& found = safety_.findings().all();
+    violations_reported_ = std::min(violations_reported_, found.size());  // some were excused
     for (; violations_reported_ < found.size(); ++violations_reported_) {
         const raft::Violation& violation = found[violations_reported_];
         std::uint64_t ordinal = 1;
