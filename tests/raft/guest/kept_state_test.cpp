@@ -181,16 +181,16 @@ TEST(GuestState, IsRefusedForAnIndexThatIsNotTheAppliedOne) {
 class GuestThatAppliesLate : public ::testing::Test {
   protected:
     GuestThatAppliesLate() {
-        script_.status.role = WW_FOLLOWER;
-        script_.status.term = 1;
+        script.status.role = WW_FOLLOWER;
+        script.status.term = 1;
         guest_.start(LocalTime{1}, raft::DiskImage{}, effects_);
     }
 
     // Returns the indexes that the state machine applies after that call.
     std::string call(const std::function<void(ww_harness&)>& act) {
-        script_.step = [this, act](ww_harness& harness, const ww_event& event) {
+        script.step = [this, act](ww_harness& harness, const ww_event& event) {
             if (event.kind == WW_MESSAGE) act(harness);
-            if (event.kind == WW_SNAPSHOT_TAKEN) offered_.push_back(event.id);
+            if (event.kind == WW_SNAPSHOT_TAKEN) offered.push_back(event.id);
         };
         Bytes packet;
         raft::guest::Envelope{}.write(packet);
@@ -219,12 +219,12 @@ class GuestThatAppliesLate : public ::testing::Test {
             fields.id = 2;
             fields.snapshot = {9, 1, raft::guest::bytes_of(state.bytes()), {}};
             save(h, fields);
-            script_.status.commit_index = 9;
+            script.status.commit_index = 9;
         });
     }
 
-    Script script_;
-    std::vector<std::uint64_t> offered_;
+    Script script;
+    std::vector<std::uint64_t> offered;
 
   private:
     static raft::Settings first_of_three() {
@@ -234,7 +234,7 @@ class GuestThatAppliesLate : public ::testing::Test {
         return settings;
     }
 
-    ww_raft raft_ = guest_tests::adapter_for(script_);
+    ww_raft raft_ = guest_tests::adapter_for(script);
     raft::guest::Adapter adapter_{raft_};
     raft::guest::Guest guest_{adapter_, first_of_three()};
     raft::Effects effects_;
@@ -245,13 +245,13 @@ TEST_F(GuestThatAppliesLate, GetsNoSnapshotBeforeItHasAppliedTheIndex) {
         ww_save fields = in_term(1, 1);
         fields.id = 1;
         save(h, fields, {noop(1), noop(1)});
-        script_.status.commit_index = 2;
-        script_.status.applied_index = 1;
+        script.status.commit_index = 2;
+        script.status.applied_index = 1;
     });
     step(raft::Compact{{2}, {}, 0});
-    EXPECT_TRUE(offered_.empty());
-    call([this](ww_harness&) { script_.status.applied_index = 2; });
-    EXPECT_EQ(offered_, std::vector<std::uint64_t>{2});
+    EXPECT_TRUE(offered.empty());
+    call([this](ww_harness&) { script.status.applied_index = 2; });
+    EXPECT_EQ(offered, std::vector<std::uint64_t>{2});
 }
 
 TEST_F(GuestThatAppliesLate, MayApplyOlderEntriesBeforeItRestoresASavedSnapshot) {

@@ -42,23 +42,23 @@ void append_configuration(ww_harness& harness, std::uint64_t id, std::uint64_t i
 class GuestOrder : public ::testing::Test {
   protected:
     void start(std::uint64_t needs = 0) {
-        raft_ = guest_tests::adapter_for(script_);
+        raft_ = guest_tests::adapter_for(script);
         raft_.needs = needs;
-        raft_.supports = supports_;
+        raft_.supports = supports;
         Settings settings;
         settings.self = node(1);
         settings.voters = NodeSet::first(3);
-        status_.role = WW_FOLLOWER;
-        status_.match_index = matches_.data();
+        status.role = WW_FOLLOWER;
+        status.match_index = matches_.data();
         guest_.emplace(adapter_.emplace(raft_), settings);
         guest_->start(LocalTime{1}, DiskImage{}, effects_);
     }
 
     // Returns what happens until the server blocks or has done everything.
     std::string call(const std::function<void(ww_harness&)>& act, Envelope envelope = {}) {
-        script_.step = [this, act](ww_harness& harness, const ww_event&) {
+        script.step = [this, act](ww_harness& harness, const ww_event&) {
             const auto once = act;
-            script_.step = nullptr;
+            script.step = nullptr;
             once(harness);
         };
         Bytes packet;
@@ -76,8 +76,8 @@ class GuestOrder : public ::testing::Test {
         start();
         call([this](ww_harness& h) {
             Script::append(h, 0, 1, 1, "a");
-            status_.role = WW_LEADER;
-            status_.term = 1;
+            status.role = WW_LEADER;
+            status.term = 1;
         });
         end_sync();
     }
@@ -93,11 +93,11 @@ class GuestOrder : public ::testing::Test {
         return story;
     }
 
-    Script script_;
-    ww_status& status_ = script_.status;
-    NodeSet counted_votes_;
-    std::uint64_t supports_ = WW_SUPPORTS_MEMBERSHIP;
-    Index recounted_;  // the last commit while the members were known
+    Script script;
+    ww_status& status = script.status;
+    NodeSet counted_votes;
+    std::uint64_t supports = WW_SUPPORTS_MEMBERSHIP;
+    Index recounted;  // the last commit while the members were known
 
   private:
     void tell(std::string& story) {
@@ -106,12 +106,12 @@ class GuestOrder : public ::testing::Test {
         };
         for (const Observation& seen : effects_.observations) {
             add(words_for(seen));
-            if (seen.kind == ObservationKind::vote_received) counted_votes_.insert(seen.peer);
+            if (seen.kind == ObservationKind::vote_received) counted_votes.insert(seen.peer);
             if (seen.kind == ObservationKind::unreported &&
                 seen.detail == static_cast<std::uint8_t>(Evidence::configurations))
                 knows_members_ = false;
             if (seen.kind == ObservationKind::commit_advanced && knows_members_)
-                recounted_ = seen.entry.index;
+                recounted = seen.entry.index;
         }
         if (!effects_.writes.empty()) add("write");
         syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
@@ -169,8 +169,8 @@ TEST_F(GuestOrder, ASaveBeginsOnlyWhenTheBlockingOneBeforeItHasEnded) {
     EXPECT_EQ(call([this](ww_harness& h) {
                   Script::save(h, 0, 1, 1);
                   Script::save(h, 0, 2, 1);
-                  status_.role = WW_CANDIDATE;
-                  status_.term = 2;
+                  status.role = WW_CANDIDATE;
+                  status.term = 2;
               }),
               "term 1, write");
     EXPECT_EQ(end_sync(), "term 2, write");
@@ -183,7 +183,7 @@ TEST_F(GuestOrder, ACommandThatIsAppliedBeforeItsSaveIsAppliedBeforeIt) {
                   h.apply(&h, 1, {"a", 1});
                   h.apply(&h, 2, {"b", 1});
                   Script::append(h, 0, 2, 1, "b");
-                  status_.commit_index = 2;
+                  status.commit_index = 2;
               }),
               "commit 1, append 2, commit 2, apply 1, apply 2, write");
 }
@@ -191,8 +191,8 @@ TEST_F(GuestOrder, ACommandThatIsAppliedBeforeItsSaveIsAppliedBeforeIt) {
 TEST_F(GuestOrder, ALeaderCommitsBeforeItStepsDown) {
     lead();
     EXPECT_EQ(call([this](ww_harness&) {
-                  status_.role = WW_FOLLOWER;
-                  status_.commit_index = 1;
+                  status.role = WW_FOLLOWER;
+                  status.commit_index = 1;
               }),
               "commit 1, follower");
 }
@@ -201,9 +201,9 @@ TEST_F(GuestOrder, ALeaderStepsDownBeforeItTakesEntriesOfAnotherOne) {
     lead();
     const auto replace = [this](ww_harness& h) {
         Script::append(h, 1, 1, 2, "b");
-        status_.role = WW_FOLLOWER;
-        status_.term = 2;
-        status_.commit_index = 1;
+        status.role = WW_FOLLOWER;
+        status.term = 2;
+        status.commit_index = 1;
     };
     EXPECT_EQ(call(replace, {1, 1, {}, MessageKind::append_entries}),
               "follower, term 2, truncate 1, append 1, commit 1, write");
@@ -214,7 +214,7 @@ TEST_F(GuestOrder, NoMessageCarriesACommitThatTheCheckersDontKnow) {
     EXPECT_EQ(call([this](ww_harness& h) {
                   send(h, WW_APPEND_ENTRIES, 1);
                   Script::append(h, 0, 2, 1, "b");
-                  status_.commit_index = 1;
+                  status.commit_index = 1;
               }),
               "commit 1, send early, append 2, write");
 }
@@ -224,8 +224,8 @@ TEST_F(GuestOrder, AServerWhoseMessagesWaitForItsVoteLeadsOnceThatIsDurable) {
     EXPECT_EQ(call([this](ww_harness& h) {
                   Script::save(h, 1, 1, 1);
                   send(h, WW_APPEND_ENTRIES, 1, 1);
-                  status_.role = WW_LEADER;
-                  status_.term = 1;
+                  status.role = WW_LEADER;
+                  status.term = 1;
               }),
               "term 1, write, hold");
     EXPECT_EQ(end_sync(), "leader");
@@ -235,20 +235,20 @@ TEST_F(GuestOrder, AVoteThatStillWaitsForTheServerIsNotCounted) {
     start();
     call([this](ww_harness& h) {
         Script::append(h, 0, 1, 1, "a");
-        status_.role = WW_LEADER;
-        status_.term = 1;
+        status.role = WW_LEADER;
+        status.term = 1;
     });
     call([](ww_harness&) {}, {1, 1, Term{1}, MessageKind::request_vote_reply});
     EXPECT_EQ(end_sync(), "leader");
-    EXPECT_EQ(counted_votes_, NodeSet::of(node(1)));
+    EXPECT_EQ(counted_votes, NodeSet::of(node(1)));
 }
 
 TEST_F(GuestOrder, AReportShowsAStateThatTheCallOnlyPassesThrough) {
     start();
     EXPECT_EQ(call([this](ww_harness& h) {
-                  status_.role = WW_PRE_CANDIDATE;
+                  status.role = WW_PRE_CANDIDATE;
                   h.report(&h);
-                  status_.role = WW_FOLLOWER;
+                  status.role = WW_FOLLOWER;
               }),
               std::string(name_of(Role::pre_candidate)) + ", follower");
 }
@@ -258,28 +258,28 @@ TEST_F(GuestOrder, MembersThatChangeWhenAWriteEndsComeFromThatWrite) {
     EXPECT_EQ(call([](ww_harness& h) { append_configuration(h, 1, 2); }), "append 2, write");
     EXPECT_EQ(call([](ww_harness& h) { append_configuration(h, 2, 3); }), "append 3, write");
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};
-    status_.members = two.data();
-    status_.member_count = 2;
+    status.members = two.data();
+    status.member_count = 2;
     EXPECT_EQ(end_sync(), "members of 2");
 }
 
 TEST_F(GuestOrder, ACommitBeyondMembersThatWereJustAppliedIsNotRecountedByTheOldOnes) {
-    supports_ |= WW_APPLIES_MEMBERS;
+    supports |= WW_APPLIES_MEMBERS;
     lead();
     call([this](ww_harness& h) {
         append_configuration(h, 1, 2);
         Script::append(h, 2, 3, 1, "b");
-        status_.commit_index = 1;
+        status.commit_index = 1;
     });
     const std::vector<ww_member> one = {{1, 1}};
     const auto shrink = [&](ww_harness&) {
-        status_.members = one.data();
-        status_.member_count = 1;
-        status_.members_index = 2;
-        status_.commit_index = 3;
+        status.members = one.data();
+        status.member_count = 1;
+        status.members_index = 2;
+        status.commit_index = 3;
     };
     EXPECT_EQ(call(shrink), "commit 3, members of 2");
-    EXPECT_EQ(recounted_, Index{1});
+    EXPECT_EQ(recounted, Index{1});
 }
 
 TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry) {
@@ -287,17 +287,17 @@ TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};
     call([&](ww_harness& h) {
         append_configuration(h, 0, 2);
-        status_.members = two.data();
-        status_.member_count = 2;
+        status.members = two.data();
+        status.member_count = 2;
     });
     end_sync();
     const auto replace = [this](ww_harness& h) {
         Script::save(h, 0, 2);
         Script::append(h, 0, 2, 2, "b");
-        status_.role = WW_FOLLOWER;
-        status_.term = 2;
-        status_.members = nullptr;
-        status_.member_count = 0;
+        status.role = WW_FOLLOWER;
+        status.term = 2;
+        status.members = nullptr;
+        status.member_count = 0;
     };
     EXPECT_EQ(call(replace, {1, 1, {}, MessageKind::append_entries}), "follower, term 2, write");
     EXPECT_EQ(end_sync(), "truncate 2, append 2, members of 0, write");
@@ -306,19 +306,19 @@ TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry
 TEST_F(GuestOrder, MembersWhoseEntryWasRemovedDoNotWaitForALaterSave) {
     lead();
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};
-    status_.members = two.data();
-    status_.member_count = 2;
+    status.members = two.data();
+    status.member_count = 2;
     call([](ww_harness& h) { append_configuration(h, 0, 2); });
     end_sync();
     const auto replace = [this](ww_harness& h) {
         ww_save truncation{};
         truncation.struct_size = sizeof truncation;
-        truncation.term = status_.term = 2;
+        truncation.term = status.term = 2;
         truncation.first_index = 2;
         h.save(&h, &truncation);
         Script::append(h, 0, 2, 2, "b");
-        status_.role = WW_FOLLOWER;
-        status_.members = nullptr;
+        status.role = WW_FOLLOWER;
+        status.members = nullptr;
     };
     EXPECT_EQ(call(replace, {1, 1, {}, MessageKind::append_entries}),
               "follower, term 2, truncate 2, append 2, members of 0, write");
@@ -329,13 +329,13 @@ TEST_F(GuestOrder, ACommitThatOnlyTheNewVotersCanMakeFollowsTheirEntry) {
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};
     const std::vector<ww_member> three = {{1, 1}, {2, 1}, {3, 1}};
     const std::vector<std::uint64_t> matches = {2, 0, 2};
-    status_.members = two.data();
-    status_.member_count = 2;
+    status.members = two.data();
+    status.member_count = 2;
     call([](ww_harness& h) { append_configuration(h, 1, 2); });
-    status_.members = three.data();
-    status_.member_count = 3;
-    status_.match_index = matches.data();
-    status_.commit_index = 2;
+    status.members = three.data();
+    status.member_count = 3;
+    status.match_index = matches.data();
+    status.commit_index = 2;
     EXPECT_EQ(call([](ww_harness& h) { append_configuration(h, 2, 3); }),
               "append 3, members of 3, commit 2, write");
 }
@@ -351,25 +351,25 @@ TEST_F(GuestOrder, ARequestThatWaitedWhileTheMembersChangedIsDropped) {
     step(request);
     end_sync();
     end_sync();
-    EXPECT_EQ(script_.calls.back(), "step 6");
+    EXPECT_EQ(script.calls.back(), "step 6");
 
     call([&](ww_harness& h) {
         Script::append(h, 0, 4, 1, "c");
         append_configuration(h, 0, 5);
-        status_.members = two.data();
-        status_.member_count = 2;
+        status.members = two.data();
+        status.member_count = 2;
     });
     step(request);
     end_sync();
     end_sync();
-    EXPECT_EQ(script_.calls.back(), "step 2");
+    EXPECT_EQ(script.calls.back(), "step 2");
 }
 
 TEST_F(GuestOrder, AnUnknownMessageMattersOnlyIfItActsAsAnAcknowledgement) {
     lead();
     const Envelope unknown{1, 1, {}, MessageKind::other, Envelope::Claim::unknown};
     EXPECT_EQ(call([](ww_harness&) {}, unknown), "");
-    EXPECT_EQ(call([this](ww_harness&) { status_.commit_index = 1; }, unknown),
+    EXPECT_EQ(call([this](ww_harness&) { status.commit_index = 1; }, unknown),
               "acks unknown, commit 1");
 }
 
@@ -377,7 +377,7 @@ TEST_F(GuestOrder, AServerThatLeavesDoesNothingAfterThat) {
     lead();
     EXPECT_EQ(call([this](ww_harness& h) {
                   send(h, WW_APPEND_ENTRIES, 1);
-                  status_.commit_index = 1;
+                  status.commit_index = 1;
                   h.leave(&h);
                   send(h, WW_APPEND_ENTRIES, 1);
               }),
