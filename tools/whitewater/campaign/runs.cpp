@@ -1,6 +1,8 @@
 // Draws and executes the runs of a campaign in workers.
 #include "tools/whitewater/campaign/runs.hpp"
 
+#include <algorithm>
+
 #include "scenarios/budgets/cost_meter.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
@@ -127,8 +129,13 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         record.result.verdict = Verdict::vacuous;
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
-    // After a violation, a cluster may do anything.
-    if (result.verdict != Verdict::passed || !result.known.empty()) return record;
+    // After harm, a cluster may do anything. A guest's known hazards don't hide its waste.
+    const bool has_only_hazards =
+        options_.guest != nullptr && !result.excused.empty() &&
+        std::none_of(result.excused.begin(), result.excused.end(),
+                     [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
+    if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
+        return record;
     Reader reader(answer.trace);
     for (scenarios::Cost& cost : record.costs) {
         cost.needless = reader.u64();
