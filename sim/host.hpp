@@ -78,6 +78,7 @@ struct Host {
     World::Program program;
     std::unique_ptr<Process> process;  // null while down
     std::uint64_t incarnation = 0;
+    Seq replaced_at = 0;  // stays 0; only kept for programs that name it
     bool is_up = false;
     bool is_paused = false;
 
