@@ -322,5 +322,6 @@ test('the page and the command-line tool show keys and values in the same way', 
     if (value) values.push(of(words, /\u2192 (.*)$/));
     if (value) assert.equal(values.at(-1), value[1], line);
   }
-  assert.deepEqual(values, ['""', String.raw`"a b\n\t\r\"c\" \\ \x01\x7f \u00e9\xe2\x80\xae"`.replace('\\u00e9', '\u00e9')]);
+  assert.deepEqual(values, ['""', String.raw`"a b\n\t\r\"c\" \\ \x01\x7f \u00e9\xe2\x80\xae"`.replace('\\u00e9', '\u00e9'),
+    'closing1.1']); // the read of the liveness phase
 });
