@@ -35,7 +35,8 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.keep = setup.raft.keep;
     raft.chunk = setup.raft.chunk;
     // GuestRaft::factory() turns these into the values that the adapter gets.
-    for (const auto& [name, value] : setup.options) raft.options.push_back(name + "=" + value);
+    for (const auto& [name, value] : setup.options)
+        raft.options.emplace_back(name).append("=").append(value);
     return raft;
 }
 

@@ -75,7 +75,8 @@ std::vector<std::string> words_of(std::string_view text) {
 
 // A word of hexadecimal letters is a number only if it is long, or has a digit.
 bool is_number(const std::string& word) {
-    const bool is_hexadecimal = word.find_first_not_of("0123456789abcdefABCDEF") == word.npos;
+    const bool is_hexadecimal =
+        word.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
     return is_digit(word[0]) ||
            (is_hexadecimal &&
             (word.size() >= 8 || std::any_of(word.begin(), word.end(), is_digit)));

@@ -52,6 +52,7 @@ NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-function-size): programs call it with the first four
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
                              std::uint64_t seed, Patience patience)
     : cluster_(cluster),

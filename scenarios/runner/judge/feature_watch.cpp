@@ -12,9 +12,8 @@ using raft::ObservationKind;
 
 class FeatureWatch::Server final : public raft::Consensus {
   public:
-    Server(FeatureWatch& watch, const raft::Settings& settings,
-           std::unique_ptr<raft::Consensus> inner)
-        : watch_(watch), settings_(settings), inner_(std::move(inner)) {}
+    Server(FeatureWatch& watch, raft::Settings settings, std::unique_ptr<raft::Consensus> inner)
+        : watch_(watch), settings_(std::move(settings)), inner_(std::move(inner)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         now_ = now;

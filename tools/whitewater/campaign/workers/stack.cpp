@@ -75,7 +75,7 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
 // Leaves out what changes from build to build: a suffix such as ".cold", and Rust's hash.
 std::string function_of(std::string symbol) {
     if (const std::size_t hash = symbol.rfind("17h");
-        hash != symbol.npos && symbol.size() == hash + 20)
+        hash != std::string::npos && symbol.size() == hash + 20)
         symbol.replace(hash, 20, "E");
     symbol = symbol.substr(0, symbol.find('.'));
     if (!symbol.starts_with("_Z")) return symbol;
