@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 
 #include "raft/consensus.hpp"
 #include "raft/raft.hpp"
@@ -14,7 +15,7 @@ namespace whitewater::raft {
 // what the disk holds: it reports Effects::halted and does nothing else from then on.
 class Server final : public Consensus {
   public:
-    explicit Server(const Settings& settings) : settings_(settings) {}
+    explicit Server(Settings settings) : settings_(std::move(settings)) {}
 
     void start(LocalTime now, const DiskImage& disk, Effects& effects) override;
     void step(LocalTime now, const Input& input, Effects& effects) override;

@@ -6,6 +6,8 @@
 // check other implementations.
 #pragma once
 
+#include <utility>
+
 #include "raft/audit/auditors.hpp"
 #include "raft/server.hpp"
 
@@ -16,8 +18,8 @@ class AuditedServer final : public Consensus {
   public:
     explicit AuditedServer(const Settings& settings) : AuditedServer(settings, settings) {}
     // For tests of the audit: the server doesn't have the settings that the rules assume.
-    AuditedServer(const Settings& assumed, const Settings& real)
-        : settings_(assumed), server_(real) {}
+    AuditedServer(Settings assumed, Settings real)
+        : settings_(std::move(assumed)), server_(std::move(real)) {}
 
     void start(LocalTime now, const DiskImage& disk, Effects& effects) override;
     void step(LocalTime now, const Input& input, Effects& effects) override;
