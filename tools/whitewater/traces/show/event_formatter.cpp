@@ -229,7 +229,7 @@ EventFormatter::Value EventFormatter::operation(const Record& record, Naming nam
 // Describes the contents of a message. For messages of clients, that is the operation, because
 // their numbers only count retries.
 std::string EventFormatter::contents(const Record& record) const {
-    const std::string words = message_words(record, trace_.details_of(record.msg), names_);
+    std::string words = message_words(record, trace_.details_of(record.msg), names_);
     if (record.op == OperationId{}) return words;
     return ": " + operation(record, Naming::words_only).text + words;
 }
