@@ -20,7 +20,7 @@ FIRST_LINES = {
 # The kinds of files that need no linter. A new file of an unlisted kind fails.
 WITHOUT_LINTER = {
     "documents": ".md .txt .1 .html .png .webp .svg .gif LICENSE",
-    "data": ".scenario .bug .json .jsonl .edn .log .trace .dict .gz",
+    "data": ".scenario .bug .habit .json .jsonl .edn .log .trace .dict .gz",
     "build files": ".cmake .in .proto .mod .sum Makefile",
     "settings": ".yml .yaml .jsonc .conf .clang-tidy .gitattributes .gitignore .npmrc",
 }
