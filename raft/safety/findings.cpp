@@ -10,6 +10,35 @@
 
 namespace whitewater::raft {
 
+namespace {
+
+// What an earlier version reported in place of a finding.
+struct Successor {
+    std::string_view former;
+    std::string_view signature;
+    std::string_view now;
+};
+
+constexpr std::string_view odd_log = "impossible log";
+constexpr Successor successors[] = {
+    // The disks of guests used to refuse an odd log. Now they store it, and the checks judge it.
+    {"impossible_log.gap", odd_log, "contiguous_log.gap"},
+    {"impossible_log.gap", odd_log, "leader_append_only.removed_own_entries"},
+    {"impossible_log.term", odd_log, "contiguous_log.falling_term"},
+    {"impossible_log.snapshot", odd_log, "state_machine_safety.snapshot_not_committed"},
+    {"impossible_log.snapshot", odd_log, "impossible_state.beyond_log"},
+    {"impossible_log.snapshot", odd_log, "monotonic_commit.decreased"},
+    {"impossible_log.snapshot", odd_log, "keeps_committed.removed"},
+    {"impossible_log.snapshot", odd_log, "removes_only_conflicts.matching_entries"},
+    {"impossible_log.before_snapshot", odd_log, "keeps_committed.removed"},
+    {"impossible_log.before_snapshot", odd_log, "removes_only_conflicts.matching_entries"},
+    {"impossible_log.before_snapshot", odd_log, "leader_append_only.removed_own_entries"},
+    // The liveness phase used to have one ID for both.
+    {"recovery.no_leader", "recovery: had not elected a leader", "recovery.no_leader_in_change"},
+};
+
+}  // namespace
+
 Violation violation_of(Check check, std::string_view variant, std::string sentence) {
     Violation violation;
     violation.property = name_of(check);
@@ -22,13 +51,12 @@ Violation violation_of(Check check, std::string_view variant, std::string senten
 
 std::set<std::string> excuses_for(std::string_view id, std::string_view signature,
                                   const std::set<std::string>& known) {
-    // The disks of guests used to refuse such a log, with a finding of this name.
-    const std::string_view former = check_in(id) == "contiguous_log" ? "impossible log" : "";
     std::set<std::string> excuses;
     for (const std::string& word : known)
-        if (!word.empty() &&
-            (word == id || word == check_in(id) || word == signature || word == former))
+        if (!word.empty() && (word == id || word == check_in(id) || word == signature))
             excuses.insert(word);
+    for (const auto& [former, former_signature, now] : successors)
+        if (now == id) excuses.merge(excuses_for(former, former_signature, known));
     // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
     if (id == "persisted_before_sent.vote_request") {
         constexpr std::string_view later = "persisted_before_sent.replication";

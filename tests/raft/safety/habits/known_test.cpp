@@ -43,6 +43,22 @@ TEST(OneKnownWord, AnEarlyMessageOfALeaderCoversEarlyRequestsForVotes) {
     EXPECT_EQ(h.failures(), "");
 }
 
+TEST(OneKnownWord, OfAnEarlierVersionExcusesWhatIsReportedInItsPlace) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"impossible_log.gap", "contiguous_log.gap"},
+        {"impossible_log.term", "contiguous_log.falling_term"},
+        {"impossible_log.snapshot", "state_machine_safety.snapshot_not_committed"},
+        {"impossible_log.before_snapshot", "keeps_committed.removed"},
+        {"impossible_log", "keeps_committed.removed"},
+        {"impossible log", "keeps_committed.removed"},
+        {"recovery.no_leader", "recovery.no_leader_in_change"}};
+    for (const auto& [word, id] : cases) {
+        EXPECT_EQ(excuses_for(id, "", {word}), std::set<std::string>{word});
+        EXPECT_TRUE(excuses_for("state_machine_safety.snapshot_differs", "", {word}).empty());
+    }
+    EXPECT_TRUE(excuses_for("contiguous_log.gap", "", {"impossible_log.term"}).empty());
+}
+
 TEST(OneKnownWord, AHazardExplainsHarmFromTheStartOfItsCall) {
     Knowing h("quorum_recount.votes");
     h.append_and_lead({});
