@@ -1,10 +1,12 @@
 // Tests that traces, `show`, and the exports have the content of messages.
 #include <gtest/gtest.h>
 
+#include "kv/trace_schema.hpp"
 #include "sim/trace/binary.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 namespace {
@@ -43,6 +45,14 @@ TEST_F(MessageContent, TellsARejectionFromAnAcknowledgement) {
          "n1 -> n2 append_entries term 4 up to 4^4 after 1^1, commit 0\n",
          "n2 -> n1 append_entries_reply term 4: accepted up to 4\n",
          "up to 5^4 after 4^4, commit 4\n", "-> refused, try n1\n", "-> done\n"});
+}
+
+TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
+    using enum kv::TraceDetail;
+    sim::DetailList details;
+    details.add(prev_index, 5).add(prev_term, 2).add(last_term, 0).add(commit, 4);
+    const sim::Schema schema = kv::trace_schema();
+    EXPECT_EQ(message_words({}, details.view(), sim::Names(schema)), " after 5^2, commit 4");
 }
 
 TEST_F(MessageContent, IsInEveryExport) {

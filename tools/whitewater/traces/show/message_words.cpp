@@ -19,7 +19,7 @@ std::string entry_words(const sim::Record& sent, sim::Details details) {
     const auto previous = details.find(TraceDetail::prev_index);
     if (!previous && sent.a == 0) return ", empty log";
     if (!previous) return " up to " + last;
-    return fmt::format("{} after {}^{}, commit {}", *previous == sent.a ? "" : " up to " + last,
+    return fmt::format("{} after {}^{}, commit {}", *previous >= sent.a ? "" : " up to " + last,
                        *previous, details.find(TraceDetail::prev_term).value_or(0),
                        details.find(TraceDetail::commit).value_or(0));
 }
