@@ -176,6 +176,7 @@ bool StepRunner::is_answered(const Answer& answer) {
     const ClientOperation& operation = *answer.operation;
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
+    has_missed_answer_ = result.ending == kv::OperationResult::Ending::timed_out;
     fail(Verdict::expectation, *answer.step, "outcome",
          fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
                      kv::describe(operation_kind(operation.kind), result),

@@ -76,9 +76,15 @@ class Run {
 
     void run_to_the_end() {
         run_steps();
-        const bool is_intact = result_.findings.empty() && !cluster_.first_property() &&
-                               !has_failed() && has_intact_majority(cluster_);
-        if (is_intact && scenario_.setup.liveness != LivenessScope::off) check_liveness();
+        const bool is_intact =
+            !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
+        if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
+        if (result_.findings.empty()) return check_liveness();
+        const Finding& failure = result_.findings.front();
+        const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
+        if (!is_timeout || !may_be_known_stall(failure, options_.known, cluster_.safety())) return;
+        check_liveness();
+        keep_only_known_stall(result_, options_.known);
     }
 
     // The cluster goes on after a failed step or a violated property.

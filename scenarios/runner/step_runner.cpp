@@ -174,6 +174,7 @@ void StepRunner::check_ending(const Awaiting& awaiting) {
     if (test == nullptr) return;
     const auto named = named_.operations.find(test->operation);
     if (named == named_.operations.end() || !named->second.result.has_value()) return;
+    has_missed_answer_ = named->second.result->ending == kv::OperationResult::Ending::timed_out;
     fail(Verdict::expectation, *awaiting.step, "outcome",
          fmt::format("'{}' failed at {} because {}{}: {}", awaiting.step->text,
                      to_text(cluster_.world().now()),

@@ -49,6 +49,8 @@ class StepRunner {
 
     // Returns the failure of a step. No step runs after it.
     const std::optional<Finding>& failure() const { return failure_; }
+    // Returns true if that step has failed because an operation got no answer in time.
+    bool has_missed_answer() const { return has_missed_answer_; }
 
     // Says what the run is waiting for, as a clause that can follow "because".
     std::string what_is_running() const;
@@ -168,6 +170,7 @@ class StepRunner {
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
     std::uint64_t answered_operations_ = 0;  // operations without `->`
     std::optional<Finding> failure_;
+    bool has_missed_answer_ = false;
 };
 
 }  // namespace whitewater::scenarios

@@ -7,6 +7,8 @@
 #include <array>
 
 #include "raft/safety/known/follows.hpp"
+#include "raft/safety/old_signatures.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -21,6 +23,10 @@ bool ends_the_run(const Finding& finding) {
     const std::string_view check = raft::check_in(finding.id);
     return !raft::check_named(check) &&
            std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;
+}
+
+bool is_known(std::string_view id, std::string_view signature, const std::set<std::string>& known) {
+    return !raft::excuses_for(id, signature, known).empty();
 }
 
 // A step may expect an answer that a known bug gets wrong.
@@ -43,6 +49,10 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
         return cause_of_wrong_answer(last, finding.servers, violations.excused());
     }
     if (raft::check_named(finding.name)) return {};
+    // The liveness phase follows a failed step only if that was a timeout.
+    if (verdict == Verdict::liveness || verdict == Verdict::expectation)
+        for (const ExcusedFinding& each : result.excused)
+            if (each.finding.name == "recovery") return each.word;
     if (verdict == Verdict::expectation) {
         const std::string word = wrong_answer_before(finding, result);
         return word.empty() ? cause_of(raft::Symptom::unexpected_state) : word;
@@ -96,6 +106,24 @@ void add_violations(const raft::Findings& violations, RunResult& result) {
     for (const raft::ExcusedViolation& each : violations.excused())
         result.excused.push_back({finding_of(each.violation), each.word, each.is_consequence});
     result.known = violations.ignored();
+}
+
+bool may_be_known_stall(const Finding& timeout, const std::set<std::string>& known,
+                        const raft::SafetyChecker& safety) {
+    const raft::Symptom symptom = timeout.verdict == Verdict::expectation
+                                      ? raft::Symptom::unexpected_state
+                                      : raft::Symptom::stop;
+    if (is_known(timeout.id, timeout.signature, known) || !safety.known_cause_of(symptom).empty())
+        return false;
+    return std::any_of(recovery_ids.begin(), recovery_ids.end(), [&](std::string_view id) {
+        return is_known(id, raft::old_signature(id), known);
+    });
+}
+
+void keep_only_known_stall(RunResult& result, const std::set<std::string>& known) {
+    const Finding& last = result.findings.back();
+    if (last.name == "recovery" && !is_known(last.id, last.signature, known))
+        result.findings.pop_back();
 }
 
 void ignore_known(RunResult& result, const std::set<std::string>& known) {

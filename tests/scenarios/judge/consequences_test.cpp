@@ -139,6 +139,42 @@ TEST(Known, AFailedRecoveryEndsTheRun) {
     EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
 }
 
+RunResult silent_knowing(const std::string& steps, const std::set<std::string>& known) {
+    RunOptions options =
+        options_with({.change = [](raft::Effects& effects) { effects.messages.clear(); }});
+    options.known = known;
+    return play("nodes 3\n" + steps, options);
+}
+
+TEST(KnownStall, ExplainsTheTimeoutOfAnyStep) {
+    for (const char* step : {"await leader within 1s\n", "elect n1\n", "c1 put x 1 -> ok\n"}) {
+        const RunResult result = silent_knowing(step, {"recovery.no_leader"});
+        EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
+        ASSERT_EQ(result.excused.size(), 2U) << step;
+        EXPECT_TRUE(result.excused.back().is_consequence);
+    }
+}
+
+TEST(KnownStall, ExplainsNeitherAnotherStallNorAWrongState) {
+    const RunResult other = silent_knowing("await leader within 1s\n", {"recovery.no_reads"});
+    ASSERT_EQ(other.findings.size(), 1U);
+    EXPECT_EQ(other.findings.front().name, "await");
+    EXPECT_EQ(silent_knowing("expect leaders = 2\n", {"recovery"}).verdict, Verdict::expectation);
+}
+
+TEST(KnownStall, DoesNotExplainATimeoutOfAClusterThatRecovers) {
+    RunOptions options;
+    options.known = {"recovery"};
+    const RunResult result = play("nodes 3\ncrash n1 n2\nawait leader within 1s\n", options);
+    EXPECT_EQ(result.findings.at(0).name, "await");
+}
+
+TEST(KnownStall, IsNotLookedForAfterAKnownStep) {
+    const RunResult result = silent_knowing("await leader within 1s\n", {"await", "recovery"});
+    EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
+    EXPECT_EQ(result.excused.size(), 1U);
+}
+
 TEST(Death, IsListedAfterAPropertyThatBrokeBeforeIt) {
     const Scenario scenario = in_library("bug_demos/fig8_commit_old_term");
     RunOptions options;
