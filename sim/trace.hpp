@@ -273,6 +273,7 @@ struct Trace {
     std::vector<Detail> details{};             // by increasing seq and key
     std::vector<TraceFinding> findings{};      // the first one sets the verdict; none: it passed
     std::string fail_on{};                     // as in --fail-on; empty: the default
+    std::vector<std::string> raft_flags{};     // such as "--saves-first"
 };
 
 // A sink that adds everything to a Trace.

@@ -325,6 +325,7 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
     if (options.trace != nullptr) {
         options.trace->schema = kv::trace_schema();
         options.trace->raft = options.raft;
+        options.trace->raft_flags = options.raft_flags;
         options.trace->known = {options.known.begin(), options.known.end()};
         options.trace->fail_on = options.fail_on ? name_of(*options.fail_on) : "";
         options.trace->seed = options.seed;

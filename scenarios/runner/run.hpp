@@ -57,6 +57,7 @@ struct RunOptions {
     std::optional<Abort> abort{};
     // The declarations of another Raft, to which each scenario is fitted. Null: the Raft is ours.
     const GuestRaft* guest = nullptr;
+    std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

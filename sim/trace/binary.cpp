@@ -19,6 +19,7 @@ TraceHeader head_of(const Trace& trace) {
     head.trace.raft = trace.raft;
     head.trace.known = trace.known;
     head.trace.fail_on = trace.fail_on;
+    head.trace.raft_flags = trace.raft_flags;
     head.trace.scenario = trace.scenario;
     head.trace.scenario_file = trace.scenario_file;
     head.trace.seed = trace.seed;

@@ -218,6 +218,7 @@ std::string header_of(const Trace& trace, Counts counts) {
     append_named_string(out, "raft", trace.raft);
     append_named_list(out, "known", trace.known, append_string);
     append_named_string(out, "fail_on", trace.fail_on);
+    append_named_list(out, "raft_flags", trace.raft_flags, append_string);
     out += ",\"scenario_file\":";
     append_string(out, trace.scenario_file);
     out += ",\"seed\":";
@@ -294,6 +295,8 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     result.trace.raft = fields.optional_string(header, "raft");
     if (header.contains("known")) result.trace.known = fields.strings(header, "known");
     result.trace.fail_on = fields.optional_string(header, "fail_on");
+    if (header.contains("raft_flags"))
+        result.trace.raft_flags = fields.strings(header, "raft_flags");
     result.trace.scenario_file = fields.string(header, "scenario_file");
     result.trace.seed = fields.number(header, "seed");
     result.trace.fingerprint = fields.number(header, "fingerprint");

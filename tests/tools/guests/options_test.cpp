@@ -91,16 +91,42 @@ TEST(SavesFirst, CannotChangeWithinACampaign) {
         words.pop_back();
         const CommandResult without = with_hostile("options", explore_command, words);
         EXPECT_EQ(without.code, 2) << flag;
-        EXPECT_HAS(without.err, "other options");
+        EXPECT_HAS(without.err, "other options (" + std::string(flag) + ", not the default)");
     }
 }
 
-TEST(SavesFirst, IsNamedByAReplayThatLacksItAndOptionsStayInTheCommand) {
+TEST(SavesFirst, IsRestoredFromTracesAndFolders) {
+    const Words flags = {"--saves-first", "--beyond-needs", "--raft-option", "storage=async"};
+    const std::string folder = temporary_file("campaign");
+    std::filesystem::remove_all(folder);
+    Words words = flags;
+    words.insert(words.end(), {short_scenario(), "--seeds", "1", "--no-shrink", "--out", folder});
+    with_hostile("options", explore_command, words);
+    Words saved = {std::filesystem::directory_iterator(folder + "/failures")->path()};
+    for (const char* ending : {"trace", "jsonl"}) {
+        words = flags;
+        words.insert(words.end(), {"--trace", saved.emplace_back(temporary_file(ending))});
+        run_with_options("", words);
+    }
+    for (const std::string& failure : saved) {
+        const CommandResult replayed = with_hostile("options", replay_command, {failure});
+        EXPECT_HAS(replayed.out, "exempt: the order of actions");
+        EXPECT_HAS(replayed.out, " --beyond-needs --saves-first ");
+    }
+}
+
+TEST(AdapterOptions, StayInATraceWhoseReplayAsksForTheRaft) {
     const std::string trace = temporary_file("trace");
-    run_with_options("", {"--saves-first", "--raft-option", "storage=async", "--trace", trace});
+    run_with_options("", {"--set", "nodes=5", "--raft-option", "storage=async", "--trace", trace});
     const CommandResult replayed = with_hostile("options", replay_command, {trace});
-    EXPECT_HAS(replayed.err, "the saved run had --saves-first");
-    EXPECT_HAS(replayed.out, " --raft-option storage=async ");
+    EXPECT_HAS(replayed.out, broken);
+    EXPECT_HAS(replayed.out, "whitewater replay " + trace + " --raft ");
+    for (const auto command : {replay_command, shrink_command}) {
+        const CommandResult unnamed = result_of(command, {trace});
+        EXPECT_EQ(unnamed.code, 2);
+        EXPECT_HAS(unnamed.err, trace + ": this tested hostile");
+        EXPECT_HAS(unnamed.err, "name it with --raft");
+    }
 }
 
 }  // namespace

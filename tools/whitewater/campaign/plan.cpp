@@ -29,6 +29,11 @@ std::string maker_of(const Plan& plan) {
     return plan.sources.empty() ? plan.version : plan.version + " with the sources " + plan.sources;
 }
 
+std::string flags_of(const Plan& plan) {
+    const Words flags = plan.terms.flags();
+    return flags.empty() ? "the default" : fmt::format("{}", fmt::join(flags, " "));
+}
+
 }  // namespace
 
 Result<Shard> parse_shard(const std::string& text) {
@@ -74,6 +79,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();
     plan.raft_option = options.guest->option();
+    plan.terms = options.terms;
     plan.left_out = options.left_out;
     return plan;
 }
@@ -81,16 +87,13 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
 std::string difference(const Plan& a, const Plan& b) {
     if (a.version != b.version || a.sources != b.sources)
         return fmt::format("another version of Whitewater ({}, not {})", maker_of(b), maker_of(a));
-    if (has_saves_first(a.raft) != has_saves_first(b.raft)) return "other options";
+    if (a.terms != b.terms && !a.raft.empty() && !b.raft.empty())
+        return fmt::format("other options ({}, not {})", flags_of(b), flags_of(a));
     if (a.raft != b.raft) return "another Raft";
     if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
     if (a.seeds != b.seeds) return "other seeds";
     if (a.shard.count != b.shard.count) return "another number of shards";
-    const auto is_beyond_needs = [](const Plan& plan) {
-        return plan.raft_option.find(" --beyond-needs") != std::string::npos;
-    };
-    if (a.options != b.options || a.has_planned_failure != b.has_planned_failure ||
-        is_beyond_needs(a) != is_beyond_needs(b))
+    if (a.options != b.options || a.has_planned_failure != b.has_planned_failure)
         return "other options";
     return {};
 }

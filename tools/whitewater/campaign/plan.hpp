@@ -41,6 +41,7 @@ struct Plan {
     std::string raft;                        // its title and hash; empty: ours
     std::string raft_title;
     std::string raft_option;  // only for commands that are printed
+    Guest::Terms terms;
     std::vector<ScenarioText> scenarios;
     std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
     VerdictOptions options;

@@ -43,6 +43,11 @@ std::string command_to_run_saved(const SimulationOptions& options, const std::st
     return command_to_run(without_setup(options), file, {seed, seed});
 }
 
+std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
+    return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
+                       words_of_raft(plan_of(options, {})));
+}
+
 std::string command_to_repeat(const Plan& plan, const RunId& run) {
     const bool is_planned = plan.is_planned_failure(run);
     const ScenarioText& file = plan.scenarios[is_planned ? 0 : run.scenario];

@@ -17,4 +17,7 @@ std::string command_to_run_saved(const SimulationOptions& options, const std::st
 // Returns the command for one run of a search. It needs nothing from the campaign's folder.
 std::string command_to_repeat(const Plan& plan, const RunId& run);
 
+// Returns the command that repeats the run in a trace, which holds its scenario and its settings.
+std::string command_to_replay(const SimulationOptions& options, const std::string& trace);
+
 }  // namespace whitewater::tools

@@ -55,9 +55,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
 }
 
 // Returns the guest that the command line names; null if it names none.
-Result<std::shared_ptr<Guest>> guest_of(const po::variables_map& given) {
-    const Guest::Terms terms{.is_beyond_needs = given.count("beyond-needs") != 0,
-                             .saves_first = given.count("saves-first") != 0};
+Result<std::shared_ptr<Guest>> guest_of(const po::variables_map& given, Guest::Terms terms) {
     if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
     if (given.count("raft-command") != 0)
         return Guest::start(given["raft-command"].as<std::string>(), terms);
@@ -144,15 +142,21 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     }
     if (given.count("raft") != 0 && given.count("raft-command") != 0)
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
+    options.terms = {.is_beyond_needs = given.count("beyond-needs") != 0,
+                     .saves_first = given.count("saves-first") != 0};
     options.strict = given.count("strict") != 0;
     options.fail_on = fail_on_given(parsed, errors);
     options.is_interrupted = is_interrupted;
     return errors;
 }
 
+bool names_raft(const Parsed& parsed) {
+    return parsed.options.count("raft") != 0 || parsed.options.count("raft-command") != 0;
+}
+
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options);
+    Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options, options.terms);
     if (!guest) return report_errors(guest.errors());
     options.guest = std::move(guest.value());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
@@ -176,6 +180,7 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
         run.consensus = options.guest->factory();
         run.raft = options.guest->title_and_hash();
         run.guest = &options.guest->raft();
+        run.raft_flags = options.terms.flags();
     }
     return run;
 }

@@ -38,6 +38,7 @@ std::optional<std::string> raft_option_in(const std::string& setting);
 
 struct SimulationOptions : VerdictOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
+    Guest::Terms terms;                          // on which choose_raft() opens it
     unsigned jobs = 1;                           // the number of runs at the same time
     std::function<bool()> is_interrupted;        // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
@@ -54,6 +55,9 @@ void add_simulation_options(boost::program_options::options_description& options
 
 // Reads the values of these options, except for the Raft to test. Returns the mistakes.
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
+
+// Returns true if the command line names a Raft to test.
+bool names_raft(const Parsed& parsed);
 
 // Opens the Raft to test, and leaves out the scenarios that it can't run. Returns the exit code if
 // that fails.

@@ -51,9 +51,10 @@ int replay_command(const Words& words) {
     if (!failure.value().saved.is_of_step)
         errors = add_other_forms(FailureFolder(word), options.setup, options.scenarios);
     if (!errors.empty()) return report_errors(errors);
+    if (const auto error = adopt_options(parsed, failure.value(), options))
+        return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     if (options.scenarios.empty()) return report_nothing_applicable(options, "");
-    if (const auto error = adopt_options(failure.value(), options)) return report_errors({*error});
     catch_interrupts();
     return replay(failure.value(), options);
 }

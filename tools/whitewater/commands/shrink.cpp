@@ -49,10 +49,11 @@ int shrink_command(const Words& words) {
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
     if (!file) return report_errors(file.errors());
     std::vector<scenarios::Scenario> runnable{file.value().scenario};
+    if (const auto error = adopt_options(parsed, file.value(), options))
+        return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
     if (runnable.empty()) return report_nothing_applicable(options, "");
     file.value().scenario = std::move(runnable.front());
-    if (const auto error = adopt_options(file.value(), options)) return report_errors({*error});
     catch_interrupts();
     return shrink_failure(file.value(), options, output);
 }

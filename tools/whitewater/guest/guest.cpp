@@ -14,7 +14,6 @@
 #include "tools/whitewater/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -53,15 +52,26 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
 
 }  // namespace
 
-bool has_saves_first(std::string_view title_and_hash) {
-    return title_and_hash.ends_with(saves_first_mark);
+Words Guest::Terms::flags() const {
+    Words flags;
+    if (is_beyond_needs) flags.emplace_back("--beyond-needs");
+    if (saves_first) flags.emplace_back("--saves-first");
+    return flags;
+}
+
+void Guest::Terms::add(const Words& flags) {
+    for (const std::string& flag : flags) {
+        is_beyond_needs |= flag == "--beyond-needs";
+        saves_first |= flag == "--saves-first";
+    }
 }
 
 Guest::Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms)
     : raft_(on_terms(raft, terms)),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
-      option_(std::move(option) + (terms.is_beyond_needs ? " --beyond-needs" : "") +
-              (terms.saves_first ? " --saves-first" : "")) {}
+      option_(std::move(option)) {
+    for (const std::string& flag : terms.flags()) option_ += " " + flag;
+}
 
 Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
     const Result<Bytes> content = read_file(file);

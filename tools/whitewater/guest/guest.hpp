@@ -3,18 +3,15 @@
 
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
-
-// Returns true if the Raft of a saved result ran with --saves-first.
-bool has_saves_first(std::string_view title_and_hash);
 
 class Guest {
   public:
@@ -22,6 +19,12 @@ class Guest {
     struct Terms {
         bool is_beyond_needs = false;  // it doesn't get what it needs, such as ordered links
         bool saves_first = false;      // as if it had WW_NEEDS_SAVES_FIRST
+
+        // Returns the flags that ask for these terms. Saved results hold them.
+        Words flags() const;
+        // Adds the terms that these flags ask for, and ignores other words.
+        void add(const Words& flags);
+        friend bool operator==(const Terms&, const Terms&) = default;
     };
 
     // Opens a shared object with an adapter. Returns an error if there is none, or if it was built

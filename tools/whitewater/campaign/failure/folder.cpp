@@ -34,6 +34,7 @@ std::string verdict_text(const Scenario& scenario, const RunResult& result,
     Json json = Json::parse(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
     json["options"] = json_of(without_setup(options));
+    if (options.guest != nullptr) write_terms(options.terms, json);
     return json_line(json);
 }
 
@@ -126,6 +127,7 @@ Result<SavedVerdict> FailureFolder::read_verdict() const {
         saved.event = count_in(finding.at("event"));
         saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.raft = json.value("raft", "");
+        saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
     });
     if (!errors.empty()) return errors;

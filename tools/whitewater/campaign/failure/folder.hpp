@@ -28,6 +28,7 @@ struct SavedVerdict {
     sim::Seq event = 0;       // at which the run failed
     bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
     std::string raft;         // empty: ours
+    Guest::Terms terms;
     VerdictOptions options;
 };
 

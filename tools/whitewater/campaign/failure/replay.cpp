@@ -49,7 +49,9 @@ class Replay {
             summary.add_gap(Verdict::interrupted, "replay it again");
         } else {
             const Seeds seed{result.seed, result.seed};
-            const std::string command = command_to_run(options_of(shown), shown.source.file, seed);
+            const std::string command = failure_.is_trace
+                                            ? command_to_replay(options_, failure_.trace_file)
+                                            : command_to_run(options_, shown.source.file, seed);
             show(shown, result, command);
             summary.add(0, result, {command});
         }
@@ -58,17 +60,6 @@ class Replay {
     }
 
   private:
-    // A trace names the scenario's file, which may lack the adapter's options of the run.
-    SimulationOptions options_of(const Scenario& scenario) const {
-        SimulationOptions all = options_;
-        for (const auto& [name, value] : scenario.setup.options) {
-            const std::string setting = fmt::format("option {}={}", name, value);
-            if (std::count(all.settings.begin(), all.settings.end(), setting) == 0)
-                all.settings.push_back(setting);
-        }
-        return all;
-    }
-
     bool is_the_same(const RunResult& result) const {
         if (result.findings.empty()) return false;
         const scenarios::Finding& first = result.findings.front();

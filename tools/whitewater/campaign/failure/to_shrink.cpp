@@ -37,8 +37,10 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     const std::uint64_t seed = trace.value().seed;
     const std::vector<std::string>& known = trace.value().known;
     FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
+    failure.is_trace = true;
     failure.scenario.setup.seed = seed;
     failure.saved.raft = trace.value().raft;
+    failure.saved.terms.add(trace.value().raft_flags);
     failure.saved.options.known = {known.begin(), known.end()};
     failure.saved.options.fail_on = raft::gravity_named(trace.value().fail_on);
     return failure;
@@ -96,11 +98,12 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     return failure;
 }
 
-std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options) {
-    if (!file.saved.raft.empty() && options.guest == nullptr)
-        return unnamed_raft(file.scenario.source.file, file.saved.raft);
-    if (has_saves_first(file.saved.raft) && !has_saves_first(options.raft()))
-        print_err("the saved run had --saves-first; without it, this is another run\n");
+std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
+                                        SimulationOptions& options) {
+    if (!file.saved.raft.empty() && !names_raft(parsed))
+        return unnamed_raft(file.is_trace ? file.trace_file : file.scenario.source.file,
+                            file.saved.raft);
+    options.terms.add(file.saved.terms.flags());
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;

@@ -20,14 +20,17 @@ struct FailureFile {
     Seeds seeds;
     SavedVerdict saved;      // as far as it is known
     std::string trace_file;  // empty if there is none
+    bool is_trace = false;   // so the scenario's own file may differ, or be missing
 };
 
 // `seeds` are those of the command line, if any.
 Result<FailureFile> read_failure(const std::string& word, const Words& setup,
                                  const std::optional<Seeds>& seeds);
 
-// Adds the options with which the run failed. Returns an error if its Raft is missing.
-std::optional<Diagnostic> adopt_options(const FailureFile& file, SimulationOptions& options);
+// Adds the options with which the run failed. Call it before choose_raft(). Returns an error if the
+// command line lacks the run's Raft.
+std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
+                                        SimulationOptions& options);
 
 // Returns the scenario with the first seed that fails, or prints why there is nothing to shrink.
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,

@@ -65,4 +65,14 @@ VerdictOptions verdict_options_in(const Json& json) {
     return options;
 }
 
+void write_terms(Guest::Terms terms, Json& json) {
+    if (terms != Guest::Terms()) json["raft_flags"] = terms.flags();
+}
+
+Guest::Terms terms_in(const Json& json) {
+    Guest::Terms terms;
+    terms.add(json.value("raft_flags", Words()));
+    return terms;
+}
+
 }  // namespace whitewater::tools

@@ -32,4 +32,8 @@ std::uint64_t count_in(const Json& json);
 Json json_of(const VerdictOptions& options);
 VerdictOptions verdict_options_in(const Json& json);
 
+// Write and read the field "raft_flags". It is missing if there are none, and in older files.
+void write_terms(Guest::Terms terms, Json& json);
+Guest::Terms terms_in(const Json& json);
+
 }  // namespace whitewater::tools

@@ -77,6 +77,7 @@ std::string to_json(const Plan& plan) {
     json["raft"] = plan.raft;
     json["raft_title"] = plan.raft_title;
     json["raft_option"] = plan.raft_option;
+    write_terms(plan.terms, json);
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -98,6 +99,7 @@ Result<Plan> parse_plan(std::string_view text, const Place& place) {
         json.at("raft").get_to(plan.raft);
         plan.raft_title = json.value("raft_title", plan.raft);
         plan.raft_option = json.value("raft_option", "--raft FILE");
+        plan.terms = terms_in(json);
         plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
