@@ -22,12 +22,37 @@ bool applies_changes_late(const kv::Cluster& cluster) {
     return !cluster.safety().findings().has({raft::Evidence::configurations});
 }
 
+// Returns the running voters with the best log. Only they are sure to get every vote (§3.6.1).
+NodeSet best_voters(const kv::Cluster& cluster) {
+    NodeSet best;
+    raft::EntryId end;
+    for (const NodeId id : cluster.up() & cluster.configuration().voters()) {
+        const kv::ServerView& view = cluster.view(id);
+        const raft::EntryId last{view.term_at(view.last), view.last};
+        if (last > end) best = {};
+        end = std::max(end, last);
+        if (last == end) best.insert(id);
+    }
+    return best;
+}
+
 NodeSet needed_servers(const kv::Cluster& cluster) {
     NodeSet needed = cluster.membership().possible_members();
     if (applies_changes_late(cluster))
-        for (const NodeId id : cluster.running_members())
+        for (const NodeId id : best_voters(cluster))
             needed = needed | cluster.membership().used_by(id).members();
     return needed;
+}
+
+// Returns the best voters if each of them still uses a configuration in which no majority has
+// intact disks. They can apply a later one only after that majority has elected a leader.
+NodeSet stranded_voters(const kv::Cluster& cluster) {
+    if (!applies_changes_late(cluster)) return {};
+    const NodeSet intact = cluster.servers() - cluster.world().lost_disks().all();
+    const NodeSet best = best_voters(cluster);
+    for (const NodeId id : best)
+        if (cluster.membership().used_by(id).is_met_by(intact)) return {};
+    return best;
 }
 
 // Returns the servers that the leader sends heartbeats to, and itself. nullopt: they are unknown.
@@ -82,6 +107,11 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
         all.push_back({"recovery.removed_server",
                        fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
                        "without PreVote, a removed server can disrupt every leader"});
+    if (const NodeSet stranded = stranded_voters(cluster_); !stranded.is_empty() && !is_over())
+        all.push_back({"recovery.late_configuration", "recovery",
+                       fmt::format("this Raft switches configurations when it applies them, and "
+                                   "no majority has intact disks in the one that {} used",
+                                   list_of(stranded))});
     for (Exemption& extension : limit_.exemptions()) all.push_back(std::move(extension));
     return all;
 }
@@ -157,10 +187,11 @@ void LivenessPhase::stop_removed_servers() {
         ever_stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
     }
-    restart_stopped(wanted);
+    restart_stopped(applies_changes_late(cluster_) ? wanted | needed : wanted);
 }
 
-// A stopped server is wanted again if it is added, or if a new leader undoes its removal.
+// A stopped server is wanted again if it is added, or if a new leader undoes or ignores its
+// removal.
 void LivenessPhase::restart_stopped(NodeSet wanted) {
     const NodeSet returning = (stopped_ & wanted) - cluster_.up();
     if (!returning.is_empty()) cluster_.world().inject(sim::OnMachines{returning, Restart{}});
@@ -177,8 +208,9 @@ bool LivenessPhase::is_over() const {
 }
 
 bool LivenessPhase::is_excused() const {
-    return cluster_.leader_count() == 0 && missing_members().is_empty() &&
-           !void_reason(cluster_).empty();
+    if (!missing_members().is_empty()) return false;
+    return (cluster_.leader_count() == 0 && !void_reason(cluster_).empty()) ||
+           !stranded_voters(cluster_).is_empty();
 }
 
 // Returns the variant of the finding, and a clause that describes it.
