@@ -29,6 +29,7 @@ std::vector<Story> stories() {
         {"ack_before_fsync", {persisted_before_sent, quorum_recount}, leader_completeness},
         {"prevote_reply_as_vote", {counts_votes_sent}, election_safety},
         {"match_from_own_log", {match_is_acknowledged}, leader_completeness},
+        {"prev_term_unchecked", {contiguous_log}, log_matching},
         {"fig8_commit_old_term", {commits_own_term_only}, leader_completeness},
         {"restart_commits_log", {leader_commits_first}, state_machine_safety},
         {"single_node_commit_before_persist", {acknowledged_before_durable}, durability},
@@ -90,7 +91,7 @@ TEST(Hazards, LeadToTheirHarm) {
 }
 
 TEST(Hazards, EachHaveAStory) {
-    std::set<Check> told{contiguous_log};  // our log refuses a gap or a falling term
+    std::set<Check> told;
     for (const Story& story : stories())
         for (const Check rule : story.rules) {
             EXPECT_TRUE(check_row(rule).leads_to.contains(story.harm)) << name_of(rule);

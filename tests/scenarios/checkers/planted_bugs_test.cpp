@@ -53,7 +53,7 @@ Search search_for(const std::string& check, const std::string& bug) {
 }
 
 TEST(PlantedBugs, ViolateEachCheck) {
-    Names violated{"contiguous_log"};  // our log can't have a gap
+    Names violated;
     for (const std::string_view name : bugs::names()) {
         const std::string bug(name);
         violated.insert(in_library("bugs/" + bug).setup.must.value().property);
