@@ -3,6 +3,25 @@
 
 namespace whitewater::kv {
 
+namespace {
+
+// Returns true if an empty `node` could decide an election although it has forgotten its votes and
+// entries. That takes an election or a term that is still going on, or an old majority in which
+// nobody has the leader's committed entry `latest`.
+bool could_mislead(const Cluster& cluster, NodeId node, NodeId leader, raft::EntryId latest) {
+    NodeSet behind = cluster.world().lost_disks().all();
+    for (const NodeId id : cluster.servers()) {
+        const ServerView& view = cluster.view(id);
+        const bool is_rival = view.role == raft::Role::candidate || view.role == raft::Role::leader;
+        if (view.is_up && is_rival && id != leader) return true;
+        if (view.durable < latest.index || view.term_at(latest.index) != latest.term)
+            behind.insert(id);
+    }
+    return cluster.membership().was_ever_met_by(behind, node);
+}
+
+}  // namespace
+
 void Cluster::take_snapshot(NodeId node) {
     world_.call_process(node, [&] { replicas_[node.value]->take_snapshot(); });
 }
@@ -11,19 +30,25 @@ void Cluster::ask(NodeId node, const raft::Input& request) {
     world_.call_process(node, [&] { replicas_[node.value]->step(request); });
 }
 
-// The new server starts in the term of the latest leader, so it follows no earlier one.
-void Cluster::replace(NodeId node) {
+// The new server starts in the term of the latest leader, so it follows no earlier one. Another
+// Raft can't be told that, so it gets a blank disk, and only if that is safe.
+bool Cluster::replace(NodeId node) {
     const std::optional<NodeId> leading = leader(configuration().members());
-    if (!leading || membership_.is_changing() || configuration().members().contains(node)) return;
+    if (!leading || membership_.is_changing() || configuration().members().contains(node))
+        return true;
     const raft::Index committed = view(*leading).committed;
-    if (view(*leading).term_at(committed) != last_led_) return;
-    joins_after_[node] = {last_led_, committed};
-    world_.replace_machine(node, raft::files_with(last_led_, {}), [&] {
+    if (view(*leading).term_at(committed) != last_led_) return true;
+    const raft::EntryId latest{last_led_, committed};
+    if (!settings_.can_replace && could_mislead(*this, node, *leading, latest)) return false;
+    if (settings_.can_replace) joins_after_[node] = latest;
+    const auto files = settings_.can_replace ? raft::files_with(last_led_, {}) : raft::SavedFiles{};
+    world_.replace_machine(node, files, [&] {
         raft::Observation said;
         said.kind = raft::ObservationKind::replaced;
         said.node = node;
         on_observation(said);
     });
+    return true;
 }
 
 void Cluster::members_changed() {

@@ -88,8 +88,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void take_snapshot(NodeId node);
     void ask(NodeId node, const raft::Input& request);
     // Starts an empty server with the ID of one that has lost its disk, unless some leader could
-    // still count on the old one.
-    void replace(NodeId node);
+    // still count on the old one. Returns false if waiting may not help, which needs a consensus
+    // without `can_replace`.
+    bool replace(NodeId node);
     // Calls `actor` after each election and each committed configuration. May be null.
     void notify(sim::Actor* actor) { notified_ = actor; }
     const ClusterSettings& settings() const { return settings_; }

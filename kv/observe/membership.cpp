@@ -35,6 +35,8 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
     if (said.kind == ObservationKind::recovered) used_.erase(said.node);
     if (said.kind == ObservationKind::configured) {
         used_[said.node] = said.configuration;
+        if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())
+            ever_used_.push_back(said.configuration);
         if (said.entry > committed_.id) pending_.emplace(said.entry, said.configuration);
     } else if (said.kind == ObservationKind::commit_advanced) {
         last_commit_ = std::max(last_commit_, said.entry);
@@ -75,6 +77,12 @@ bool Membership::is_met_by(NodeSet nodes) const {
     return is_enough_in(committed_.configuration) &&
            std::all_of(pending_.begin(), pending_.end(),
                        [&](const auto& each) { return is_enough_in(each.second); });
+}
+
+bool Membership::was_ever_met_by(NodeSet nodes, NodeId voter) const {
+    return std::any_of(ever_used_.begin(), ever_used_.end(), [&](const Configuration& each) {
+        return each.voters().contains(voter) && each.is_met_by(nodes);
+    });
 }
 
 raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "kv/observe/server_view.hpp"
 #include "raft/configuration_log.hpp"
@@ -35,12 +36,15 @@ class Membership {
     std::uint32_t quorum_of(NodeSet voters) const;
     // Returns true if `nodes` are a quorum in each configuration that a future leader may have.
     bool is_met_by(NodeSet nodes) const;
+    // Returns true if `nodes` are a majority in some configuration, however old, that has `voter`.
+    bool was_ever_met_by(NodeSet nodes, NodeId voter) const;
 
   private:
     raft::Configuration first_;
     raft::ConfigurationEntry committed_;
     std::map<raft::EntryId, raft::Configuration> pending_;
     std::map<NodeId, raft::Configuration> used_;
+    std::vector<raft::Configuration> ever_used_{first_};
     raft::EntryId last_commit_;
     raft::QuorumSizes sizes_;
 };

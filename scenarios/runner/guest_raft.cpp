@@ -32,6 +32,7 @@ constexpr Declaration declarations[] = {
     {Feature::read_index, &ww_raft::supports, WW_SUPPORTS_READS},
     {Feature::demotion, &ww_raft::needs, 0, WW_NEEDS_NO_DEMOTION},
     {Feature::reused_ids, &ww_raft::needs, 0, WW_NEEDS_NEW_IDS},
+    {Feature::replacement, &ww_raft::needs, 0, WW_NEEDS_NEW_IDS},
     {Feature::single_voter, &ww_raft::needs, 0, WW_NEEDS_TWO_VOTERS},
     {Feature::pre_vote, &ww_raft::supports, WW_SUPPORTS_PRE_VOTE | WW_ALWAYS_PRE_VOTE,
      WW_NEVER_PRE_VOTE},

@@ -20,6 +20,16 @@ void expect_silence(const Scenario& scenario) {
         ADD_FAILURE() << alarm;
 }
 
+// Runs a scenario that must pass, and returns its exemptions, each as "ID: reason".
+std::string exemptions_of(const std::string& text) {
+    const Scenario scenario = adapted(text, "test").value();
+    const scenarios::RunResult result = run(scenario);
+    EXPECT_EQ(alarm_of(scenario, result), "");
+    std::string all;
+    for (const auto& each : result.exemptions) all += each.id + ": " + each.reason + "\n";
+    return all;
+}
+
 class Dialects : public ::testing::TestWithParam<Dialect> {};
 
 TEST_P(Dialects, PassTheLibraryAndTheSwarm) {
@@ -50,6 +60,47 @@ INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), []
     std::replace(name.begin(), name.end(), '+', '_');
     return name;
 });
+
+// n2 forgets that the removal is committed, and needs the vote of n1 to learn it again.
+TEST(ALateSwitch, NeedNotSurviveTheLossOfAVoterThatIsStillInUse) {
+    speak({switches_when_applied});
+    const std::string said = exemptions_of("nodes 2\nremove n1\nwait 2s\nwipe n1\ncrash n2\n");
+    EXPECT_NE(said.find("no majority has intact disks in the one that n2 used"), std::string::npos)
+        << said;
+}
+
+// n4 counts n3 as a voter until its snapshot has arrived, and n3 interrupts each transfer.
+TEST(ALateSwitch, NeedsNoRemovedServerForAMemberThatCannotWin) {
+    speak({switches_when_applied, more_heartbeats, never_pre_vote, never_check_quorum});
+    const std::string said = exemptions_of(R"(nodes 3
+spares 1
+clients 2
+seed 2
+raft snapshot-every 5 keep 1 chunk 1B
+remove n3
+add n4
+)");
+    EXPECT_NE(said.find("recovery.removed_server"), std::string::npos) << said;
+}
+
+// n4 and n5 still count n3 as one of five, and an empty n3 would elect them.
+TEST(ALostMachine, IsNotReplacedWhileAnOldMajorityCouldUseIt) {
+    speak({});
+    exemptions_of(R"(nodes 5
+requires nothing
+elect n1
+await converged within 2s
+isolate n4 n5
+c1 put x 1 -> ok
+members n1 n2
+await members = n1 n2 within 5s
+wipe n3
+heal
+partition n1 n2 | rest
+add n3
+never leader among n3 n4 n5 for 2s
+)");
+}
 
 TEST(Mixtures, PassTheLibrary) {
     for (std::uint64_t seed = 1; seed <= 4; ++seed) {

@@ -152,9 +152,11 @@ bool Administrator::advance(Job& job) {
     if (cluster_.world().now() > job.ends) return end(job, no_leader);
     if (std::string why = obstacle(job); !why.empty()) return end(job, std::move(why));
     if (const auto feature = refuse(job)) return end(job, std::string(row_of(*feature).if_lacking));
-    if (job.kind != Kind::remove)
-        for (const NodeId id : (job.who & cluster_.world().lost_disks().all()))
-            cluster_.replace(id);
+    for (const NodeId id : (job.who & cluster_.world().lost_disks().all())) {
+        if (job.kind == Kind::remove || cluster_.replace(id)) continue;
+        if (job.step != nullptr) has_refused_a_step_ = true;
+        return end(job, name_of(id) + " had lost its disk, and its old vote could still count");
+    }
     if (cluster_.world().now() >= job.next_try) ask_leaders(job);
     return false;
 }
@@ -204,10 +206,6 @@ std::string Administrator::obstacle(const Request& request) const {
         request.kind == Kind::transfer ? request.who : target.voters() - current.voters();
     if (!(needed & lost).is_empty())
         return about(needed & lost, " had lost its disk; remove it, and add it again");
-    const NodeSet reused =
-        (target.members() - current.members()) & cluster_.world().lost_disks().all();
-    if (!reused.is_empty() && !cluster_.settings().can_replace)
-        return about(reused, " had lost its disk, and this Raft needs a spare for that");
     if (target.voters().is_empty()) return "no voter would be left";
     return target.is_met_by(cluster_.servers() - lost) ? "" : "no majority would have intact disks";
 }
