@@ -52,13 +52,12 @@ Seen search(std::vector<Scenario> all, const std::string& check, Seen expected =
     return seen;
 }
 
-// Returns the scenarios of the bug that the spoken dialect can run, with the bug planted. Some bugs
-// have one in this folder, too, because the library's rely on habits of our own Raft.
+// Returns the scenarios of the bug that the spoken dialect can run, with the bug planted.
 std::vector<Scenario> planted(const std::string& bug) {
     std::vector<Scenario> all;
-    for (const char* folder :
-         {"tests/dialects/scenarios", "scenarios/library/bug_demos", "scenarios/library/bugs"}) {
-        const std::string path = testing::project_file(folder) + "/" + bug + ".scenario";
+    for (const std::string folder : {"bug_variants/", "bug_demos/", "bugs/"}) {
+        const std::string path =
+            testing::project_file("scenarios/library/" + folder + bug + ".scenario");
         if (!std::filesystem::exists(path)) continue;
         std::optional<Scenario> scenario = adapted(testing::read_file(path), bug);
         if (!scenario) continue;
@@ -92,6 +91,27 @@ TEST_P(PlantedBugs, AreFoundInEachDialect) {
 INSTANTIATE_TEST_SUITE_P(Each, PlantedBugs,
                          ::testing::ValuesIn(bugs::names().begin(), bugs::names().end()),
                          [](const auto& test) { return std::string(test.param); });
+
+TEST(ALostDisk, ExcusesNoStallWhileTheVotersInUseHaveAMajority) {
+    speak({switches_when_applied});
+    auto scenario = adapted(R"(nodes 5
+elect n1
+wipe n5
+hold append_entries_reply from n3 to n1
+c1 put x 1 -> ok
+wait 100ms
+wipe n3
+remove n3
+await members = n1 n2 n4 n5 within 5s
+add n3
+wait 100ms
+release
+)",
+                            "stall");
+    ASSERT_TRUE(scenario);
+    scenario->setup.mutation = "ack_of_earlier_life";
+    EXPECT_EQ(search({*scenario}, ""), Seen::failure);
+}
 
 TEST(Exceptions, EachAppliesSomewhere) {
     const std::vector<Dialect> all = all_dialects();

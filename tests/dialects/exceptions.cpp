@@ -45,7 +45,7 @@ std::span<const Exception> exceptions() {
          {},
          "half of the others have the entry, and they meet every majority",
          Seen::advice},
-        {"ack_of_earlier_life", {}, "no guest gets an empty disk under an ID that it has used"},
+        {"ack_of_earlier_life", {leaves}, "no ID is used twice"},
         {"conf_without_noop",
          {repeats_members},
          "a leader's first entry is a configuration, and the next one waits for it"},
@@ -56,10 +56,6 @@ std::span<const Exception> exceptions() {
         {"no_conf_rollback", {switches_when_applied}, only_committed},
         {"stale_effective_membership", {switches_when_applied}, only_committed},
         {"leave_joint_early", {switches_when_applied}, only_committed},
-        // This bug can occur, but the liveness phase doesn't see it.
-        {"learner_never_stands",
-         {switches_when_applied},
-         "a voter must stay down, but recovery.late_configuration restarts all"},
     };
     return all;
 }

@@ -45,6 +45,7 @@ TEST(Requirements, FollowFromTheSteps) {
     EXPECT_FALSE(runs(voters_only, "spares 1\nadd n6 as learner"));
     const std::pair<std::uint64_t, const char*> violations[] = {
         {WW_NEEDS_NEW_IDS, "remove n2\nadd n2"},
+        {WW_NEEDS_NEW_IDS, "spares 1\nwipe n6\nadd n6"},
         {WW_NEEDS_NEW_IDS, "members n1..n3\nmembers n2..n4"},
         {WW_NEEDS_NO_DEMOTION, "spares 1\nadd n6\nadd n6 as learner"},
         {WW_NEEDS_TWO_VOTERS, "nodes 1"},
@@ -154,7 +155,7 @@ TEST(APlantedBug, TakesItsMustWithIt) {
 
 TEST(APlantedBug, HasScenariosThatPassWithoutIt) {
     int files = 0;
-    for (const std::string folder : {"bugs/", "bug_demos/"})
+    for (const std::string folder : {"bugs/", "bug_demos/", "bug_variants/"})
         for (const auto& entry : std::filesystem::directory_iterator(
                  testing::project_file("scenarios/library/" + folder))) {
             if (entry.path().extension() != ".scenario") continue;
