@@ -37,7 +37,8 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
         used_[said.node] = said.configuration;
         if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())
             ever_used_.push_back(said.configuration);
-        if (said.entry > committed_.id) pending_.emplace(said.entry, said.configuration);
+        // A guest's entries are opaque, so a later report may correct what one of them holds.
+        if (said.entry > committed_.id) pending_.insert_or_assign(said.entry, said.configuration);
     } else if (said.kind == ObservationKind::commit_advanced) {
         last_commit_ = std::max(last_commit_, said.entry);
     } else {

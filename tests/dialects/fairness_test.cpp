@@ -125,6 +125,12 @@ wait 1s
     expect_silence(*scenario);
 }
 
+// In one call, n1 switches to the joint configuration, commits it, and appends the next one.
+TEST(Mixtures, CompleteAChangeThatWasFirstSeenUnderTheWrongEntry) {
+    speak({retires_at_once, switches_when_saved, declares_nothing});
+    exemptions_of("nodes 1\nspares 1\nmembers n2\nwait 1s\n");
+}
+
 TEST(Mixtures, PassTheSwarm) {
     shown = {};
     for (std::uint64_t seed = 1; seed <= 600; ++seed) {
