@@ -244,7 +244,7 @@ bool Raft::conflicts_with_commit(const AppendEntries& m) const {
     if (m.prev.index >= commit_) return false;
     EntryReader reader(m.entries.bytes);
     for (Index i = next(m.prev.index); i <= commit_ && reader.next(); i = next(i)) {
-        if (i > log_.base().index && log_.term_at(i) != reader.entry().term) return true;
+        if (i >= log_.base().index && log_.term_at(i) != reader.entry().term) return true;
     }
     return false;
 }
