@@ -36,7 +36,7 @@ function entryWords({ details }: Run, send: Seq, last: number): string[] {
   if (lastTerm === undefined) return last > 0 ? [`up to entry ${last}`] : [];
   const end = `entry ${last} of term ${lastTerm}`;
   if (previous === undefined) return [last > 0 ? `up to ${end}` : 'empty log'];
-  const entries = last === previous ? 'no entries' : last === previous + 1 ? end : `up to ${end}`;
+  const entries = last <= previous ? 'no entries' : last === previous + 1 ? end : `up to ${end}`;
   const after = previous > 0 ? ` after entry ${previous} of term ${previousTerm}` : '';
   return [entries + after, `commit index ${commit}`];
 }
