@@ -134,7 +134,7 @@ sim::Schema trace_schema() {
               {"nothing", "executed", "duplicate", "outdated", "opened", "expired"});
     set_words(schema, "evidence",
               {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
-               "votes_received", "acks_sent", "matches", "configurations"});
+               "votes_received", "acks_sent", "matches", "configurations", "changes"});
     set_words(schema, "operation", {"get", "put", "delete", "append", "cas"});
     set_words(schema, "result",
               {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none",

@@ -59,8 +59,9 @@ enum class Evidence : std::uint8_t {
     acks_sent,       // ack_sent
     matches,         // match_advanced
     configurations,  // configured, as soon as an entry is appended
+    changes,         // configured, for each configuration that a leader uses
 };
-inline constexpr std::size_t evidence_count = 12;
+inline constexpr std::size_t evidence_count = 13;
 
 enum class DropReason : std::uint8_t {
     malformed,

@@ -37,8 +37,10 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
         used_[said.node] = said.configuration;
         if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())
             ever_used_.push_back(said.configuration);
-        // A guest's entries are opaque, so a later report may correct what one of them holds.
-        if (said.entry > committed_.id) pending_.insert_or_assign(said.entry, said.configuration);
+        // A guest's entries are opaque, and it may switch only when its write has ended. So a
+        // server that has the entry on disk knows best what it holds.
+        const bool is_news = view.durable >= said.entry.index || !pending_.contains(said.entry);
+        if (said.entry > committed_.id && is_news) pending_[said.entry] = said.configuration;
     } else if (said.kind == ObservationKind::commit_advanced) {
         last_commit_ = std::max(last_commit_, said.entry);
     } else {

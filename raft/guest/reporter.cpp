@@ -91,6 +91,8 @@ void Reporter::reports(const ww_status& status) {
     observer_.role(status);
     observer_.knowledge(status, disk_.log(), bootstrapped_);
     show_members(status);
+    settled_ = std::min(durable_last_, commit);
+    has_reported_ = true;
 }
 
 void Reporter::persisted(Token token, Index last) {
@@ -168,6 +170,7 @@ void Reporter::show_members(const ww_status& status) {
     const bool is_first = source->index <= bootstrapped_;
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);
+    if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
     if (observer_.role() == Role::leader && !observer_.is_settled()) {
         Index commit{status.commit_index};
         if (commit >= source->index)
@@ -186,7 +189,9 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     const Log& log = disk_.log();
     const EntryId known = observer_.configured();
     const bool is_gone = known.index > log.base().index && !log.matches(known);
-    if (!is_gone && observer_.uses_members_of(status)) return std::nullopt;
+    // After a restart, the last entry may have brought the initial members back.
+    const bool is_unseen = !has_reported_ && !adapter_.supports(WW_APPLIES_MEMBERS);
+    if (!is_gone && !is_unseen && observer_.uses_members_of(status)) return std::nullopt;
     if (status.members_index > log.last().index.value) return std::nullopt;  // not saved yet
     if (status.members_index != 0) return disk_.configured_at({status.members_index});
     if (adapter_.supports(WW_APPLIES_MEMBERS))
@@ -198,6 +203,14 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
         return removes_entries(o) || (o.kind == ObservationKind::appended && o.entry == latest);
     });
     return !is_new && durable.index > known.index && durable_ != Token{} ? durable : latest;
+}
+
+// A leader may switch when a write ends, commit, and begin the next change before its next status.
+bool Reporter::may_have_passed_one_before(EntryId source, const ww_status& status) const {
+    if (observer_.role() != Role::leader || adapter_.supports(WW_APPLIES_MEMBERS)) return false;
+    const Index durable = disk_.configured_at(durable_last_).index;
+    const Index known = std::max({observer_.configured().index, settled_, bootstrapped_});
+    return known < durable && durable < source.index && durable.value <= status.commit_index;
 }
 
 bool Reporter::hears_a_leader() const {

@@ -46,6 +46,7 @@ class Reporter {
     void show_knowledge(const ww_status& status, Index commit);
     void show_members(const ww_status& status);
     std::optional<EntryId> source_of_members(const ww_status& status) const;
+    bool may_have_passed_one_before(EntryId source, const ww_status& status) const;
     bool hears_a_leader() const;
 
     const Adapter& adapter_;
@@ -56,6 +57,8 @@ class Reporter {
     std::size_t shown_ = 0;  // the count of the call's changes that were reported
     Token durable_;
     Index durable_last_;
+    Index settled_;  // the log was durable and committed up to here at the last status
+    bool has_reported_ = false;
     Token own_vote_;  // the last save of a vote
     // It leads in memory, but has done nothing as a leader, and its vote isn't durable yet.
     bool waits_to_lead_ = false;

@@ -164,6 +164,7 @@ class Checkers {
     Excuse excuse_for_commit(const ObservedServer& s, EntryId entry);
     // Adds the entry to the committed log if it is committed, although nobody has said so.
     void discover_commit(const ObservedServer& s, EntryId entry);
+    void discover_committed_changes(const ObservedServer& s, EntryId before);
     void discover_unclaimed_commit(const ObservedServer& s, EntryId entry);
     bool had_quorum_in_its_term(EntryId entry);
     bool is_with_all_voters(const ObservedServer& s, EntryId entry) const;
@@ -224,6 +225,7 @@ class Checkers {
     void one_change_at_a_time(const ObservedServer& s, EntryId entry, EntryId before);
     void one_change_at_a_time_of_terms(const ObservedServer& s, EntryId entry,
                                        const Configuration& before);
+    bool may_use_earlier_entry(const ObservedServer& s, EntryId entry) const;
     bool uses_removed_configuration(const ObservedServer& s) const;
     void latest_configuration(const ObservedServer& s, Excuse otherwise);
     // Returns the configuration whose voters the server has to count.
@@ -253,8 +255,9 @@ class Checkers {
     void add_violation(Check check, Gravity gravity, ViolationDetails details);
 
     std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID
-    NodeSet lease_holders_;                           // past and present
-    std::vector<ObservedServer> servers_;             // by node
+    std::vector<EntryId> configurations_in_doubt_;
+    NodeSet lease_holders_;                // past and present
+    std::vector<ObservedServer> servers_;  // by node
     EntryTable entries_;
     TermRuns committed_;     // the committed log, as the leaders that committed it had it
     TermRuns committed_in_;  // for each index, the term in which it was committed

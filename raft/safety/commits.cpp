@@ -105,7 +105,7 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
     const Excuse excuse = excuse_for_commit(s, entry);
     const bool is_usual = quorums_.is_declared_enough(holders, members) ||
                           members != configuration_of(s) ||
-                          !findings_.has({Evidence::configurations});
+                          findings_.is_skipped(Check::latest_configuration);
     if (is_usual && !excuse.empty()) return;
     report(Check::quorum_recount, excuse, [&]() -> ViolationDetails {
         const bool is_for_change =

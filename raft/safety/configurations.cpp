@@ -45,7 +45,7 @@ const ConfigurationEntry& Checkers::configuration_at(const TermRuns& log, Index 
 const Configuration& Checkers::counted_by(const ObservedServer& s) const {
     const Configuration& latest = configuration_of(s);
     if (s.configuration == latest) return latest;
-    const bool is_taken_at_its_word = !findings_.has({Evidence::configurations, Evidence::log});
+    const bool is_taken_at_its_word = findings_.is_skipped(Check::latest_configuration);
     return is_taken_at_its_word || s.configuration == saved_by(s) ? s.configuration : latest;
 }
 
@@ -54,15 +54,34 @@ bool Checkers::is_majority_for(const ObservedServer& s, NodeSet nodes) const {
     return is_majority(nodes, counted_by(s)) || is_majority(nodes, configuration_of(s));
 }
 
+// A server that switches when a write has ended can get a new entry in the very call in which it
+// takes up an earlier one, or returns to it. So its members may not be those of the new entry yet.
+bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) const {
+    const auto is_in_use = [&](const ConfigurationEntry& each) {
+        return each.id < entry && each.configuration == s.configuration;
+    };
+    return !s.disk.holds(entry) &&
+           (!findings_.has({Evidence::changes}) ||
+            std::any_of(configurations_.begin(), configurations_.end(), is_in_use));
+}
+
+// The first server to use an entry tells what it holds. If that is in doubt, a later one does.
 void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
         s.followers[id].match = {};
     s.configuration = o.configuration;
-    const auto place = std::partition_point(configurations_.begin(), configurations_.end(),
-                                            [&o](const auto& each) { return each.id < o.entry; });
-    if (place != configurations_.end() && place->id == o.entry) return;
+    const bool is_in_doubt = may_use_earlier_entry(s, o.entry);
+    auto place = std::partition_point(configurations_.begin(), configurations_.end(),
+                                      [&o](const auto& each) { return each.id < o.entry; });
+    if (place != configurations_.end() && place->id == o.entry) {
+        if (is_in_doubt || std::erase(configurations_in_doubt_, o.entry) == 0 ||
+            place->configuration == o.configuration)
+            return;
+        place = configurations_.erase(place);
+    }
+    if (is_in_doubt) configurations_in_doubt_.push_back(o.entry);
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
-    overlapping_quorums(s, before.configuration);
+    if (s.role == Role::leader || !is_in_doubt) overlapping_quorums(s, before.configuration);
     if (s.role == Role::leader) {
         one_change_at_a_time(s, o.entry, before.id);
         one_change_at_a_time_of_terms(s, o.entry, before.configuration);
@@ -96,8 +115,7 @@ void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration&
 // Cost: one lookup.
 void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, EntryId before) {
     count_comparison(Check::one_change_at_a_time);
-    for (const ConfigurationEntry& each : configurations_without(entry))
-        discover_unclaimed_commit(s, each.id);
+    discover_committed_changes(s, entry);
     if (committed_.holds(before)) return;
     Excuse excuse = "here, because the majorities of all configurations in use overlap";
     for (const ConfigurationEntry& each : configurations_without(entry))

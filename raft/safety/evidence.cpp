@@ -24,6 +24,7 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
     "sent acknowledgements are unknown",
     "match indexes are unknown",
     "configurations take effect when they are applied",
+    "a leader may have passed through a configuration within one call",
 };
 
 }  // namespace

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 
 namespace {
 
-// What an earlier version reported in place of a finding.
+// Pairs a finding with the ID that an earlier version reported in its place.
 struct Successor {
     std::string_view former;
     std::string_view signature;

@@ -34,7 +34,8 @@ std::string remedy_for(raft::EvidenceSet missing) {
     std::vector<const char*> wanted;
     for (const auto& [evidence, field] : fields)
         if (!(evidence & missing).is_empty()) wanted.push_back(field);
-    return wanted.empty() ? "" : fmt::format("fill in {}", fmt::join(wanted, ", "));
+    if (!wanted.empty()) return fmt::format("fill in {}", fmt::join(wanted, ", "));
+    return missing.contains(changes) ? "call report before it begins the next change" : "";
 }
 
 }  // namespace

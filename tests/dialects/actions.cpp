@@ -121,12 +121,7 @@ void Server::status(ww_status& out) {
     listed_ = raft_.configuration();
     out.members = members_.data();
     out.member_count = static_cast<std::uint32_t>(members_.size());
-    // If one call ends the write of a configuration and saves the next, nobody can tell from
-    // outside which of them the members are from.
-    const bool is_ambiguous = has(switches_when_saved) && !has(blocking_saves) &&
-                              (has(two_events) || has(retires_at_once));
-    if (has(reports) || is_ambiguous)
-        out.members_index = raft_.configurations().latest().id.index.value;
+    if (has(reports)) out.members_index = raft_.configurations().latest().id.index.value;
     for (std::size_t i = 0; i < members_.size(); ++i) {
         const Progress* progress = raft_.progress({members_[i].id});
         match_[i] = progress == nullptr ? 0 : progress->match().value;

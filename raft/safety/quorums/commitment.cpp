@@ -87,6 +87,7 @@ NodeSet Checkers::holders_of(EntryId entry) const {
 }
 
 Excuse Checkers::excuse_for_commit(const ObservedServer& s, EntryId entry) {
+    discover_committed_changes(s, entry);
     if (!term_of_commit(s, entry)) return {};
     return findings_.has({Evidence::disk})
                ? "here, because no later leader can be elected without the entry"
@@ -97,6 +98,12 @@ void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
     if (entry.index <= committed_.last().index || !findings_.has(committed_log)) return;
     if (const std::optional<Term> term = term_of_commit(s, entry))
         extend_committed(s, entry, *term);
+}
+
+// One call may commit a configuration, and go on by counting only the voters of that one.
+void Checkers::discover_committed_changes(const ObservedServer& s, EntryId before) {
+    for (const ConfigurationEntry& each : configurations_without(before))
+        discover_unclaimed_commit(s, each.id);
 }
 
 // A leader may win with more votes than it needs. So the sizes of past elections can excuse what a

@@ -263,6 +263,36 @@ TEST(MemberHabits, AServerMustGiveUpAConfigurationThatItsLogHasReplaced) {
     EXPECT_EQ(h.failures(), "latest_configuration.not_in_use ");
 }
 
+TEST(MemberHabits, AFollowerThatReturnsToOldMembersSaysNothingAboutItsNewEntry) {
+    CheckerHarness h;
+    h.term(n2, 1);
+    h.configure(n2, Configuration(NodeSet::first(2)));
+    h.sync(n2);
+    h.term(n2, 2);
+    h.truncate(n2, 1);
+    h.configure(n2, Configuration(NodeSet::first(3)));
+    h.sync(n2);
+    h.use(n2, Configuration(NodeSet::first(4)), 1);
+    h.term(n2, 3);
+    h.role(n2, Role::candidate);
+    h.vote_for(n2, n3);
+    EXPECT_EQ(h.failures(), "");
+}
+
+TEST(MemberHabits, ALeaderMayCountTheNewVotersAloneOnceTheJointEntryIsOnBothMajorities) {
+    for (const bool is_replicated : {true, false}) {
+        CheckerHarness h;
+        h.elect(n1, 1, n2);
+        commit_on_two(h, n2);
+        h.configure(n1, Configuration(NodeSet::of(n1), {}, NodeSet::first(3)));
+        if (is_replicated) h.catch_up(n1, n2);
+        h.append(n1, 1);
+        h.sync(n1);
+        h.commit(n1, 3);
+        EXPECT_EQ(h.failures(), is_replicated ? "" : "quorum_recount.acknowledgements ");
+    }
+}
+
 TEST(MemberHabits, ARaftThatSwitchesWhenItAppliesIsRecountedWithWhatItUses) {
     CheckerHarness h;
     h.hide(Evidence::configurations);
