@@ -39,15 +39,27 @@ list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
 # CMake must know the number of units before tools/dev/unite runs, so some will be empty.
 file(GLOB unite CONFIGURE_DEPENDS ${root}/tools/dev/unite/*.cpp)
 add_custom_command(OUTPUT unite DEPENDS ${unite} COMMAND c++ -std=c++20 -I${root} ${unite} -o unite)
-set(unit_count 24)
-foreach(number RANGE 1 ${unit_count})
-  list(APPEND units ${CMAKE_BINARY_DIR}/unit.${number}.cpp)
-endforeach()
-add_custom_command(OUTPUT ${units} DEPENDS ${CMAKE_BINARY_DIR}/unite ${sources}
-  COMMAND ${CMAKE_BINARY_DIR}/unite ${CMAKE_BINARY_DIR}/unit ${unit_count} ${sources}
-  DEPFILE ${CMAKE_BINARY_DIR}/unit.d WORKING_DIRECTORY ${root} COMMENT "Uniting the sources")
+function(add_units name optimization)
+  set(count 16)
+  set(prefix ${CMAKE_BINARY_DIR}/${name})
+  foreach(number RANGE 1 ${count})
+    list(APPEND units ${prefix}.${number}.cpp)
+  endforeach()
+  add_custom_command(OUTPUT ${units} DEPENDS ${CMAKE_BINARY_DIR}/unite ${ARGN}
+    COMMAND ${CMAKE_BINARY_DIR}/unite ${prefix} ${count} ${ARGN}
+    DEPFILE ${prefix}.d WORKING_DIRECTORY ${root} COMMENT "Uniting the ${name} sources")
+  set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS ${optimization})
+  target_sources(simulator PRIVATE ${units})
+endfunction()
 
-add_library(simulator STATIC ${units} deflate.cpp)
+# Each page carries the module, so code that runs only before or after a run is made small.
+set(seldom "/(scenarios/language|kv/explanation|kv/linearizability/explain|tools/whitewater)/")
+set(small ${sources})
+list(FILTER small INCLUDE REGEX ${seldom})
+list(FILTER sources EXCLUDE REGEX ${seldom})
+add_library(simulator STATIC deflate.cpp)
+add_units(fast -O2 ${sources})
+add_units(small -Oz ${small})
 target_include_directories(simulator PUBLIC ${root})
 target_include_directories(simulator SYSTEM PUBLIC ${CMAKE_BINARY_DIR}/include)
 # A fixed separator keeps locales out of the module.
