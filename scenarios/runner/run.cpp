@@ -79,11 +79,13 @@ class Run {
         const bool is_intact =
             !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
         if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
-        if (result_.findings.empty()) return check_liveness();
+        if (result_.findings.empty()) return check_liveness(scenario_.setup);
         const Finding& failure = result_.findings.front();
         const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
         if (!is_timeout || !may_be_known_stall(failure, options_.known, cluster_.safety())) return;
-        check_liveness();
+        Setup all_run = scenario_.setup;
+        all_run.liveness = LivenessScope::all;
+        check_liveness(all_run);
         keep_only_known_stall(result_, options_.known);
     }
 
@@ -120,13 +122,14 @@ class Run {
         cluster_.note_failures([this] { steps_.advance(); });
     }
 
-    // After the steps, the cluster must recover.
-    void check_liveness() {
+    // After the steps, the cluster must recover. After a timeout, the phase ends once the step has
+    // got what it waited for, because no stall can explain it then.
+    void check_liveness(const Setup& setup) {
         steps_.stop_everything();
         const bool is_strict = options_.lightest_failure() == raft::Gravity::advice;
         std::optional<LivenessPhase> phase;
         cluster_.note_failures([&] {
-            phase.emplace(scenario_.setup, cluster_, steps_.administrator(), options_.seed,
+            phase.emplace(setup, cluster_, steps_.administrator(), options_.seed,
                           is_strict ? Patience::usual : Patience::generous);
         });
         if (!phase) return;
@@ -137,6 +140,7 @@ class Run {
     void await_recovery(LivenessPhase& phase) {
         while (!has_failed() && !phase.is_over()) {
             if (is_finished()) return;
+            if (steps_.failure() && steps_.is_met_too_late(phase.clients())) return;
             if (cluster_.world().now() >= phase.deadline()) {
                 if (!phase.is_excused()) result_.findings.push_back(phase.failure());
                 return;

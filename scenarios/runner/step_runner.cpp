@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/checks/recovery_clients.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/findings.hpp"
 
@@ -239,6 +240,14 @@ bool StepRunner::is_over() const {
         if (ends_by_itself(*load_records_[i].load) && !loads_[i]->is_done()) return false;
     return std::all_of(chaos_runs_.begin(), chaos_runs_.end(),
                        [](const auto& chaos) { return chaos->is_over(); });
+}
+
+bool StepRunner::is_met_too_late(const RecoveryClients& later) const {
+    if (has_missed_answer_) return later.are_done();
+    const auto* awaiting = std::get_if<Awaiting>(&cursor_);
+    if (awaiting == nullptr || std::holds_alternative<HasLeader>(awaiting->await->condition.test))
+        return cluster_.leader_count() > 0;  // after healing, another one may win
+    return conditions().holds(awaiting->await->condition, awaiting->key);
 }
 
 void StepRunner::stop_everything() {

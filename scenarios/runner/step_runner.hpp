@@ -25,6 +25,8 @@
 
 namespace whitewater::scenarios {
 
+class RecoveryClients;
+
 // Executes the steps and reports a step that fails. Other checks, such as safety, are not its job.
 // Call advance() before every event until is_over() returns true or failure() has a value.
 //
@@ -51,6 +53,8 @@ class StepRunner {
     const std::optional<Finding>& failure() const { return failure_; }
     // Returns true if that step has failed because an operation got no answer in time.
     bool has_missed_answer() const { return has_missed_answer_; }
+    // Returns true if that step's wait would be over now. For an operation, `later` ones stand in.
+    bool is_met_too_late(const RecoveryClients& later) const;
 
     // Says what the run is waiting for, as a clause that can follow "because".
     std::string what_is_running() const;

@@ -55,6 +55,7 @@ class LivenessPhase {
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().
     Duration recovery() const { return cluster_.world().now() - began_; }
+    const RecoveryClients& clients() const { return clients_; }
     // Returns the allowances that the cluster has got so far.
     std::vector<Exemption> exemptions() const;
 

@@ -169,6 +169,34 @@ TEST(KnownStall, DoesNotExplainATimeoutOfAClusterThatRecovers) {
     EXPECT_EQ(result.findings.at(0).name, "await");
 }
 
+// The servers elect and serve, but n1 gets no message.
+RunResult lagging_knowing(const std::string& steps, std::uint64_t seed = 1) {
+    RunOptions options = options_with({.change = [](raft::Effects& effects) {
+        const auto is_to_n1 = [](const raft::Outgoing& message) { return message.to == node(1); };
+        std::erase_if(effects.messages, is_to_n1);
+    }});
+    options.known = {"recovery"};
+    options.seed = seed;
+    return play("nodes 3\n" + steps, options);
+}
+
+TEST(KnownStall, DoesNotExplainATimeoutThatHealingCures) {
+    for (const std::string step : {"await leader among n1 within 1s", "await leaders = 1 within 1s",
+                                   "elect n2", "c1 put x 1 -> ok"}) {
+        const RunResult result = lagging_knowing("crash n3\n" + step + "\n");
+        EXPECT_EQ(result.findings.size(), 1U) << step;
+        EXPECT_TRUE(result.excused.empty()) << step;
+    }
+}
+
+TEST(KnownStall, IsLookedForWithAllServersRunning) {
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+        const RunResult result =
+            lagging_knowing("liveness core\nawait converged within 1s\n", seed);
+        EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
+    }
+}
+
 TEST(KnownStall, IsNotLookedForAfterAKnownStep) {
     const RunResult result = silent_knowing("await leader within 1s\n", {"await", "recovery"});
     EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
