@@ -109,8 +109,7 @@ void FittedScenario::note_steps() {
 // Returns the reason, or an empty string if there is none.
 std::string FittedScenario::excuse(const Administrator& administrator,
                                    const kv::Cluster& cluster) const {
-    if (administrator.has_refused_a_step())
-        return "a step asks for a change of members that this Raft doesn't allow";
+    if (!administrator.refusal_of_a_step().empty()) return administrator.refusal_of_a_step();
     if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))
         for (const MessageKind kind : selected_kinds(scenario()))
             if (!has_sent(cluster, kinds_of(kind)))

@@ -154,8 +154,11 @@ bool Administrator::advance(Job& job) {
     if (const auto feature = refuse(job)) return end(job, std::string(row_of(*feature).if_lacking));
     for (const NodeId id : (job.who & cluster_.world().lost_disks().all())) {
         if (job.kind == Kind::remove || cluster_.replace(id)) continue;
-        if (job.step != nullptr) has_refused_a_step_ = true;
-        return end(job, name_of(id) + " had lost its disk, and its old vote could still count");
+        const std::string why =
+            name_of(id) + " had lost its disk, and its old vote could still count";
+        if (job.step != nullptr)
+            refusal_of_a_step_ = fmt::format("'{}' was left out: {}", job.step->text, why);
+        return end(job, why);
     }
     if (cluster_.world().now() >= job.next_try) ask_leaders(job);
     return false;
@@ -230,7 +233,8 @@ std::optional<Feature> Administrator::refuse(const Request& request) {
     const std::optional<Feature> feature = lacking_for(current, target_of(request, current));
     if (!feature) return std::nullopt;
     avoided_.insert(*feature);
-    if (request.step != nullptr) has_refused_a_step_ = true;
+    if (request.step != nullptr)
+        refusal_of_a_step_ = "a step asks for a change of members that this Raft doesn't allow";
     return feature;
 }
 

@@ -33,7 +33,8 @@ class Administrator : public sim::Actor {
     void avoid(std::set<Feature> lacking) { lacking_ = std::move(lacking); }
     // Returns the features for whose lack a request was refused.
     const std::set<Feature>& avoided() const { return avoided_; }
-    bool has_refused_a_step() const { return has_refused_a_step_; }
+    // Returns why a step's request was given up for the sake of another Raft; empty if none was.
+    const std::string& refusal_of_a_step() const { return refusal_of_a_step_; }
 
     // Requests without a duration wait for each other. The others begin at once.
     void submit(const Request& request);
@@ -82,7 +83,7 @@ class Administrator : public sim::Actor {
     bool is_timer_set_ = false;
     std::set<Feature> lacking_;
     std::set<Feature> avoided_;
-    bool has_refused_a_step_ = false;
+    std::string refusal_of_a_step_;
     Time next_restart_;
     NodeSet removed_;  // some leader was asked to remove them
 };
