@@ -138,9 +138,10 @@ class Run {
     }
 
     void await_recovery(LivenessPhase& phase) {
+        const bool has_timed_out = steps_.failure() && !result_.findings.empty();
         while (!has_failed() && !phase.is_over()) {
             if (is_finished()) return;
-            if (steps_.failure() && steps_.is_met_too_late(phase.clients())) return;
+            if (has_timed_out && steps_.is_met_too_late(phase.clients())) return;
             if (cluster_.world().now() >= phase.deadline()) {
                 if (!phase.is_excused()) result_.findings.push_back(phase.failure());
                 return;
