@@ -143,7 +143,7 @@ TEST_F(GuestOrder, MembersThatACallOnlyPassesThroughAreUnknown) {
         status.commit_index = 2;
     };
     EXPECT_EQ(call(change_twice), "append 2, write");
-    EXPECT_EQ(end_sync(), "append 3, changes unknown, commit 2, members of 3, write");
+    EXPECT_EQ(end_sync(), "append 3, changes unknown, members of 3, write");
 }
 
 TEST_F(GuestOrder, AnEntryThatRepeatsTheMembersHidesNoChange) {
