@@ -1,4 +1,5 @@
 // Fairness isn't blindness: each planted bug is found in each dialect in which it can occur.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -57,7 +58,7 @@ std::vector<Scenario> planted(const std::string& bug) {
     std::vector<Scenario> all;
     for (const std::string folder : {"bug_variants/", "bug_demos/", "bugs/"}) {
         const std::string path =
-            testing::project_file("scenarios/library/" + folder + bug + ".scenario");
+            testing::project_file(fmt::format("scenarios/library/{}{}.scenario", folder, bug));
         if (!std::filesystem::exists(path)) continue;
         std::optional<Scenario> scenario = adapted(testing::read_file(path), bug);
         if (!scenario) continue;
