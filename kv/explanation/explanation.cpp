@@ -31,6 +31,12 @@ Sentence sentence_of(const Step& step) {
     return sentence;
 }
 
+sim::Seq cause_in(const std::vector<Sentence>& sentences) {
+    for (const Sentence& sentence : sentences)
+        if (!sentence.check.empty()) return sentence.events.front();
+    return sentences.empty() ? 0 : sentences.back().events.front();
+}
+
 }  // namespace
 
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
@@ -42,6 +48,7 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
         else
             explanation.sentences.push_back(sentence_of(step));
     }
+    explanation.cause = cause_in(explanation.sentences);
     return explanation;
 }
 

@@ -24,6 +24,9 @@ struct Explanation {
     // Claims that the trace refutes. Their steps are left out. Each is a bug in ExplanationBuilder,
     // or the trace is damaged.
     std::vector<std::string> refuted;
+    // The first wrong decision or, if no check saw one, the event that shows the failure best. A
+    // debugger stops here, and the page opens here. 0: there are no sentences.
+    sim::Seq cause = 0;
 };
 
 // Explains the violations of a run in at most 12 steps, from their origin to what clients noticed.
