@@ -70,8 +70,9 @@ whitewater_layer(scenarios FOLDER scenarios/runner
 whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
 whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
-whitewater_layer(testing FOLDER scenarios/testing
-  LINKS whitewater::shrink whitewater::swarm whitewater::trace)
+whitewater_layer(failure FOLDER scenarios/failure LINKS whitewater::shrink whitewater::trace)
+target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::failure whitewater::swarm)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE
   $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)

@@ -7,10 +7,10 @@ target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT
   PRIVATE WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
 target_link_libraries(whitewater_tools
   PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
-    whitewater::trace Boost::program_options ${CMAKE_DL_LIBS}
+    whitewater::failure Boost::program_options ${CMAKE_DL_LIBS}
   PRIVATE whitewater::warnings)
 if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than the fuzz tests
-  foreach(layer tools shrink swarm budgets)
+  foreach(layer tools failure shrink swarm budgets)
     target_compile_options(whitewater_${layer} PRIVATE -O0)
   endforeach()
 endif()

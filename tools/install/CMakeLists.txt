@@ -37,7 +37,7 @@ install(FILES whitewater-config.cmake
 # The other layers and the programs
 install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
   whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
-  whitewater_testing whitewater_budgets whitewater)
+  whitewater_failure whitewater_testing whitewater_budgets whitewater)
 install(CODE "install_headers(. [[${checker_headers}]])" COMPONENT simulator)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)

@@ -9,18 +9,6 @@ namespace whitewater::tools {
 
 namespace {
 
-std::string option_words(const VerdictOptions& options) {
-    std::string words;
-    for (const std::string& setting : options.settings) {
-        const std::optional<std::string> option = raft_option_in(setting);
-        words += option ? " --raft-option " + shell_word(*option) : " --set " + shell_word(setting);
-    }
-    for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
-    if (options.fail_on) words += fmt::format(" --fail-on {}", name_of(*options.fail_on));
-    if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
-    return words + (options.strict ? " --strict" : "");
-}
-
 // A comment ends the command, so these words come last.
 std::string words_of_raft(const Plan& plan) {
     return plan.raft.empty() ? ""

@@ -7,6 +7,7 @@
 #include "scenarios/runner/report.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/failure/folder.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
@@ -136,6 +137,7 @@ class Runner {
         }
         if (!is_new) return;
         write_files(result, RunFiles::Rank::failed);
+        if (!options_.out_folder.empty()) leave_folder(result);
         if (options_.json) return;
         progress_.clear();
         print_wrapped(failure(scenario(), result, reproduction(result)));
@@ -145,6 +147,19 @@ class Runner {
                 "replay it in a browser; 'whitewater shrink' makes it shorter\n");
         explain(result.seed);
         flush_output();  // before the next messages on standard error
+    }
+
+    // Two scenarios may fail in the same way, and the first one gets the folder.
+    void leave_folder(const RunResult& result) {
+        const FailureFolder folder = failure_in(options_.out_folder, result.findings.front().id);
+        if (result.verdict == Verdict::vacuous || !folders_.insert(folder.path()).second) return;
+        Scenario failed = scenario();
+        failed.setup.seed = result.seed;
+        if (!folder.save(failed, result, options_)) return;
+        if (can_shrink(result.verdict))
+            folder.shrink(failed, options_, [this](const std::string& s) { progress_.show(s); });
+        progress_.clear();
+        print_err("wrote {}\n", folder.file(failure_files::report));
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
@@ -240,6 +255,7 @@ class Runner {
     Summary summary_{plan_};
     Recordings recordings_{options_};
     RunFiles files_{options_, recordings_};
+    std::set<std::string> folders_;  // of failures
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
     bool has_expected_ = false;                // in any scenario

@@ -18,6 +18,7 @@ struct RunCommandOptions : SimulationOptions {
     std::string trace_file;
     std::string html_file;   // the replay page
     std::string junit_file;  // the results for a CI server
+    std::string out_folder;  // for the folders of failures; empty: there are none
     bool explain = false;    // explain failures step by step
     bool json = false;
     bool quiet = false;

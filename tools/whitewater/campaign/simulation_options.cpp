@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/runner/adapters/options.hpp"
+#include "tools/whitewater/campaign/failure/saved_raft.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -17,9 +18,6 @@ namespace {
 
 constexpr std::uint64_t max_jobs = 1'000;
 
-// `--raft-option storage=async` means `--set 'option storage=async'`.
-constexpr std::string_view option_prefix = "option ";
-
 void read_raft_options(const Words& given, SimulationOptions& options,
                        std::vector<Diagnostic>& errors) {
     for (const std::string& option : given) {
@@ -27,7 +25,7 @@ void read_raft_options(const Words& given, SimulationOptions& options,
         const bool is_pair = equals != 0 && equals + 1 != option.size() &&
                              equals == option.rfind('=') && option.find(' ') == std::string::npos;
         if (equals != std::string::npos && is_pair)
-            options.add_settings({std::string(option_prefix) + option});
+            options.add_settings({std::string(scenarios::raft_option_prefix) + option});
         else
             errors.push_back(about(
                 "--raft-option",
@@ -86,12 +84,6 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
     settings.insert(settings.end(), more.begin(), more.end());
     setup = settings;
     return extract_inert_faults(setup, inert);
-}
-
-std::optional<std::string> raft_option_in(const std::string& setting) {
-    if (!setting.starts_with(option_prefix) || setting.find('=') == std::string::npos)
-        return std::nullopt;
-    return setting.substr(option_prefix.size());
 }
 
 SimulationOptions without_setup(SimulationOptions options) {
@@ -156,9 +148,12 @@ bool names_raft(const Parsed& parsed) {
 
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options, options.terms);
-    if (!guest) return report_errors(guest.errors());
-    options.guest = std::move(guest.value());
+    if (options.guest == nullptr) {
+        Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options, options.terms);
+        if (!guest) return report_errors(guest.errors());
+        options.guest = std::move(guest.value());
+    }
+    for (const scenarios::Scenario& each : scenarios) warn_of_other_raft(each, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
     if (options.guest != nullptr) options.left_out = options.guest->keep_runnable(scenarios);

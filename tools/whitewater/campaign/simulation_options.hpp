@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/guest/guest.hpp"
@@ -19,22 +20,16 @@ namespace whitewater::tools {
 
 // The options that can change a run or its verdict, apart from the Raft. Results are saved with
 // them.
-struct VerdictOptions {
-    Words settings;  // from --set, for the command that reproduces a failure
-    Words setup;     // the same without `inert`
+struct VerdictOptions : scenarios::SavedOptions {
+    Words setup;  // the settings without `inert`
     std::set<scenarios::FaultKind> inert;
-    std::optional<std::uint64_t> max_events;  // per run; nullopt: the default
-    std::set<std::string> known;              // signatures of findings to ignore
-    bool strict = false;
-    std::optional<raft::Gravity> fail_on;  // nullopt: the default for the Raft
 
     // Adds values of --set. Returns an error if one of them names an unknown fault.
     std::optional<Diagnostic> add_settings(const Words& more);
     friend bool operator==(const VerdictOptions&, const VerdictOptions&) = default;
 };
 
-// Returns "NAME=VALUE" if the setting is one of --raft-option, and nullopt otherwise.
-std::optional<std::string> raft_option_in(const std::string& setting);
+using scenarios::raft_option_in;
 
 struct SimulationOptions : VerdictOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
@@ -59,13 +54,13 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
 // Returns true if the command line names a Raft to test.
 bool names_raft(const Parsed& parsed);
 
-// Opens the Raft to test, and leaves out the scenarios that it can't run. Returns the exit code if
-// that fails.
+// Opens the Raft to test, unless the options have it, and leaves out the scenarios that it can't
+// run. Returns the exit code if that fails.
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// Returns the error for a file that tested another Raft, if the command line names none. A file
-// never decides by itself which code is loaded.
+// Returns the error for a file that tested another Raft, if the command line names none. Only a
+// failure's folder decides by itself which code is loaded.
 Diagnostic unnamed_raft(const std::string& file, const std::string& raft);
 
 // Returns how to run each seed.

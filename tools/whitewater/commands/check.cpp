@@ -15,6 +15,7 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/check.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -178,6 +179,8 @@ int check_command(const Words& words) {
         "Nothing is run again. If a file cannot be read, none is checked. The exit code is that "
         "of the worst verdict.\ntools/docs/histories.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
+    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
+        return report_errors(lacking);
     CheckHistoryOptions options;
     if (const auto problem = read_options(parsed, options)) return report_errors({*problem});
     std::vector<Diagnostic> errors;

@@ -9,6 +9,7 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -30,12 +31,15 @@ int diff_command(const Words& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater diff [OPTION]... TRACE_A TRACE_B",
-        "Compares two runs, for example with and without a fault, or before and after a change to "
+        "Compares two runs, each a trace or a failure's folder, for example with and without a "
+        "fault, or before and after a change to "
         "the code. Prints the first difference field by field, then its consequences, then other "
         "differences. Events are matched by what they are (which message, operation, or log "
         "entry), not by their numbers.\n"
         "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
     if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
+    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
+        return report_errors(lacking);
     if (parsed.files.size() != 2) {
         print_err("whitewater: diff needs two traces, not {}\n{}\n", parsed.files.size(),
                   help.usage);

@@ -1,5 +1,6 @@
 // whitewater replay: repeats a saved failure with today's code, and says whether it is still there.
 #include "tools/whitewater/campaign/failure/replay.hpp"
+#include "tools/whitewater/campaign/failure/debug.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -16,9 +17,44 @@ po::options_description replay_options() {
     po::options_description options("options");
     options.add_options()("explain", "explain step by step how the failure happened")(
         "html", po::value<std::string>()->value_name("FILE"),
-        "write a web page that replays the run");
+        "write a web page that replays the run")(
+        "original", "repeat the run of a folder as it was found, and not the shrunk one")(
+        "debug",
+        "run in this process, and stop for a debugger before the call to the Raft with the first "
+        "wrong decision: gdb --args whitewater replay FOLDER --debug")(
+        "stop-at", po::value<std::string>()->value_name("EVENT"),
+        "do the same before the call in which this event happens");
     add_simulation_options(options);
     return options;
+}
+
+// Runs the failure once its options are read.
+int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
+    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
+    std::vector<Diagnostic> errors;
+    const auto event = is_given("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
+    const bool debugs = is_given("debug") || is_given("stop-at");
+    if (debugs && (is_given("explain") || is_given("html")))
+        errors.push_back(about("--debug", "cannot be combined with --explain or --html"));
+    if (!errors.empty()) return report_errors(errors);
+    const Result<FailureFile> found =
+        read_failure(parsed.files.front(), options.setup, std::nullopt);
+    if (!found) return report_errors(found.errors());
+    const Result<FailureFile> shrunk =
+        is_given("original") ? found : shrunk_form(found.value(), options.setup);
+    if (!shrunk) return report_errors(shrunk.errors());
+    options.scenarios = {(debugs ? shrunk : found).value().scenario};
+    if (!debugs && !is_given("original") && !found.value().folder.empty())
+        errors =
+            add_other_forms(FailureFolder(found.value().folder), options.setup, options.scenarios);
+    if (!errors.empty()) return report_errors(errors);
+    if (const auto error = adopt_options(parsed, found.value(), options))
+        return report_errors({*error});
+    if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
+    if (options.scenarios.empty()) return report_nothing_applicable(options, "");
+    if (debugs) return debug_failure(options, event);
+    catch_interrupts();
+    return replay(found.value(), shrunk.value(), options);
 }
 
 }  // namespace
@@ -28,9 +64,10 @@ int replay_command(const Words& words) {
     const Help help{
         "usage: whitewater replay [OPTION]... FAILURE",
         "Repeats a failure with today's code, and says how many of the recorded decisions happened "
-        "again. FAILURE is a folder that 'whitewater explore' left, or a trace. If the run in a "
-        "folder no longer fails, its simpler forms are tried with many seeds. The exit code is the "
-        "verdict, so 0 means that the failure is gone.\n"};
+        "again. FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded "
+        "or executed unless you name another one. If its shrunk run no longer fails, the original "
+        "and many other seeds are tried. The exit code is the verdict, so 0 means that the failure "
+        "is gone.\n"};
     if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
 
     RunCommandOptions options;
@@ -43,20 +80,7 @@ int replay_command(const Words& words) {
                                {{"--html", options.html_file}});
     }
     if (!errors.empty()) return report_errors(errors);
-    const std::string& word = parsed.files.front();
-    const Result<FailureFile> failure = read_failure(word, options.setup, std::nullopt);
-    if (!failure) return report_errors(failure.errors());
-    options.scenarios = {failure.value().scenario};
-    // Without the steps before it, a step may fail with any Raft.
-    if (!failure.value().saved.is_of_step)
-        errors = add_other_forms(FailureFolder(word), options.setup, options.scenarios);
-    if (!errors.empty()) return report_errors(errors);
-    if (const auto error = adopt_options(parsed, failure.value(), options))
-        return report_errors({*error});
-    if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
-    if (options.scenarios.empty()) return report_nothing_applicable(options, "");
-    catch_interrupts();
-    return replay(failure.value(), options);
+    return replay_or_debug(parsed, options);
 }
 
 }  // namespace whitewater::tools

@@ -1,4 +1,5 @@
 // whitewater run: runs scenarios and checks the results.
+#include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -6,6 +7,7 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -23,6 +25,8 @@ po::options_description run_options() {
         "first that failed, or else the first with the violation that its scenario expects")(
         "html", text("FILE"),
         "write a web page that replays the run; of many runs, the same one as --trace")(
+        "out", text("DIR"),
+        "shrink the first failure of each kind, and leave its folder in DIR/failures")(
         "twice", "run each seed twice and compare the runs event by event")(
         "junit", text("FILE"), "write the results for a CI server, as JUnit XML")(
         "explain",
@@ -42,6 +46,9 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
     options.trace_file = text_of(parsed, "trace");
     options.html_file = text_of(parsed, "html");
     options.junit_file = text_of(parsed, "junit");
+    options.out_folder = text_of(parsed, "out");
+    if (given.count("out") != 0 && options.out_folder.empty())
+        errors.push_back(about("--out", "the name of the folder is empty"));
     options.json = given.count("json") != 0;
     options.explain = given.count("explain") != 0;
     options.twice = given.count("twice") != 0;
@@ -59,6 +66,19 @@ std::vector<Diagnostic> clashes(const po::variables_map& given,
     return output_errors(paths_of(files), outputs);
 }
 
+// Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
+// Raft.
+std::vector<Diagnostic> take_from_folder(Parsed& parsed, RunCommandOptions& options) {
+    const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
+    const Result<FailureFile> shrunk = found ? shrunk_form(found.value(), {}) : found;
+    if (!shrunk) return shrunk.errors();
+    if (const auto error = adopt_options(parsed, shrunk.value(), options)) return {*error};
+    const scenarios::Scenario& scenario = shrunk.value().scenario;
+    parsed.files = {scenario.source.file};
+    if (!options.seeds) options.seeds = Seeds{scenario.setup.seed, scenario.setup.seed};
+    return {};
+}
+
 }  // namespace
 
 int run_command(const Words& words) {
@@ -72,6 +92,9 @@ int run_command(const Words& words) {
     RunCommandOptions options;
     if (const auto errors = read_options(parsed, options); !errors.empty())
         return report_errors(errors);
+    if (parsed.files.size() == 1 && is_failure_folder(parsed.files.front()))
+        if (const auto errors = take_from_folder(parsed, options); !errors.empty())
+            return report_errors(errors);
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
     if (const auto errors = clashes(parsed.options, files.value()); !errors.empty())

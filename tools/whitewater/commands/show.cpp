@@ -7,6 +7,7 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -35,7 +36,7 @@ std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& opt
 int show_command(const Words& words) {
     Parsed parsed;
     const Help help{
-        "usage: whitewater show [OPTION]... TRACE...",
+        "usage: whitewater show [OPTION]... TRACE|FOLDER...",
         "Prints a run, one event per line: time, event number, one column per node, and what "
         "happened. Timers, disk traffic, and repeated heartbeats are left out.\n\n"
         "A column shows the node's role and term: L leader, c candidate, p pre-candidate, "
@@ -44,6 +45,8 @@ int show_command(const Words& words) {
         "--why also prints what each event changed, which event had set the old value, and why a "
         "message was lost.\n"};
     if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
+    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
+        return report_errors(lacking);
     ShowOptions options;
     // --to is an older name of --until.
     if (const auto to = parsed.options.find("to"); to != parsed.options.end())

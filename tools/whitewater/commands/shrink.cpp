@@ -31,7 +31,9 @@ int shrink_command(const Words& words) {
         "Finds the shortest scenario that fails in the same way. FAILURE is the folder or the "
         "trace "
         "of a failed run, or a scenario; then the first seed that fails counts. In the result, "
-        "each fault and each operation has its own line.\n" +
+        "each fault and each operation has its own line. Without --output, a folder gets the "
+        "result "
+        "and a new REPORT.md.\n" +
             std::string(about_names)};
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 

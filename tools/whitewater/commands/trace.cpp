@@ -21,6 +21,7 @@
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/event_filter_options.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -190,6 +191,8 @@ int trace_command(const Words& words) {
         "tools/docs/traces.md describes these formats.\n"
         "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
+    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
+        return report_errors(lacking);
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
     if (!errors.empty()) return report_errors(errors);

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "scenarios/failure/files.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
@@ -14,6 +15,7 @@
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 #include "tools/whitewater/traces/judge.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -23,6 +25,8 @@ namespace {
 
 // Returns the default name of the page: "run.html" for "run.trace" and "run.trace.jsonl".
 std::string page_name(std::string name) {
+    if (is_failure_folder(name))
+        return std::filesystem::path(name) / scenarios::failure_files::page;
     for (const std::string_view ending : {".jsonl", ".trace"})
         if (name.ends_with(ending)) name.erase(name.size() - ending.size());
     return name + ".html";
@@ -57,11 +61,14 @@ int view_command(const Words& words) {
                           "(default: the trace's name with the ending .html, or whitewater.html)");
     Parsed parsed;
     const Help help{
-        "usage: whitewater view [OPTION]... [TRACE]...",
+        "usage: whitewater view [OPTION]... [TRACE|FOLDER]...",
         "Writes a web page that replays a trace: one HTML file, which works offline. Without a "
         "trace, the page begins with runs to choose from.\n",
         false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Words named = parsed.files;
+    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
+        return report_errors(lacking);
     const bool is_named = parsed.options.count("output") != 0;
     if (is_named && parsed.files.size() > 1)
         return report_errors(
@@ -73,7 +80,7 @@ int view_command(const Words& words) {
     else if (parsed.files.empty())
         pages.push_back({"--output", "whitewater.html"});
     else
-        for (const std::string& file : parsed.files) {
+        for (const std::string& file : named) {
             std::error_code none;
             if (std::filesystem::exists(file, none) &&
                 !std::filesystem::is_regular_file(file, none) &&

@@ -24,13 +24,13 @@ std::string digits_of(std::uint64_t hash) {
 }
 
 // Hashes the files that the words of a command name, such as the script of an interpreter.
-std::string hash_of_files_in(const std::string& command) {
+std::string hash_of_files_in(const std::string& command, const std::filesystem::path& directory) {
     std::uint64_t hash = hash_text(command);
     std::istringstream words(command);
     for (std::string word; words >> word;) {
         std::error_code none;
-        if (!std::filesystem::is_regular_file(word, none)) continue;
-        if (const Result<Bytes> file = read_file(word))
+        if (!std::filesystem::is_regular_file(directory / word, none)) continue;
+        if (const Result<Bytes> file = read_file(directory / word))
             hash = combine(hash, hash_text(as_text(ByteView(file.value()))));
     }
     return digits_of(hash);
@@ -66,10 +66,12 @@ void Guest::Terms::add(const Words& flags) {
     }
 }
 
-Guest::Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms)
+Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms)
     : raft_(on_terms(raft, terms)),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
-      option_(std::move(option)) {
+      source_(std::move(source)),
+      option_((is_program() ? "--raft-command " : "--raft ") +
+              shell_word(source_.file + source_.command)) {
     for (const std::string& flag : terms.flags()) option_ += " " + flag;
 }
 
@@ -87,16 +89,19 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     const ww_raft* raft = adapter();
     if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
         return about("--raft", fmt::format("{}: {}", file, problem));
-    return std::shared_ptr<Guest>(
-        new Guest(*raft, digits_of(hash_text(as_text(ByteView(content.value())))),
-                  "--raft " + shell_word(file), terms));
+    return std::shared_ptr<Guest>(new Guest(
+        *raft, digits_of(hash_text(as_text(ByteView(content.value())))), {.file = file}, terms));
 }
 
-Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms) {
-    const Result<const ww_raft*> raft = open_pipe(command);
+Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms,
+                                            const std::string& directory) {
+    const std::string whole =
+        directory == "." ? command
+                         : fmt::format("cd {} && {}", shell_word("./" + directory), command);
+    const Result<const ww_raft*> raft = open_pipe(whole);
     if (!raft) return raft.errors();
-    return std::shared_ptr<Guest>(new Guest(*raft.value(), hash_of_files_in(command),
-                                            "--raft-command " + shell_word(command), terms));
+    return std::shared_ptr<Guest>(
+        new Guest(*raft.value(), hash_of_files_in(command, directory), {.command = whole}, terms));
 }
 
 std::vector<scenarios::Exemption> Guest::keep_runnable(

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
@@ -32,8 +33,9 @@ class Guest {
     static Result<std::shared_ptr<Guest>> open(const std::string& file, Terms terms);
 
     // Starts a program that speaks the protocol of tools/docs/adapters.md. `command` is for the
-    // shell.
-    static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms);
+    // shell, which runs it in `directory`.
+    static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms,
+                                                const std::string& directory = ".");
 
     // Returns "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
@@ -42,7 +44,8 @@ class Guest {
     std::string title_and_hash() const { return title() + ", " + hash_; }
     // Returns the option that names this guest: "--raft ./mine_adapter.so".
     const std::string& option() const { return option_; }
-    bool is_program() const { return option_.starts_with("--raft-command"); }
+    const scenarios::RaftSource& source() const { return source_; }
+    bool is_program() const { return source_.file.empty(); }
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
@@ -53,10 +56,11 @@ class Guest {
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:
-    Guest(const ww_raft& raft, std::string hash, std::string option, Terms terms);
+    Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms);
 
     scenarios::GuestRaft raft_;
     std::string hash_;
+    scenarios::RaftSource source_;
     std::string option_;
 };
 

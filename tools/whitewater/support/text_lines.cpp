@@ -15,10 +15,6 @@ std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }
 
-std::string full_time(Time time) {
-    return fmt::format("{}.{:06}s", time.us / 1'000'000, time.us % 1'000'000);
-}
-
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent) {
     std::string result;
     std::size_t room = width;

@@ -6,15 +6,14 @@
 #include <string>
 #include <string_view>
 
-#include "sim/base/time.hpp"
+#include "scenarios/failure/words.hpp"
 
 namespace whitewater::tools {
 
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 
-// Returns the time with six decimals: "0.205093s".
-std::string full_time(Time time);
+using scenarios::full_time;
 
 // Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
 // `indent` spaces. A word that is longer than a line is split. The result has no final newline.

@@ -4,11 +4,12 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/words.hpp"
+
 namespace whitewater::tools {
 
 using Words = std::vector<std::string>;
 
-// Returns the word, quoted if a shell would change or split it.
-std::string shell_word(const std::string& word);
+using scenarios::shell_word;
 
 }  // namespace whitewater::tools

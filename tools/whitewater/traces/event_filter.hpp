@@ -10,10 +10,9 @@
 #include "sim/base/result.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace.hpp"
+#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
-
-class EventFormatter;
 
 struct EventFilter {
     // `summary` has role changes, faults, crashes, and steps. `standard` leaves out timers, disk

@@ -4,12 +4,12 @@
 #include <chrono>
 #include <filesystem>
 
-#include "scenarios/runner/report.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "scenarios/failure/folder.hpp"
+#include "sim/base/hash.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/workers/recorded_calls.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -24,29 +24,41 @@ namespace {
 // Most failures take a few seconds. A hang takes ten for each run that has it.
 constexpr std::chrono::seconds time_to_shrink(60);
 
-// Returns the scenario as it will be read from the file, so that line numbers refer to that.
-Scenario as_saved(const std::string& text, const std::string& file) {
-    return scenarios::parse(text, file).value();
+// Runs in workers, so that a Raft may crash.
+class WorkerHost final : public scenarios::FolderHost {
+  public:
+    explicit WorkerHost(const SimulationOptions& options) : options_(options) {}
+
+    std::optional<RunResult> result(const Scenario& scenario) override {
+        RunResult result = result_alone(scenario, options_);
+        return was_interrupted(result) ? std::nullopt : std::optional(std::move(result));
+    }
+    Bytes record(scenarios::RecordedRun& run) override {
+        return record_with_calls(run, run_options(options_));
+    }
+    bool write(const std::string& file, std::string_view content) override {
+        return write_file(file, content);
+    }
+    std::string page(const Bytes& trace, const RunResult& result,
+                     const std::string& command) override {
+        return page_of_run(trace, result, command);
+    }
+
+  private:
+    const SimulationOptions& options_;
+};
+
+scenarios::Finder finder_of(const SimulationOptions& options) {
+    if (options.guest == nullptr) return {without_setup(options)};
+    return {without_setup(options), options.raft(), options.guest->source(), options.terms.flags()};
 }
 
-std::string verdict_text(const Scenario& scenario, const RunResult& result,
-                         const SimulationOptions& options) {
-    Json json = Json::parse(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
-    json["format"] = folder_format_version;
-    json["options"] = json_of(without_setup(options));
-    if (options.guest != nullptr) write_terms(options.terms, json);
-    return json_line(json);
-}
-
-// Returns the run as plain steps, if they fail in the same way.
-std::optional<Scenario> plain_form(const Scenario& scenario, const Bytes& trace,
-                                   const scenarios::Finding& failure,
-                                   const SimulationOptions& options) {
-    auto plain = plain_steps(scenario, trace_in(trace), failure, scenarios::Loads::kept);
-    if (!plain) return std::nullopt;
-    const RunResult result = result_alone(*plain, options);
-    if (result.findings.empty() || result.findings.front().id != failure.id) return std::nullopt;
-    return plain;
+SavedRaft saved_raft_in(const Json& json) {
+    return {{json.value("file", ""),
+             json.contains("file") ? "" : json.at("command").get<std::string>()},
+            json.at("directory").get<std::string>(),
+            json.at("directory_from_folder").get<std::string>(),
+            json.at("needs").get<Words>()};
 }
 
 }  // namespace
@@ -67,25 +79,13 @@ bool FailureFolder::has(const char* name) const {
 
 bool FailureFolder::save(const Scenario& scenario, const RunResult& result,
                          const SimulationOptions& options) const {
-    std::error_code reported_below;
-    std::filesystem::create_directories(path_, reported_below);
-    const std::string text = print(scenario);
-    const Scenario saved = as_saved(text, file(failure_files::scenario));
-    const std::string command = command_to_run_saved(options, saved.source.file, result.seed);
-    if (!write_file(saved.source.file, text) ||
-        !write_file(file(failure_files::reproduce), command + "\n") ||
-        !write_file(file(failure_files::verdict), verdict_text(scenario, result, options)))
-        return false;
-    if (!result.standard_error.empty())
-        write_file(file(failure_files::standard_error), result.standard_error);
-    // An undecided run may have a hundred million events.
-    if (result.verdict == Verdict::undecided) return true;
-    const Bytes trace = trace_alone(saved, options);
-    if (trace.empty()) return true;  // its first event ended the process
-    if (const auto plain = plain_form(saved, trace, result.findings.front(), options))
-        write_file(file(failure_files::plain), print(*plain));
-    return write_file(file(failure_files::trace), as_text(ByteView(trace))) &&
-           write_file(file(failure_files::page), page_of_run(trace, result, command));
+    WorkerHost host(options);
+    return scenarios::FolderWriter(path_, finder_of(options), host).save(scenario, result);
+}
+
+bool FailureFolder::add(const Shrunk& shrunk, const SimulationOptions& options) const {
+    WorkerHost host(options);
+    return scenarios::FolderWriter(path_, finder_of(options), host).add(shrunk);
 }
 
 std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
@@ -103,16 +103,7 @@ std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
     std::optional<Shrunk> shrunk = shrinker.shrink(scenario);
-    if (!shrunk || options.is_interrupted()) return std::nullopt;
-
-    const std::string text = scenarios::to_text(*shrunk);
-    const Scenario saved = as_saved(text, file(failure_files::shrunk));
-    const RunResult result = result_alone(saved, options);
-    if (was_interrupted(result)) return std::nullopt;
-    const std::string command = command_to_run_saved(options, saved.source.file, result.seed);
-    if (const Bytes trace = trace_alone(saved, options); !trace.empty())
-        write_file(file(failure_files::page), page_of_run(trace, result, command));
-    write_file(saved.source.file, text);  // last, because it says that the folder is complete
+    if (!shrunk || options.is_interrupted() || !add(*shrunk, options)) return std::nullopt;
     return shrunk;
 }
 
@@ -127,11 +118,20 @@ Result<SavedVerdict> FailureFolder::read_verdict() const {
         saved.event = count_in(finding.at("event"));
         saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.raft = json.value("raft", "");
+        if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
+        saved.test_command = json.value("test_command", "");
         saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
     });
     if (!errors.empty()) return errors;
     return saved;
+}
+
+// The name is the first word of the ID, and a hash of all of it.
+FailureFolder failure_in(const std::string& directory, const std::string& id) {
+    const std::string word = id.substr(0, id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
+    return FailureFolder(std::filesystem::path(directory) / "failures" /
+                         fmt::format("{}-{:06x}", word, hash_text(id) >> 40));
 }
 
 bool can_shrink(Verdict verdict) {

@@ -5,22 +5,14 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/failure/files.hpp"
 #include "scenarios/shrink/shrinker.hpp"
+#include "tools/whitewater/campaign/failure/saved_raft.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 
 namespace whitewater::tools {
 
-// The files in the folder.
-namespace failure_files {
-inline constexpr const char* scenario = "failure.scenario";  // as it ran, with its seed
-inline constexpr const char* trace = "failure.trace";
-inline constexpr const char* verdict = "verdict.json";
-inline constexpr const char* standard_error = "stderr.txt";  // if the Raft wrote anything
-inline constexpr const char* reproduce = "REPRODUCE";
-inline constexpr const char* plain = "plain.scenario";  // each fault is a step
-inline constexpr const char* shrunk = "shrunk.scenario";
-inline constexpr const char* page = "replay.html";  // of the shrunk scenario, once there is one
-}  // namespace failure_files
+namespace failure_files = scenarios::failure_files;
 
 // The part of verdict.json that a replay needs.
 struct SavedVerdict {
@@ -28,6 +20,8 @@ struct SavedVerdict {
     sim::Seq event = 0;       // at which the run failed
     bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
     std::string raft;         // empty: ours
+    SavedRaft source;
+    std::string test_command;  // if a test program found it
     Guest::Terms terms;
     VerdictOptions options;
 };
@@ -46,16 +40,21 @@ class FailureFolder {
     bool save(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
               const SimulationOptions& options) const;
     // Shrinks the failure for at most a minute, adds the result, and returns it. Returns nullopt
-    // after Ctrl-C. `show` gets a line about the progress.
+    // if that fails, and after Ctrl-C. `show` gets a line about the progress.
     std::optional<scenarios::Shrunk> shrink(const scenarios::Scenario& scenario,
                                             const SimulationOptions& options,
                                             std::function<void(const std::string&)> show) const;
+    // Replaces the shrunk run, and the files that tell of it. Returns false if that fails.
+    bool add(const scenarios::Shrunk& shrunk, const SimulationOptions& options) const;
 
     Result<SavedVerdict> read_verdict() const;
 
   private:
     std::string path_;
 };
+
+// Returns the folder in `directory`/failures for the failures with this ID.
+FailureFolder failure_in(const std::string& directory, const std::string& id);
 
 // Returns whether a failure with this verdict has a shorter form.
 bool can_shrink(scenarios::Verdict verdict);

@@ -31,17 +31,18 @@ constexpr std::uint64_t other_seeds = 500;
 
 class Replay {
   public:
-    Replay(const FailureFile& failure, const RunCommandOptions& options)
-        : failure_(failure), options_(options) {}
+    Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options)
+        : failure_(found), shrunk_(shrunk), options_(options) {}
 
     int run() {
         Scenario shown = options_.scenarios.front();
-        RunResult result = result_alone(shown, options_);
-        if (!was_interrupted(result)) {
-            if (const auto errors = print_drift(shown); !errors.empty())
-                return report_errors(errors);
-            if (!is_the_same(result) && !is_excused(result) && options_.scenarios.size() > 1)
-                try_other_forms(shown, result);
+        RunResult result;
+        const bool is_shrunk = choose_run(shown, result);
+        if (!is_interrupted()) {
+            const auto errors = is_shrunk ? print_drift(shrunk_, shown)
+                                          : print_drift(failure_, options_.scenarios.front());
+            if (!errors.empty()) return report_errors(errors);
+            print_wrapped(remark_);
         }
         const Plan plan = plan_of(options_, {shown});
         Summary summary(plan);
@@ -60,6 +61,33 @@ class Replay {
     }
 
   private:
+    // Replaces the original by the run to show, and returns whether that is the shrunk one.
+    bool choose_run(Scenario& shown, RunResult& result) {
+        const Scenario& shrunk = options_.scenarios.back();
+        std::optional<RunResult> of_shrunk;
+        if (shrunk_.trace_file != failure_.trace_file) of_shrunk = result_alone(shrunk, options_);
+        // Without the steps before it, a step may fail with any Raft. So the original decides.
+        const bool is_of_step = failure_.saved.is_of_step;
+        if (!of_shrunk || !is_the_same(*of_shrunk) || is_of_step) {
+            result = result_alone(shown, options_);
+            if (was_interrupted(result)) return false;
+            if (!is_the_same(result) && !is_excused(result) && !is_of_step &&
+                options_.scenarios.size() > 1)
+                try_other_forms(shown, result);
+            const bool agree =
+                of_shrunk && (is_the_same(result) ? is_the_same(*of_shrunk)
+                                                  : result.verdict == Verdict::passed &&
+                                                        of_shrunk->verdict == Verdict::passed);
+            if (of_shrunk && !agree && is_the_same(result))
+                remark_ =
+                    "the shrunk run no longer fails in this way, but another form of it does\n";
+            if (!agree) return false;
+        }
+        shown = shrunk;
+        result = *of_shrunk;
+        return true;
+    }
+
     bool is_the_same(const RunResult& result) const {
         if (result.findings.empty()) return false;
         const scenarios::Finding& first = result.findings.front();
@@ -81,11 +109,11 @@ class Replay {
         return !saved.known.empty();
     }
 
-    std::vector<Diagnostic> print_drift(const Scenario& scenario) {
-        if (failure_.trace_file.empty()) return {};
-        const Result<sim::Trace> recorded = load_trace(failure_.trace_file);
+    std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario) {
+        if (saved.trace_file.empty()) return {};
+        const Result<sim::Trace> recorded = load_trace(saved.trace_file);
         if (!recorded) return recorded.errors();
-        const sim::Seq event = failure_.saved.event;
+        const sim::Seq event = saved.saved.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
         print_wrapped(
             tools::to_text(drift_between(recorded.value(), last, executor_.record(scenario))));
@@ -106,9 +134,10 @@ class Replay {
             return false;
         });
         if (is_the_same(result))
-            print_out("the original run no longer fails in this way, but a simpler one does\n");
+            remark_ = "the original run no longer fails in this way, but a simpler one does\n";
         else if (tried == forms.size())
-            print_out("the failure is gone, also from {} runs of its simpler forms\n", tried);
+            remark_ =
+                fmt::format("the failure is gone, also from {} runs of its simpler forms\n", tried);
     }
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
@@ -131,7 +160,9 @@ class Replay {
     }
 
     const FailureFile& failure_;
+    const FailureFile& shrunk_;
     const RunCommandOptions& options_;
+    std::string remark_;  // about the other forms
     PoolExecutor executor_{options_, [] {}};
 };
 
@@ -148,8 +179,8 @@ std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words
     return {};
 }
 
-int replay(const FailureFile& failure, const RunCommandOptions& options) {
-    return Replay(failure, options).run();
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options) {
+    return Replay(found, shrunk, options).run();
 }
 
 }  // namespace whitewater::tools

@@ -10,8 +10,9 @@ namespace whitewater::tools {
 std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words& setup,
                                         std::vector<scenarios::Scenario>& forms);
 
-// Runs the first of `options.scenarios` and, if the failure is gone, the other forms. Prints the
-// result and returns the exit code.
-int replay(const FailureFile& failure, const RunCommandOptions& options);
+// Shows the shrunk run, which is the last of `options.scenarios`, unless only another form still
+// fails. The first one is the run as it was found. If there is no shrunk run, both failures are the
+// same. Prints the result and returns the exit code.
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options);
 
 }  // namespace whitewater::tools

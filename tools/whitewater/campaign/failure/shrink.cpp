@@ -1,6 +1,7 @@
 // Shows the shrinker's progress, and writes its result.
 #include <fmt/format.h>
 
+#include "scenarios/failure/found_with.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -37,6 +38,7 @@ class Shrink {
             return exit_code(Verdict::nondeterministic);
         }
         write(*shrunk);
+        if (output_.empty() && !file.folder.empty() && !is_interrupted()) renew(file, *shrunk);
         return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
 
@@ -51,8 +53,24 @@ class Shrink {
         progress_.show(fmt::format("shrinking: {}, {} runs", line_, ++shown_));
     }
 
+    // All files of a folder must tell of one failure, with the options that it remembers.
+    void renew(const FailureFile& file, const Shrunk& shrunk) const {
+        const scenarios::Finding& found = shrunk.finding;
+        const SavedVerdict& saved = file.saved;
+        const bool is_same =
+            (saved.id == found.id || saved.id == found.signature || saved.id == found.old_id) &&
+            saved.raft.empty() == options_.raft().empty() && saved.terms == options_.terms &&
+            saved.options == options_;
+        const FailureFolder folder(file.folder);
+        if (!is_same)
+            print_err("{} stays as it is, because its failure or its options differ\n",
+                      file.folder);
+        else if (folder.add(shrunk, options_))
+            print_err("wrote {}\n", folder.file(failure_files::report));
+    }
+
     void write(const Shrunk& shrunk) {
-        const std::string text = to_text(shrunk);
+        const std::string text = scenarios::with_found_with(to_text(shrunk), options_.raft());
         if (output_.empty())
             print_lines(text);
         else if (!write_file(output_, text))

@@ -56,9 +56,35 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
     if (!failure) return failure;
     failure.value().saved = saved.value();
+    failure.value().folder = folder.path();
     if (folder.has(failure_files::trace))
         failure.value().trace_file = folder.file(failure_files::trace);
     return failure;
+}
+
+// A folder may come from a stranger, so this says what it runs before it does.
+Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, Guest::Terms terms) {
+    const scenarios::RaftSource& source = file.saved.source.source;
+    if (source.is_empty()) {
+        Diagnostic error =
+            unnamed_raft(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
+        if (!file.saved.test_command.empty())
+            error.message += ", or run " + file.saved.test_command;
+        return error;
+    }
+    const Result<std::string> directory = directory_of(file.saved.source, file.folder);
+    if (!directory) return directory.errors();
+    if (source.file.empty()) {
+        print_err("running the folder's Raft in {}: {}\n", shell_word(directory.value()),
+                  source.command);
+        return Guest::start(source.command, terms, directory.value());
+    }
+    const std::string path =
+        directory.value() == "."
+            ? source.file
+            : (std::filesystem::path(directory.value()) / source.file).lexically_normal().string();
+    print_err("loading the folder's Raft: {}\n", path);
+    return Guest::open(path, terms);
 }
 
 // Returns whether the run shows a failure that can be shrunk.
@@ -98,12 +124,32 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     return failure;
 }
 
+Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
+    const FailureFolder folder(found.folder);
+    if (found.folder.empty() || !folder.has(failure_files::shrunk) ||
+        !folder.has(failure_files::shrunk_trace))
+        return found;
+    Result<FailureFile> shrunk =
+        read_failure(folder.file(failure_files::shrunk), setup, std::nullopt);
+    if (!shrunk) return shrunk;
+    shrunk.value().saved = found.saved;
+    shrunk.value().saved.event = 0;
+    shrunk.value().folder = found.folder;
+    shrunk.value().trace_file = folder.file(failure_files::shrunk_trace);
+    return shrunk;
+}
+
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options) {
-    if (!file.saved.raft.empty() && !names_raft(parsed))
-        return unnamed_raft(file.is_trace ? file.trace_file : file.scenario.source.file,
-                            file.saved.raft);
+    if (file.saved.id == scenarios::failed_property)
+        return about(file.folder,
+                     "only its test has the property that failed; run " + file.saved.test_command);
     options.terms.add(file.saved.terms.flags());
+    if (!file.saved.raft.empty() && !names_raft(parsed)) {
+        Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, options.terms);
+        if (!guest) return guest.errors().front();
+        options.guest = std::move(guest.value());
+    }
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;

@@ -21,14 +21,20 @@ struct FailureFile {
     SavedVerdict saved;      // as far as it is known
     std::string trace_file;  // empty if there is none
     bool is_trace = false;   // so the scenario's own file may differ, or be missing
+    std::string folder{};    // empty: it is a file
 };
 
 // `seeds` are those of the command line, if any.
 Result<FailureFile> read_failure(const std::string& word, const Words& setup,
                                  const std::optional<Seeds>& seeds);
 
-// Adds the options with which the run failed. Call it before choose_raft(). Returns an error if the
-// command line lacks the run's Raft.
+// Returns the shrunk run of a folder that read_failure() has read. Returns `found` itself if that
+// is a file, or if the folder has no trace of a shrunk run.
+Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup);
+
+// Adds the options with which the run failed. If the command line names no Raft, says which one
+// the folder names, and opens that. Call it before choose_raft(). Returns an error if the Raft is
+// missing.
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options);
 
@@ -36,7 +42,8 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,
                                                  scenarios::Executor& executor);
 
-// Writes the shortest scenario to `output`, or prints it if that is empty. Returns the exit code.
+// Writes the shortest scenario to `output`, or prints it if that is empty. Then a folder gets
+// it, too. Returns the exit code.
 int shrink_failure(const FailureFile& file, const SimulationOptions& options,
                    const std::string& output);
 

@@ -59,10 +59,8 @@ Words CampaignFolder::own_files() const {
     return {file(plan_name), file(log_name), file(times_name), report_file()};
 }
 
-// The name is the first word of the ID, and a hash of all of it.
 FailureFolder CampaignFolder::failure(const std::string& id) const {
-    const std::string word = id.substr(0, id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
-    return FailureFolder(fmt::format("{}/{}-{:06x}", file("failures"), word, hash_text(id) >> 40));
+    return failure_in(path_, id);
 }
 
 bool CampaignFolder::has_plan() const {

@@ -40,16 +40,6 @@ std::uint64_t count_in(const Json& json) {
     return json.get<std::uint64_t>();
 }
 
-Json json_of(const VerdictOptions& options) {
-    Json json;
-    json["set"] = options.settings;
-    json["known"] = options.known;
-    json["strict"] = options.strict;
-    if (options.fail_on) json["fail_on"] = name_of(*options.fail_on);
-    if (options.max_events) json["max_events"] = *options.max_events;
-    return json;
-}
-
 VerdictOptions verdict_options_in(const Json& json) {
     VerdictOptions options;
     if (const auto error = options.add_settings(json.at("set").get<Words>()))

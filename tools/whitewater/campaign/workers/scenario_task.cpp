@@ -78,6 +78,8 @@ Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
         if (task.is_recorded) options.trace = &trace;
         // Two runs are compared event by event, so their events stay in memory.
         if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
+        std::optional<scenarios::CallTap> tap;
+        if (task.on_call) tap.emplace(options, task.on_call);
         const RunResult result = run_scenario(scenarios[assignment.scenario], options, task);
         Bytes answer;
         Writer writer(answer);
@@ -124,10 +126,16 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
 Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,
                const Assignment& assignment) {
     const Task whole = task_of(scenarios, {.options = options, .is_recorded = true});
-    const Outcome outcome = outcome_alone(whole, assignment);
+    return trace_of(outcome_alone(whole, assignment), scenarios, options);
+}
+
+Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
+               const RunOptions& options) {
     if (!outcome.death.has_value()) return answer_of(outcome).trace;
     if (outcome.death->activity.steps == 0) return {};
-    return outcome_alone(partial_recording(scenarios, options, *outcome.death), assignment).answer;
+    return outcome_alone(partial_recording(scenarios, options, *outcome.death),
+                         {outcome.scenario, outcome.seed, nullptr})
+        .answer;
 }
 
 }  // namespace whitewater::tools

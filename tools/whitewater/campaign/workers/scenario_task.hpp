@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "scenarios/failure/call_tap.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
@@ -11,9 +12,10 @@ namespace whitewater::tools {
 
 // How to run each seed.
 struct ScenarioTask {
-    scenarios::RunOptions options;  // without seed, trace, and callbacks
-    bool is_twice = false;          // run each seed twice and compare the runs
-    bool is_recorded = false;       // return the trace, too
+    scenarios::RunOptions options;           // without seed, trace, and callbacks
+    bool is_twice = false;                   // run each seed twice and compare the runs
+    bool is_recorded = false;                // return the trace, too
+    scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
 };
 
 struct ScenarioAnswer {
@@ -41,6 +43,9 @@ ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
 // that was the first event, the trace is empty.
 Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options, const Assignment& assignment);
+// Does the same with the outcome of a recorded task.
+Bytes trace_of(const Outcome& outcome, const std::vector<scenarios::Scenario>& scenarios,
+               const scenarios::RunOptions& options);
 
 void write_result(const scenarios::RunResult& result, Writer& to);
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "scenarios/failure/diagram.hpp"
 #include "sim/trace.hpp"
 #include "sim/trace/json.hpp"
 #include "tools/whitewater/traces/event_filter.hpp"
@@ -31,10 +32,7 @@ extern const std::string_view shiviz_expression;
 // losses. Counters show the last, durable, committed, and applied entry of each log.
 void write_perfetto(const sim::Trace& trace, const EventFilter& filter, const TextOut& out);
 
-struct MermaidSize {
-    std::size_t most_lines = 150;          // arrows and notes
-    std::size_t most_characters = 45'000;  // by default, GitHub and Mermaid refuse 50,000
-};
+using scenarios::MermaidSize;
 
 // Writes a sequence diagram of the selected events, with an arrow for each message when it arrives
 // or is lost, and a note for each other event. If they don't all fit, the diagram shows the first

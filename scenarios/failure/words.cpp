@@ -1,11 +1,14 @@
-// Quotes the words of a command for a shell.
-#include "tools/whitewater/support/words.hpp"
+// Quotes, cuts, and formats words.
+#include "scenarios/failure/words.hpp"
+
+#include <fmt/format.h>
 
 #include <string_view>
 
 #include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 namespace {
 
@@ -31,4 +34,13 @@ std::string shell_word(const std::string& word) {
     return quoted + "'";
 }
 
-}  // namespace whitewater::tools
+std::string full_time(Time time) {
+    return fmt::format("{}.{:06}s", time.us / 1'000'000, time.us % 1'000'000);
+}
+
+std::string cut_to(std::string_view text, std::size_t most_bytes) {
+    if (text.size() <= most_bytes) return std::string(text);
+    return std::string(utf8_prefix(text, most_bytes)) + "...";
+}
+
+}  // namespace whitewater::scenarios

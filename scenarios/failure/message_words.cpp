@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "kv/trace_schema.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using kv::TraceDetail;
 
@@ -66,4 +66,4 @@ std::string message_words(const sim::Record& sent, sim::Details details, const s
     return term + entry_words(sent, details) + chunk_words(details);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -1,5 +1,5 @@
 // Runs the checkers on a trace and collects their findings.
-#include "tools/whitewater/traces/judge.hpp"
+#include "scenarios/failure/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -13,7 +13,7 @@
 #include "scenarios/runner/judge/known.hpp"
 #include "sim/base/check.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using scenarios::Finding;
 using scenarios::Verdict;
@@ -82,4 +82,4 @@ std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Tra
     return judgement.findings.empty() && recorded ? std::vector{*recorded} : judgement.findings;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

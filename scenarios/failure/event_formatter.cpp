@@ -1,5 +1,5 @@
 // Holds the phrases for all kinds of events and fills in their placeholders.
-#include "tools/whitewater/traces/show/event_formatter.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 
 #include <fmt/format.h>
 
@@ -7,12 +7,12 @@
 #include <array>
 
 #include "kv/observe/trace_words.hpp"
+#include "scenarios/failure/words.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using sim::Fact;
 using sim::Names;
@@ -285,4 +285,4 @@ std::string EventFormatter::by_schema(const Record& record) const {
     return own.empty() ? text : text + ": " + printable(own);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -1,0 +1,243 @@
+// Merges the calls with the trace, and chooses those that fit.
+#include "scenarios/failure/call_list.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/words.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t longest_call_line = 240;
+constexpr std::size_t largest_call = 1'500;   // in bytes
+constexpr std::size_t largest_cause = 6'000;  // the same for the call of the cause
+constexpr std::size_t neighbors = 4;          // of the cause, on each side, at its server
+constexpr std::size_t gap_size = 70;          // of a line about calls that aren't listed
+
+bool has_kind(const sim::Record& event, kv::TraceKind kind) {
+    return event.kind == static_cast<sim::Kind>(kind);
+}
+
+// Returns whether the event is part of the story, but no action of a Raft.
+bool is_between_calls(const sim::Record& event) {
+    using enum kv::TraceKind;
+    using enum sim::Kind;
+    const auto step_kind = kv::step_kind(event);
+    return event.kind == fault_on || event.kind == fault_off || event.kind == crash ||
+           event.kind == disk_lost || event.kind == clock_changed || has_kind(event, invoke) ||
+           has_kind(event, result) || has_kind(event, violation) || has_kind(event, replaced) ||
+           step_kind == kv::StepKind::closing;
+}
+
+// Returns whether an event at a server with our own Raft says more than the others of its call.
+bool is_own_action(const sim::Record& event) {
+    using enum kv::TraceKind;
+    if (event.kind < sim::Kind::first_program_kind) return event.kind == sim::Kind::send;
+    return !has_kind(event, vote_sent) && !has_kind(event, ack_sent);
+}
+
+// A call with its actions, or an event between calls.
+struct CallItem {
+    enum class Rank : std::uint8_t { near_cause, in_story, ordinary, repeated, late };
+
+    std::size_t call = 0;  // its index among the parts, plus 1; 0: it is an event
+    NodeId node;
+    Time time;
+    std::string head;
+    std::vector<std::string> actions{};
+    std::string meaning{};  // without what differs between heartbeats
+    bool changes = false;
+    Rank rank = Rank::ordinary;
+};
+
+class CallList {
+  public:
+    explicit CallList(const RecordedRun& run) : run_(run), formatter_(run.trace) {
+        std::size_t next = 0;
+        for (const sim::Record& event : run.trace.records) {
+            for (; next < run.calls.size() && run.calls[next].after < event.seq; ++next) add(next);
+            add(event);
+        }
+        for (; next < run.calls.size(); ++next) add(next);
+        fold();
+        rank();
+    }
+
+    std::string text(const std::string& mark, std::size_t most_bytes) const {
+        const std::vector<bool> listed = choose(most_bytes - std::min(mark.size(), most_bytes));
+        std::string text;
+        std::size_t repeated = 0;
+        std::size_t others = 0;
+        for (std::size_t i = 0; i <= items_.size(); ++i) {
+            if (i < items_.size() && !listed[i]) {
+                ++(items_[i].rank == CallItem::Rank::repeated ? repeated : others);
+                continue;
+            }
+            if (others > 0)
+                text += fmt::format("{:11}... {} more, left out\n", "", others + repeated);
+            else if (repeated > 0)
+                text += fmt::format("{:11}... {} idle or repeated\n", "", repeated);
+            repeated = others = 0;
+            if (i < items_.size()) text += text_of(i, i == cause_ ? "   <== " + mark : "");
+        }
+        return text;
+    }
+
+  private:
+    static std::string line_of(std::string_view text) {
+        return cut_to(printable(text), longest_call_line);
+    }
+
+    void add(const sim::Record& event) {
+        if (is_between_calls(event)) {
+            items_.push_back({0, event.node, event.time,
+                              fmt::format("{:>10} -- {}", full_time(event.time),
+                                          line_of(formatter_.describe(event)))});
+            items_.back().rank = CallItem::Rank::in_story;
+        } else if (run_.trace.raft.empty() && latest_.contains(event.node) &&
+                   is_own_action(event)) {
+            const bool changes = event.kind != sim::Kind::send &&
+                                 !has_kind(event, kv::TraceKind::ignored) &&
+                                 !has_kind(event, kv::TraceKind::leased);
+            CallItem& item = items_[latest_[event.node]];
+            item.actions.push_back(line_of(formatter_.describe_at_node(event)));
+            if (!has_kind(event, kv::TraceKind::leased)) item.meaning += item.actions.back();
+            item.changes |= changes;
+        }
+    }
+
+    void add(std::size_t index) {
+        const CallPart& part = run_.calls[index];
+        const auto& records = run_.trace.records;
+        std::string text = part.text;
+        if (part.kind == CallPart::Kind::call) {
+            if (text.empty() && part.after - 1 < records.size())
+                text = formatter_.describe_at_node(records[part.after - 1]);
+            latest_[part.node] = items_.size();
+            items_.push_back({index + 1, part.node, part.time,
+                              fmt::format("{:>10} {} {}", full_time(part.time), name_of(part.node),
+                                          line_of(text))});
+        }
+        if (!latest_.contains(part.node)) return;
+        CallItem& item = items_[latest_[part.node]];
+        if (part.kind == CallPart::Kind::remark) {
+            item.actions.push_back("log: " +
+                                   line_of(text.substr(0, text.find_last_not_of('\n') + 1)));
+            std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });  // times and counters
+        } else if (part.kind != CallPart::Kind::call) {
+            item.actions.push_back(line_of(text));
+        }
+        if (!part.words.empty()) item.actions.push_back("  \"" + line_of(part.words) + "\"");
+        item.meaning += text;
+        item.changes |= part.kind == CallPart::Kind::change;
+    }
+
+    // A call repeats another one only if its server hasn't changed since.
+    void fold() {
+        std::map<NodeId, std::set<std::string>> seen;
+        for (CallItem& item : items_) {
+            if (item.call == 0) continue;
+            if (item.changes) seen[item.node].clear();
+            const bool is_idle = item.actions.empty() && (item.meaning == "tick" || is_sync(item));
+            if (is_idle || !seen[item.node].insert(item.meaning).second)
+                item.rank = CallItem::Rank::repeated;
+        }
+    }
+
+    bool is_sync(const CallItem& item) const {
+        const CallPart& call = run_.calls[item.call - 1];
+        return call.text.empty() && call.after - 1 < run_.trace.records.size() &&
+               run_.trace.records[call.after - 1].kind == sim::Kind::sync_done;
+    }
+
+    void rank() {
+        std::set<std::size_t> in_story;
+        for (const kv::Sentence& sentence : run_.explanation.sentences)
+            for (const sim::Seq event : sentence.events)
+                if (const auto call = call_of_event(run_, event)) in_story.insert(*call + 1);
+        const std::optional<std::size_t> cause = call_of_cause(run_);
+        // After the failure, only the calls that the explanation names are of interest.
+        const Time end =
+            std::max(run_.result.findings.front().at, cause ? run_.calls[*cause].time : Time{});
+        cause_ = items_.size();
+        for (std::size_t i = 0; i < items_.size(); ++i) {
+            if (items_[i].time > end && items_[i].rank != CallItem::Rank::repeated)
+                items_[i].rank = CallItem::Rank::late;
+            if (in_story.contains(items_[i].call)) items_[i].rank = CallItem::Rank::in_story;
+            if (cause && items_[i].call == *cause + 1) cause_ = i;
+        }
+        if (cause_ == items_.size()) return;
+        items_[cause_].rank = CallItem::Rank::near_cause;
+        const auto add_neighbor = [this](CallItem& item, std::size_t& count) {
+            if (item.node != items_[cause_].node || item.rank == CallItem::Rank::repeated) return;
+            item.rank = CallItem::Rank::near_cause;
+            ++count;
+        };
+        for (std::size_t i = cause_, count = 0; i-- > 0 && count < neighbors;)
+            add_neighbor(items_[i], count);
+        for (std::size_t i = cause_, count = 0; ++i < items_.size() && count < neighbors;)
+            add_neighbor(items_[i], count);
+    }
+
+    std::vector<bool> choose(std::size_t room) const {
+        // What led to the cause matters more than what followed from it.
+        std::vector<std::tuple<CallItem::Rank, std::size_t, std::size_t>> order;
+        for (std::size_t i = 0; i < items_.size(); ++i)
+            if (items_[i].rank < CallItem::Rank::repeated)
+                order.emplace_back(items_[i].rank, i <= cause_ ? cause_ - i : 4 * (i - cause_), i);
+        std::sort(order.begin(), order.end());
+        std::vector<bool> listed(items_.size() + 1, false);
+        std::size_t used = gap_size;
+        for (const auto& [rank, distance, i] : order) {
+            const bool has_gap_before = i > 0 && !listed[i - 1];
+            used += text_of(i, "").size() + (has_gap_before && !listed[i + 1] ? gap_size : 0);
+            if (used > room) break;
+            listed[i] = true;
+        }
+        return listed;
+    }
+
+    // A call with very many actions keeps its first and last ones.
+    std::string text_of(std::size_t index, const std::string& mark) const {
+        const std::vector<std::string>& actions = items_[index].actions;
+        const auto line = [&actions](std::size_t i) {
+            return fmt::format("{:16}{}\n", "", actions[i]);
+        };
+        const std::size_t room = index == cause_ ? largest_cause : largest_call;
+        std::string front = items_[index].head + mark + "\n";
+        std::string back;
+        std::size_t first = 0;
+        std::size_t last = actions.size();
+        while (first < last && front.size() + back.size() - mark.size() < room - longest_call_line)
+            if (first <= actions.size() - last)
+                front += line(first++);
+            else
+                back.insert(0, line(--last));
+        if (first < last) front += fmt::format("{:16}... {} more lines\n", "", last - first);
+        return front + back;
+    }
+
+    const RecordedRun& run_;
+    EventFormatter formatter_;
+    std::vector<CallItem> items_;
+    std::map<NodeId, std::size_t> latest_;  // the item of each server's latest call
+    std::size_t cause_ = 0;                 // its item; after the last one if there is none
+};
+
+}  // namespace
+
+std::string call_list(const RecordedRun& run, const std::string& mark, std::size_t most_bytes) {
+    return CallList(run).text(mark, most_bytes);
+}
+
+}  // namespace whitewater::scenarios

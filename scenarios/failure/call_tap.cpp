@@ -1,0 +1,78 @@
+// Stands between a replica and our own Raft, and counts the events of the trace.
+#include "scenarios/failure/call_tap.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "scenarios/failure/guest_tap.hpp"
+#include "sim/base/activity.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns an empty string for an input that has its own event in the trace.
+std::string input_words(const raft::Input& input) {
+    if (const auto* compact = std::get_if<raft::Compact>(&input))
+        return fmt::format("gets the state for a snapshot up to entry {}", compact->applied.value);
+    if (const auto* change = std::get_if<raft::ChangeMembers>(&input))
+        return "is asked to change the members to " + describe(change->target);
+    if (const auto* transfer = std::get_if<raft::TransferLeadership>(&input))
+        return "is asked to transfer its leadership to " + name_of(transfer->to);
+    return {};
+}
+
+class TappedConsensus final : public raft::Consensus {
+  public:
+    TappedConsensus(std::unique_ptr<raft::Consensus> real, NodeId self, const CallTap& tap)
+        : real_(std::move(real)), self_(self), tap_(tap) {}
+
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        tap_.tell(CallPart::Kind::call, self_, "starts");
+        real_->start(now, disk, effects);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        tap_.tell(CallPart::Kind::call, self_, input_words(input));
+        real_->step(now, input, effects);
+    }
+    raft::Committed committed(raft::Index index) const override { return real_->committed(index); }
+    bool verifies_packets() const override { return real_->verifies_packets(); }
+    void resume(raft::Effects& effects) override { real_->resume(effects); }
+    void attach(const raft::StateMachine& machine) override { real_->attach(machine); }
+
+  private:
+    std::unique_ptr<raft::Consensus> real_;
+    NodeId self_;
+    const CallTap& tap_;
+};
+
+}  // namespace
+
+CallTap::CallTap(RunOptions& options, Listener listener)
+    : listener_(std::move(listener)),
+      collector_(*options.trace),
+      next_(options.recording == nullptr ? collector_ : *options.recording) {
+    options.recording = this;
+    if (options.guest != nullptr) {
+        guest_ = std::make_unique<GuestTap>(options.guest->adapter(), *this);
+        options.consensus = guest_->factory();
+        return;
+    }
+    options.consensus = [this, real = options.consensus](const raft::Settings& settings) {
+        return std::make_unique<TappedConsensus>(real(settings), settings.self, *this);
+    };
+}
+
+CallTap::~CallTap() = default;
+
+void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
+    listener_({kind, node, last_, activity().now, std::move(text), std::move(words)});
+}
+
+void CallTap::on_record(const sim::Record& record, std::string_view text) {
+    last_ = record.seq;
+    next_.on_record(record, text);
+}
+
+}  // namespace whitewater::scenarios

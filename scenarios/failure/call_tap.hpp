@@ -1,0 +1,62 @@
+// Watches the calls to the Raft under test, for a report or a debugger. It doesn't change the run.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "scenarios/runner/run.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+// A call, or something that another Raft did during its server's latest call. What our own Raft
+// does is in the trace.
+struct CallPart {
+    enum class Kind : std::uint8_t {
+        call,
+        change,   // of the server's disk or state
+        message,  // that it sends
+        remark,   // a line of its log
+    };
+
+    Kind kind{};
+    NodeId node;
+    sim::Seq after = 0;  // the latest event of the trace
+    Time time;
+    std::string text;   // empty for a call that this event describes
+    std::string words;  // of a message, in the library's own words
+};
+
+class GuestTap;
+
+class CallTap final : public sim::Sink {
+  public:
+    // Gets each call just before it is made, and each action at once. So it knows the last call of
+    // a run that ends its process.
+    using Listener = std::function<void(const CallPart&)>;
+
+    // Changes the options of one run, which this object must outlive. Its events still go to
+    // `options.recording`, or else to `options.trace`. REQUIRES: `options.trace` is set, and no
+    // other tap exists.
+    CallTap(RunOptions& options, Listener listener);
+    ~CallTap() override;
+    CallTap(const CallTap&) = delete;
+
+    void tell(CallPart::Kind kind, NodeId node, std::string text, std::string words = {}) const;
+
+    void on_record(const sim::Record& record, std::string_view text) override;
+    void on_details(sim::Details details) override { next_.on_details(details); }
+    void on_fact(const sim::Fact& fact) override { next_.on_fact(fact); }
+    void on_remark(sim::Seq last, std::string_view text) override { next_.on_remark(last, text); }
+
+  private:
+    Listener listener_;
+    sim::Collector collector_;
+    sim::Sink& next_;
+    sim::Seq last_ = 0;
+    std::unique_ptr<GuestTap> guest_;  // null: the Raft is ours
+};
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,182 @@
+// Writes a trace as a sequence diagram for Mermaid.
+#include "scenarios/failure/diagram.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/words.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+using sim::Kind;
+using sim::Record;
+using sim::Trace;
+
+namespace {
+
+// Characters that have a meaning in Mermaid, and similar characters that it draws. Mermaid's own
+// escapes, such as #59; do not work in notes.
+constexpr std::array<std::pair<char, std::string_view>, 5> lookalikes = {
+    {{'#', "\u266F"}, {';', "\u037E"}, {'<', "\u2039"}, {'&', "\uFF06"}, {'\\', "\u2216"}}};
+
+// Replaces everything that has a meaning in Mermaid: the characters above, %% (a comment or
+// directive), and $$ (a formula).
+std::string escaped(const std::string& text) {
+    std::string result;
+    for (const char c : printable(text)) {
+        const auto lookalike = std::find_if(lookalikes.begin(), lookalikes.end(),
+                                            [&](const auto& pair) { return pair.first == c; });
+        const bool is_doubled = (c == '%' || c == '$') && result.ends_with(c);
+        if (is_doubled) result += ' ';
+        if (lookalike == lookalikes.end())
+            result += c;
+        else
+            result += lookalike->second;
+    }
+    return result;
+}
+
+constexpr std::size_t longest_words = 80;  // longer ones would push the lifelines far apart
+
+// Returns the time of the failure, or Time::never() if the run did not fail at any event.
+Time failed_at(const Trace& trace) {
+    const bool has_time = !trace.findings.empty() && trace.findings.front().event != 0;
+    return has_time ? trace.findings.front().at : Time::never();
+}
+
+// A range of lines, [first, last).
+struct Part {
+    std::size_t first = 0;
+    std::size_t last = 0;
+};
+
+bool fits(const Part& part, std::size_t characters, const MermaidSize& size) {
+    return part.last - part.first <= size.most_lines && characters < size.most_characters;
+}
+
+Part first_that_fit(const std::vector<std::string>& lines, std::size_t used,
+                    const MermaidSize& size) {
+    Part part;
+    while (part.last < lines.size()) {
+        used += lines[part.last].size();
+        if (!fits({0, part.last + 1}, used, size)) break;
+        ++part.last;
+    }
+    return part;
+}
+
+Part last_that_fit(const std::vector<std::string>& lines, std::size_t end, std::size_t used,
+                   const MermaidSize& size) {
+    Part part{end, end};
+    while (part.first > 0) {
+        used += lines[part.first - 1].size();
+        if (!fits({part.first - 1, end}, used, size)) break;
+        --part.first;
+    }
+    return part;
+}
+
+class Diagram {
+  public:
+    Diagram(const Trace& trace, const DiagramContent& content)
+        : trace_(trace), formatter_(trace), content_(content) {
+        for (const Record& record : trace.records)
+            if (content_.wanted[record.seq - 1] && is_drawn(record)) add_participants(record);
+    }
+
+    std::size_t write(const MermaidSize& size, std::string& out) const {
+        out += fmt::format("sequenceDiagram\n    %% {}, seed {}\n", escaped(trace_.scenario_file),
+                           trace_.seed);
+        for (const NodeId id : participants_)
+            out += fmt::format("    participant {}\n", name_of(id));
+        const Time end = content_.prefers_last ? failed_at(trace_) : Time::never();
+        std::vector<std::string> lines;
+        std::size_t until_end = 0;
+        for (const Record& record : trace_.records) {
+            if (!content_.wanted[record.seq - 1] || !is_drawn(record)) continue;
+            lines.push_back(record.seq == content_.marked ? marked(record) : line_of(record));
+            if (record.time <= end) until_end = lines.size();
+        }
+        Part part = first_that_fit(lines, out.size(), size);
+        if (content_.prefers_last && part.last < lines.size())
+            part = last_that_fit(lines, until_end, out.size(), size);
+        if (part.first > 0)
+            out += note_over_all(fmt::format("{} earlier events left out", part.first));
+        for (std::size_t i = part.first; i < part.last; ++i) out += lines[i];
+        const std::size_t later = lines.size() - part.last;
+        if (later > 0) out += note_over_all(fmt::format("{} later events left out", later));
+        if (participants_.is_empty()) out += "    participant nobody\n";
+        return part.first + later;
+    }
+
+  private:
+    // A message is drawn when it arrives or is lost, not when it is sent.
+    static bool is_drawn(const Record& record) { return record.kind != Kind::send; }
+
+    void add_participants(const Record& record) {
+        if (record.node != nobody) participants_.insert(record.node);
+        const bool is_message = record.kind == Kind::deliver || record.kind == Kind::drop;
+        if (is_message && record.peer != nobody) participants_.insert(record.peer);
+    }
+
+    std::string line_of(const Record& record) const {
+        const std::string words = escaped(cut_to(about(record), longest_words));
+        const std::string when = full_time(record.time);
+        const std::string node = name_of(record.node);
+        if (record.kind == Kind::deliver)
+            return fmt::format("    {}->>{}: {} {}\n", name_of(record.peer), node, when, words);
+        if (record.kind == Kind::drop)
+            return fmt::format("    {}-x{}: {} {}\n", node, name_of(record.peer), when, words);
+        if (record.node == nobody) return note_over_all(when + " " + words);
+        return fmt::format("    Note over {}: {} {}\n", node, when, words);
+    }
+
+    // The color is translucent, so the text can be read in a light and in a dark theme.
+    std::string marked(const Record& record) const {
+        return fmt::format("    rect rgba(255, 0, 0, 0.2)\n{}{}    end\n",
+                           note_over_all(escaped(content_.mark)), line_of(record));
+    }
+
+    // Returns the description without the nodes, which the arrow or note shows already.
+    std::string about(const Record& record) const {
+        std::string words = formatter_.describe_at_node(record);
+        const bool is_message = record.kind == Kind::deliver || record.kind == Kind::drop;
+        for (const char* arrow : {"<- ", "-x "}) {
+            const std::string start = arrow + name_of(record.peer) + " ";
+            if (is_message && words.starts_with(start)) words.erase(0, start.size());
+        }
+        return words;
+    }
+
+    std::string note_over_all(const std::string& words) const {
+        if (participants_.is_empty()) return fmt::format("    Note over nobody: {}\n", words);
+        NodeId last;
+        for (const NodeId id : participants_) last = id;
+        const NodeId first = participants_.lowest();
+        const std::string over =
+            first == last ? name_of(first) : name_of(first) + "," + name_of(last);
+        return fmt::format("    Note over {}: {}\n", over, words);
+    }
+
+    const Trace& trace_;
+    EventFormatter formatter_;
+    const DiagramContent& content_;
+    NodeSet participants_;
+};
+
+}  // namespace
+
+std::size_t draw_diagram(const Trace& trace, const DiagramContent& content, const MermaidSize& size,
+                         std::string& out) {
+    return Diagram(trace, content).write(size, out);
+}
+
+}  // namespace whitewater::scenarios

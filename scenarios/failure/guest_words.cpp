@@ -1,0 +1,192 @@
+// Has the words for what an adapter gets and does. They leave out what it doesn't tell.
+#include "scenarios/failure/guest_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "kv/command.hpp"
+#include "kv/observe/trace_words.hpp"
+#include "raft/guest/adapter.hpp"
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// In the order of whitewater.h.
+constexpr std::array guest_message_names = {"a message",
+                                            "request_vote",
+                                            "request_vote_reply",
+                                            "pre_vote",
+                                            "pre_vote_reply",
+                                            "append_entries",
+                                            "append_entries_reply",
+                                            "install_snapshot",
+                                            "install_snapshot_reply",
+                                            "timeout_now",
+                                            "a message"};
+constexpr std::array guest_role_names = {"role unknown", "follower", "pre-candidate",
+                                         "candidate",    "leader",   "learner"};
+
+std::string entry_name(std::uint64_t index, std::uint64_t term) {
+    if (term == 0) return fmt::format("entry {}", index);
+    return fmt::format("entry {} (term {})", index, term);
+}
+
+// Names the content of a few entries. Of more, it names each range with one term.
+std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
+    std::string text;
+    for (std::size_t i = 0, end = 1; i < entries.size(); i = end++) {
+        const ww_entry& entry = entries[i];
+        while (entries.size() > 3 && end < entries.size() && entries[end].term == entry.term) ++end;
+        if (i > 0) text += ", ";
+        if (end > i + 1)
+            text +=
+                fmt::format("entries {} to {} (term {})", first + i, first + end - 1, entry.term);
+        else
+            text += fmt::format("{} [{}]", entry_name(first + i, entry.term),
+                                entry.kind == WW_COMMAND ? command_words(entry.data)
+                                : entry.kind == WW_NOOP  ? "no-op"
+                                                         : "configuration");
+    }
+    return text;
+}
+
+std::string term_and_vote(std::uint64_t term, std::uint32_t vote) {
+    return fmt::format("term {}, {}", term,
+                       vote == 0 ? "no vote" : fmt::format("vote for n{}", vote));
+}
+
+std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_key> keys) {
+    std::string text;
+    if (snapshot.index != 0) text = ", snapshot up to " + entry_name(snapshot.index, snapshot.term);
+    for (const ww_key& each : keys)
+        text += ", key " + kv::word_of(cut_to(as_text(raft::guest::view_of(each.key)), 30));
+    return text;
+}
+
+std::string member_words(std::span<const ww_member> members) {
+    const bool is_joint = std::any_of(members.begin(), members.end(),
+                                      [](const ww_member& each) { return each.voter > 1; });
+    constexpr std::array joint = {" (learner)", " (old)", " (new)", ""};
+    std::string text;
+    for (const ww_member& each : members)
+        text += fmt::format(" n{}{}", each.id,
+                            is_joint || each.voter == 0 ? joint[each.voter % joint.size()] : "");
+    return text;
+}
+
+std::string reply_words(const ww_message& message) {
+    const bool is_vote = message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_PRE_VOTE_REPLY;
+    if (is_vote) return message.accepted == WW_ACCEPTED ? ", granted" : ", refused";
+    if (message.accepted == WW_ACCEPTED)
+        return fmt::format(", accepted up to entry {}", message.index);
+    std::string text = ", rejected";
+    if (message.index != 0) text += fmt::format(" with index {}", message.index);
+    if (message.prev_index != 0)
+        text += ", conflict at " + entry_name(message.prev_index, message.prev_term);
+    return text;
+}
+
+}  // namespace
+
+std::string command_words(const ww_bytes& command) {
+    const std::optional<kv::Command> read = kv::decode_command(raft::guest::view_of(command));
+    if (!read) return fmt::format("{} bytes", command.size);
+    const kv::Request request{read->kind, false, std::string(read->argument),
+                              std::string(read->key), std::string(read->expected)};
+    return fmt::format("{} by {}",
+                       read->is_transaction ? "a transaction" : cut_to(kv::words_of(request), 40),
+                       name_of(read->client));
+}
+
+std::string start_words(const ww_start& from) {
+    return fmt::format(
+        "starts with members{}; on disk: {}{}, {}", member_words({from.members, from.member_count}),
+        term_and_vote(from.term, from.voted_for),
+        snapshot_and_keys(from.snapshot, {from.keys, from.key_count}),
+        from.entry_count == 0 ? "no entries"
+                              : log_words(from.first_index, {from.entries, from.entry_count}));
+}
+
+std::string event_words(const ww_event& event) {
+    switch (event.kind) {
+        case WW_TICK:
+            return "tick";
+        case WW_MESSAGE:
+            return fmt::format("receives from n{}: ", event.peer);
+        case WW_SAVED:
+            return fmt::format("save {} is on disk", event.id);
+        case WW_PROPOSE:
+            return fmt::format("request {}: propose {}", event.id, command_words(event.data));
+        case WW_READ:
+            return fmt::format("request {}: read", event.id);
+        case WW_CHANGE_MEMBERS: {
+            std::vector<ww_member> members(event.data.size / sizeof(ww_member));
+            std::copy_n(raft::guest::view_of(event.data).data(), members.size() * sizeof(ww_member),
+                        reinterpret_cast<std::uint8_t*>(members.data()));
+            return fmt::format("is asked to change the members to{}{}", member_words(members),
+                               event.peer == 1 ? ", by joint consensus" : "");
+        }
+        case WW_TRANSFER_LEADERSHIP:
+            return fmt::format("is asked to transfer its leadership to n{}", event.peer);
+        default:
+            return fmt::format("gets the state for a snapshot up to entry {}", event.id);
+    }
+}
+
+std::string sent_words(const ww_message& message) {
+    std::string text =
+        guest_message_names[message.kind < guest_message_names.size() ? message.kind : 0];
+    if (message.term != 0) text += fmt::format(" term {}", message.term);
+    if (message.accepted != WW_NOT_TOLD) return text + reply_words(message);
+    if (message.prev_index != 0)
+        text += ", after " + entry_name(message.prev_index, message.prev_term);
+    const bool asks_for_vote = message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
+    if (message.index != 0 && message.index != message.prev_index)
+        text += fmt::format(", {} {}", asks_for_vote ? "last" : "up to",
+                            entry_name(message.index, message.last_term));
+    if (message.commit_index != 0) text += fmt::format(", commit {}", message.commit_index);
+    return text;
+}
+
+std::string save_words(const ww_save& save) {
+    std::string text = save.id == 0 ? "save and wait: " : fmt::format("begin save {}: ", save.id);
+    text += term_and_vote(save.term, save.voted_for);
+    if (save.compact_index != 0)
+        text += fmt::format(", compact up to entry {}", save.compact_index);
+    text += snapshot_and_keys(save.snapshot, {save.keys, save.key_count});
+    if (save.first_index == 0) return text;
+    if (save.entry_count == 0)
+        return text + fmt::format(", truncate from entry {}", save.first_index);
+    return text + ", " + log_words(save.first_index, {save.entries, save.entry_count});
+}
+
+std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members) {
+    const auto members = status.members == nullptr ? std::span(first_members)
+                                                   : std::span(status.members, status.member_count);
+    std::string text =
+        fmt::format("{}, term {}, commit {}",
+                    guest_role_names[status.role < guest_role_names.size() ? status.role : 0],
+                    status.term, status.commit_index);
+    if (status.role != WW_LEADER && status.leader != 0)
+        text += fmt::format(", follows n{}", status.leader);
+    if (status.role == WW_LEADER && status.match_index != nullptr)
+        for (std::size_t i = 0; i < members.size(); ++i)
+            text += fmt::format("{} n{}={}", i == 0 ? ", match" : "", members[i].id,
+                                status.match_index[i]);
+    if (status.role == WW_CANDIDATE && status.votes_received != nullptr) {
+        text += ", has the votes of";
+        for (std::size_t i = 0; i < members.size(); ++i)
+            if (status.votes_received[i] != 0) text += fmt::format(" n{}", members[i].id);
+    }
+    if (member_words(members) != member_words(first_members))
+        text += ", members" + member_words(members);
+    if (status.lease_end_us != 0) text += ", has a lease";
+    return text;
+}
+
+}  // namespace whitewater::scenarios

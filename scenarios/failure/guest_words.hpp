@@ -1,0 +1,23 @@
+// Describes the structs of whitewater.h in words, each on one line.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "raft/guest/whitewater.h"
+
+namespace whitewater::scenarios {
+
+// Returns "starts with term 2, voted for n1, log: entry 1 (term 1) no-op".
+std::string start_words(const ww_start& from);
+// Returns "tick". The words for a message end before its content.
+std::string event_words(const ww_event& event);
+// Returns "request_vote term 2, last entry 4 (term 1)".
+std::string sent_words(const ww_message& message);
+std::string save_words(const ww_save& save);
+// `first_members` are those of ww_start.
+std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members);
+// Returns "put x 1 by c1".
+std::string command_words(const ww_bytes& command);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,45 @@
+// Judges a run from its trace alone, for `check` and `view`.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kv/explanation/explanation.hpp"
+#include "raft/safety/evidence.hpp"
+#include "scenarios/runner/run.hpp"
+#include "sim/base/result.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+// Whether to explain violations, too.
+enum class ExplainMode : std::uint8_t { findings_only, with_explanation };
+
+struct Judgement {
+    std::vector<scenarios::Finding> findings;  // ranked: the first determines the verdict
+    kv::Explanation explanation;               // empty unless requested
+    std::vector<raft::SkippedCheck> skipped;   // checks that lacked evidence
+    std::vector<scenarios::Finding> advice;
+    std::vector<scenarios::ExcusedFinding> excused;
+    std::vector<scenarios::Exemption> known;  // for these
+    raft::CheckSet checked;                   // those that compared something
+    std::uint64_t observations = 0;
+    std::uint64_t operations = 0;
+};
+
+// Runs the safety checkers and the linearizability checker on the trace. Returns an error if the
+// trace contradicts itself. `file` is its name.
+Result<Judgement> judge(const sim::Trace& trace, const std::string& file,
+                        ExplainMode explain = ExplainMode::findings_only);
+
+// Returns the verdict in the trace's header as a finding, or nullopt if there is none or the run
+// passed. judge() cannot find such failures if they concern what the scenario expected.
+std::optional<scenarios::Finding> finding_of_header(const sim::Trace& trace);
+
+// Returns the findings of the judgement or, if it has none, that of the trace's header.
+std::vector<scenarios::Finding> findings_to_show(const Judgement& judgement,
+                                                 const sim::Trace& trace);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,57 @@
+// Finds the call that belongs to an event.
+#include "scenarios/failure/recorded_run.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns whether the event is the input of a call, and so comes before it.
+bool is_input(const sim::Record& event) {
+    using enum sim::Kind;
+    return event.kind == deliver || event.kind == timer_fired || event.kind == boot ||
+           event.kind == sync_done || event.kind == sync_failed;
+}
+
+template <class Test>
+std::optional<std::size_t> last_call(const RecordedRun& run, Test test) {
+    for (std::size_t i = run.calls.size(); i-- > 0;)
+        if (run.calls[i].kind == CallPart::Kind::call && test(run.calls[i])) return i;
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event) {
+    const auto& records = run.trace.records;
+    sim::Seq seq = event;
+    while (seq != 0 &&
+           (!is_node(records[seq - 1].node) || records[seq - 1].kind == sim::Kind::drop))
+        seq = records[seq - 1].cause;
+    if (seq == 0)
+        return last_call(run, [event](const CallPart& call) { return call.after < event; });
+    const sim::Record& found = records[seq - 1];
+    const auto is_there = [&found](const CallPart& call) { return call.node == found.node; };
+    // Another Raft gets a message late if it is waiting for its disk. The end of a save that it
+    // waited for is no call.
+    const bool may_come_late = found.kind == sim::Kind::deliver;
+    for (std::size_t i = 0; is_input(found) && i < run.calls.size(); ++i) {
+        const CallPart& call = run.calls[i];
+        const bool is_next = call.after == seq || (may_come_late && call.after > seq);
+        if (call.kind == CallPart::Kind::call && is_there(call) && is_next) return i;
+    }
+    return last_call(run, [&](const CallPart& call) { return is_there(call) && call.after < seq; });
+}
+
+bool has_stopped_itself(const RecordedRun& run) {
+    if (run.result.findings.empty()) return false;
+    const Finding& first = run.result.findings.front();
+    return first.verdict == Verdict::safety && !raft::check_named(first.name);
+}
+
+std::optional<std::size_t> call_of_cause(const RecordedRun& run) {
+    if (run.explanation.cause != 0 && !has_stopped_itself(run))
+        return call_of_event(run, run.explanation.cause);
+    return last_call(run, [](const CallPart&) { return true; });
+}
+
+}  // namespace whitewater::scenarios

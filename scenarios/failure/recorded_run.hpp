@@ -1,0 +1,35 @@
+// A failed run with everything that its report and a debugger need, and the call that caused it.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "kv/explanation/explanation.hpp"
+#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/run.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+struct RecordedRun {
+    Scenario scenario;
+    RunResult result;
+    sim::Trace trace;  // if the run ended its process, this ends before the last call
+    std::vector<CallPart> calls;
+    kv::Explanation explanation;
+};
+
+// Returns the index in `run.calls` of the call in which the event happened. If it happened at no
+// server, such as a client's answer, returns the call that led to it. Returns nullopt if there is
+// none. REQUIRES: the trace has the event.
+std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event);
+
+// Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
+bool has_stopped_itself(const RecordedRun& run);
+
+// Returns the call in which it did that, or else the one with the explanation's cause.
+std::optional<std::size_t> call_of_cause(const RecordedRun& run);
+
+}  // namespace whitewater::scenarios

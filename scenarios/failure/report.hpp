@@ -1,0 +1,26 @@
+// REPORT.md: a failure for somebody who has never heard of Whitewater, to paste into an issue.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "scenarios/failure/recorded_run.hpp"
+
+namespace whitewater::scenarios {
+
+inline constexpr std::size_t largest_report = 65'536;  // GitHub refuses a longer issue
+
+// What a report says besides the run.
+struct ReportContext {
+    std::string scenario_file;  // for `command`; empty: that takes the folder
+    std::string scenario_text;
+    std::string command;    // that runs this file
+    std::string options;    // that change the run, each after a space
+    bool is_shrunk = true;  // false: this is the run as it was found
+};
+
+// Returns the report in GitHub's Markdown, in fewer than `largest_report` bytes. Keys, values, and
+// the Raft's own words stay text. REQUIRES: the run has a finding.
+std::string failure_report(const RecordedRun& run, const ReportContext& context);
+
+}  // namespace whitewater::scenarios

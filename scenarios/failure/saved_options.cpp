@@ -1,0 +1,40 @@
+// Writes the options as JSON, and as words of a command.
+#include "scenarios/failure/saved_options.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+std::optional<std::string> raft_option_in(const std::string& setting) {
+    if (!setting.starts_with(raft_option_prefix) || setting.find('=') == std::string::npos)
+        return std::nullopt;
+    return setting.substr(raft_option_prefix.size());
+}
+
+nlohmann::ordered_json json_of(const SavedOptions& options) {
+    nlohmann::ordered_json json;
+    json["set"] = options.settings;
+    json["known"] = options.known;
+    json["strict"] = options.strict;
+    if (options.fail_on) json["fail_on"] = name_of(*options.fail_on);
+    if (options.max_events) json["max_events"] = *options.max_events;
+    return json;
+}
+
+std::string option_words(const SavedOptions& options) {
+    std::string words;
+    for (const std::string& setting : options.settings) {
+        const std::optional<std::string> option = raft_option_in(setting);
+        words += option ? " --raft-option " + shell_word(*option) : " --set " + shell_word(setting);
+    }
+    for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
+    if (options.fail_on) words += fmt::format(" --fail-on {}", name_of(*options.fail_on));
+    if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
+    return words + (options.strict ? " --strict" : "");
+}
+
+}  // namespace whitewater::scenarios

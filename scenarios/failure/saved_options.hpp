@@ -1,0 +1,46 @@
+// What a saved result remembers of its command line: the options, and the Raft.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "raft/safety/names.hpp"
+
+namespace whitewater::scenarios {
+
+// The options that can change a run or its verdict, apart from the Raft.
+struct SavedOptions {
+    std::vector<std::string> settings;        // from --set and --raft-option
+    std::optional<std::uint64_t> max_events;  // per run; nullopt: the default
+    std::set<std::string> known;              // signatures of findings to ignore
+    bool strict = false;
+    std::optional<raft::Gravity> fail_on;  // nullopt: the default for the Raft
+
+    friend bool operator==(const SavedOptions&, const SavedOptions&) = default;
+};
+
+// `--raft-option storage=async` means `--set 'option storage=async'`.
+inline constexpr std::string_view raft_option_prefix = "option ";
+
+// Returns "NAME=VALUE" if the setting is one of --raft-option, and nullopt otherwise.
+std::optional<std::string> raft_option_in(const std::string& setting);
+
+nlohmann::ordered_json json_of(const SavedOptions& options);
+
+// Returns the options for a shell, each after a space.
+std::string option_words(const SavedOptions& options);
+
+// Where the command line finds another Raft. Both are empty for ours, and for one that is part of a
+// test program.
+struct RaftSource {
+    std::string file{};     // as for --raft
+    std::string command{};  // as for --raft-command
+
+    bool is_empty() const { return file.empty() && command.empty(); }
+};
+
+}  // namespace whitewater::scenarios

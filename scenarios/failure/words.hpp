@@ -1,0 +1,21 @@
+// Words and times as the command line and the report of a failure both print them.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "sim/base/time.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns the word, quoted if a shell would change or split it.
+std::string shell_word(const std::string& word);
+
+// Returns the time with six decimals: "0.205093s".
+std::string full_time(Time time);
+
+// Returns the text or, if it is longer than `most_bytes`, its beginning and "...".
+std::string cut_to(std::string_view text, std::size_t most_bytes);
+
+}  // namespace whitewater::scenarios

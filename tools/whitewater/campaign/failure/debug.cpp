@@ -1,0 +1,119 @@
+// Finds the call with a first run in a worker, because only later events show which one it is.
+#include "tools/whitewater/campaign/failure/debug.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <fstream>
+
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/runner/report.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/workers/process_tree.hpp"
+#include "tools/whitewater/campaign/workers/recorded_calls.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::CallPart;
+using scenarios::RecordedRun;
+
+namespace {
+
+bool has_debugger() {
+    std::ifstream status("/proc/self/status");
+    for (std::string line; std::getline(status, line);)
+        if (line.starts_with("TracerPid:")) return line != "TracerPid:\t0";
+    return false;
+}
+
+// Goes on at the end of the input, too.
+void await_enter() {
+    char c = 0;
+    while (::read(STDIN_FILENO, &c, 1) == 1 && c != '\n') {
+    }
+}
+
+// The first of a program's processes is often only a shell.
+void await_debugger_of_program() {
+    const std::vector<pid_t> processes = descendants_of(::getpid()).processes;
+    for (const pid_t process : processes) {
+        std::string name;
+        std::getline(std::ifstream(fmt::format("/proc/{}/comm", process)), name);
+        print_err("  gdb -p {}   # {}\n", process, name);
+    }
+    print_err("{}\n", processes.empty()
+                          ? "The program starts with this call. Press Enter to go on."
+                          : "Attach a debugger, set a breakpoint, and let it continue. Then press "
+                            "Enter here.");
+    await_enter();
+}
+
+void stop_for_debugger(const Guest* guest) {
+    if (guest != nullptr && guest->is_program()) return await_debugger_of_program();
+    if (!has_debugger()) {
+        print_err("  gdb -p {}\nAttach a debugger, and let it continue. Then press Enter here.\n",
+                  ::getpid());
+        await_enter();
+        if (!has_debugger()) return;
+    }
+    print_err("Set a breakpoint in the Raft, and continue.\n");
+    // A tracer such as strace passes the signal on.
+    const auto before = std::signal(SIGTRAP, [](int) {});
+    std::raise(SIGTRAP);
+    std::signal(SIGTRAP, before);
+}
+
+void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
+    const scenarios::EventFormatter formatter(run.trace);
+    const auto& records = run.trace.records;
+    const bool has_own_event = call.text.empty() && call.after - 1 < records.size();
+    print_err("stopped at {}, before this call: {} {}\n", to_text(call.time), name_of(call.node),
+              has_own_event ? formatter.describe_at_node(records[call.after - 1]) : call.text);
+    if (event != 0)
+        print_err("it leads to event {}: {}\n", event, formatter.describe(records[event - 1]));
+}
+
+}  // namespace
+
+int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
+    const scenarios::Scenario& scenario = options.scenarios.front();
+    RecordedRun first{scenario, result_alone(scenario, options), {}, {}, {}};
+    if (!record_with_calls(first, run_options(options)).empty())
+        first.explanation = explanation_of(first.trace);
+    if (event && (*event == 0 || *event > first.trace.records.size()))
+        return report_errors({about("--stop-at", fmt::format("there is no event {}; the run has {}",
+                                                             *event, first.trace.records.size()))});
+    const bool has_failed = !first.result.findings.empty();
+    const auto stop = event        ? call_of_event(first, *event)
+                      : has_failed ? call_of_cause(first)
+                                   : std::nullopt;
+    if (event && !stop)
+        return report_errors(
+            {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
+    if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
+    if (!event) event = has_stopped_itself(first) ? 0 : first.explanation.cause;
+
+    sim::Trace trace;
+    scenarios::RunOptions here = run_options(options);
+    here.trace = &trace;
+    std::size_t seen = 0;
+    const scenarios::CallTap tap(here, [&](const CallPart& call) {
+        if (seen++ != stop) return;
+        announce_stop(first, call, *event);
+        stop_for_debugger(options.guest.get());
+    });
+    const scenarios::RunResult result = run_here(scenario, here);
+    const std::string command =
+        command_to_run(options, scenario.source.file, {result.seed, result.seed});
+    print_wrapped(result.findings.empty() ? headline(scenario, result) + "\n"
+                                          : failure(scenario, result, command));
+    return exit_code(result.verdict);
+}
+
+}  // namespace whitewater::tools

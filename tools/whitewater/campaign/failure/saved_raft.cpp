@@ -1,0 +1,67 @@
+// Looks for the files of a Raft, and compares the names of two.
+#include "tools/whitewater/campaign/failure/saved_raft.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/failure/found_with.hpp"
+#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Older folders have no comment in their scenarios.
+std::string raft_of_folder(const std::filesystem::path& file) {
+    const std::string name = file.filename();
+    const FailureFolder folder(file.parent_path());
+    const bool is_ours = name == failure_files::shrunk || name == failure_files::scenario ||
+                         name == failure_files::plain;
+    if (!is_ours || !folder.has(failure_files::verdict)) return {};
+    const Result<SavedVerdict> saved = folder.read_verdict();
+    return saved ? saved.value().raft : "";
+}
+
+}  // namespace
+
+Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder) {
+    using std::filesystem::path;
+    std::error_code none;
+    std::vector<path> places{path(folder) / raft.directory_from_folder, raft.directory, "."};
+    // Without a file to look for, nothing shows that the first place is right.
+    if (std::all_of(raft.needs.begin(), raft.needs.end(),
+                    [](const std::string& file) { return file.starts_with('/'); }))
+        places.erase(places.begin());
+    for (const path& place : places) {
+        const auto is_there = [&](const std::string& file) {
+            return std::filesystem::exists(place / file, none);
+        };
+        if (is_there(".") && std::all_of(raft.needs.begin(), raft.needs.end(), is_there))
+            return std::filesystem::proximate(place, none).string();
+    }
+    return about(folder,
+                 fmt::format("cannot find its Raft, which was {} in {}; name it with --raft{}",
+                             fmt::join(raft.needs, " and "), raft.directory,
+                             raft.source.file.empty() ? "-command" : ""));
+}
+
+void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
+    std::string found = found_with(scenario);
+    if (found.empty()) found = raft_of_folder(scenario.source.file);
+    const auto name = [](const std::string& title) {
+        return title.substr(0, title.find_first_of(" ,"));
+    };
+    if (found.empty() || name(found) == name(raft)) return;
+    print_err("{}: warning: this was found with {}, but now runs with {}\n", scenario.source.file,
+              found,
+              raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "
+                             "--raft or --raft-command"
+                           : raft);
+}
+
+}  // namespace whitewater::tools

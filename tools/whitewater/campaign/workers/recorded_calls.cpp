@@ -1,0 +1,71 @@
+// Passes the calls through a file in memory, which outlives the worker.
+#include "tools/whitewater/campaign/workers/recorded_calls.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "sim/base/check.hpp"
+#include "tools/whitewater/campaign/workers/recordings.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/guest/captured_output.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::CallPart;
+
+namespace {
+
+void append_call_part(int file, const CallPart& part) {
+    Bytes bytes;
+    Writer to(bytes);
+    to.u8(static_cast<std::uint8_t>(part.kind));
+    to.u32(part.node.value);
+    to.u64(part.after);
+    to.u64(static_cast<std::uint64_t>(part.time.us));
+    to.blob(as_bytes(part.text));
+    to.blob(as_bytes(part.words));
+    const ssize_t written = ::write(file, bytes.data(), bytes.size());
+    CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
+}
+
+std::vector<CallPart> call_parts_in(int file) {
+    Bytes bytes(static_cast<std::size_t>(std::max<off_t>(::lseek(file, 0, SEEK_END), 0)));
+    bytes.resize(static_cast<std::size_t>(
+        std::max<ssize_t>(::pread(file, bytes.data(), bytes.size(), 0), 0)));
+    std::vector<CallPart> parts;
+    for (Reader from(bytes); from.ok() && !from.at_end();) {
+        CallPart part;
+        part.kind = static_cast<CallPart::Kind>(from.u8());
+        part.node = {from.u32()};
+        part.after = from.u64();
+        part.time = Time{static_cast<std::int64_t>(from.u64())};
+        part.text = as_text(from.blob());
+        part.words = as_text(from.blob());
+        if (from.ok()) parts.push_back(std::move(part));
+    }
+    return parts;
+}
+
+}  // namespace
+
+Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options) {
+    const CapturedOutput calls;
+    const std::vector<scenarios::Scenario> alone{run.scenario};
+    const Task tapped = task_of(
+        alone, {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
+                    append_call_part(calls.file(), part);
+                }});
+    // The pool repeats a run that has slept.
+    const Task task = [&](const Assignment& assignment) {
+        CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
+        return tapped(assignment);
+    };
+    const Assignment assignment{0, run.scenario.setup.seed, nullptr};
+    Bytes binary = trace_of(outcome_alone(task, assignment), alone, options);
+    run.calls = call_parts_in(calls.file());
+    if (!binary.empty()) run.trace = trace_in(binary);
+    return binary;
+}
+
+}  // namespace whitewater::tools
