@@ -49,15 +49,21 @@ class RunWriter {
     }
 
     // The end of a fault needs no step if its cause is the fault itself, or the chaos that drew it.
+    // No step can call off a crash that still waits for its moment, as the liveness phase does.
     void find_durations() {
         std::map<std::uint64_t, const Record*> beginnings;  // by ordinal
         for (const Record& event : trace_.records) {
             if (event.kind == sim::Kind::fault_on) beginnings[event.a] = &event;
             if (event.kind != sim::Kind::fault_off) continue;
             const Record& on = *beginnings.at(event.a);
-            if (event.cause == on.seq || event.cause == on.cause)
+            if (event.cause == on.seq || event.cause == on.cause || is_crash_called_off(event))
                 durations_[on.seq] = event.time - on.time;
         }
+    }
+    bool is_crash_called_off(const Record& off) const {
+        if (off.cause == 0 || sim::row_of(off).verb != "crash") return false;
+        const Record& cause = trace_.records[off.cause - 1];
+        return is(cause, TraceKind::step) && StepKind{cause.label} == StepKind::closing;
     }
 
     void wait_until(Time time) {

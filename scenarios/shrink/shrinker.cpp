@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/runner/missing_features.hpp"
+#include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/simpler.hpp"
 #include "sim/base/hash.hpp"
 
@@ -17,9 +18,12 @@ namespace {
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
-// The search for an earlier failure runs about this many events.
-constexpr std::uint64_t events_for_earlier_failure = 4'000'000;
+// A search among many seeds runs about this many events.
+constexpr std::uint64_t events_for_other_seeds = 4'000'000;
 constexpr std::uint64_t most_earlier_seeds = 200;
+
+// The last attempt to do without the liveness phase tries this many seeds for each draft.
+constexpr std::uint64_t most_seeds_without_phase = 1'000;
 
 // The number of candidates that are prepared at a time.
 constexpr std::size_t batch = 64;
@@ -34,6 +38,24 @@ std::optional<Scenario> checked(const Draft& draft) {
 Scenario with_seed(Scenario scenario, std::uint64_t seed) {
     scenario.setup.seed = seed;
     return scenario;
+}
+
+// Returns true if the finding says that something didn't happen, or is about the whole run. Then it
+// would mean less if the run ended with its steps.
+bool needs_phase(const Finding& finding) {
+    return finding.verdict == Verdict::liveness || finding.verdict == Verdict::vacuous ||
+           finding.event == 0;
+}
+
+// Returns the finding as if it was detected at the last event that it involves. An answer may be
+// wrong only because of later ones.
+Finding at_its_last_event(Finding finding, const sim::Trace& trace) {
+    for (const sim::Seq event : finding.events) {
+        if (event <= finding.event || event > trace.records.size()) continue;
+        finding.event = event;
+        finding.at = trace.records[event - 1].time;
+    }
+    return finding;
 }
 
 }  // namespace
@@ -54,15 +76,20 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     most_events_ = 2 * best_.events + 2'000;
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
+    write_phase(0);
     while (simplify(few_seeds)) {
     }
     write_plainly(Loads::written_out);
-    while (simplify(few_seeds)) {
-    }
+    do {
+        while (simplify(few_seeds)) {
+        }
+    } while (write_phase(many_seeds) || write_phase(most_seeds_without_phase));
     make_readable();
     while (simplify(many_seeds)) {
     }
     prefer_small_seed();
+    write_repairs();
+    drop_cautions();
     return best_;
 }
 
@@ -83,20 +110,27 @@ void Shrinker::find_earlier_failure() {
     if (best_.finding.verdict == Verdict::liveness || best_.finding.verdict == Verdict::vacuous)
         return;
     const Scenario start = best_.scenario;
+    Time earliest = best_.finding.at;
+    std::vector<Scenario> earlier;  // the earliest one is first
     const std::uint64_t seeds = std::min(
-        most_earlier_seeds, events_for_earlier_failure / std::max<std::uint64_t>(best_.events, 1));
+        most_earlier_seeds, events_for_other_seeds / std::max<std::uint64_t>(best_.events, 1));
     for (std::uint64_t first = 1; first <= seeds && !executor_.is_interrupted(); first += batch) {
         std::vector<Scenario> candidates;
         for (std::uint64_t seed = first; seed <= seeds && seed < first + batch; ++seed)
             candidates.push_back(with_seed(start, seed));
         std::size_t i = 0;
-        executor_.run(candidates, {.time = best_.finding.at}, [&](const RunResult& result) {
+        executor_.run(candidates, {.time = earliest}, [&](const RunResult& result) {
             ++best_.runs;
-            if (is_same_failure(result) && result.findings.front().at < best_.finding.at)
-                adopt(candidates[i], result);
+            if (is_same_failure(result) && result.findings.front().at < earliest) {
+                earliest = result.findings.front().at;
+                earlier.insert(earlier.begin(), candidates[i]);
+            }
             return ++i < candidates.size();
         });
     }
+    // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
+    most_events_ = default_max_events;
+    adopt_first(earlier);
 }
 
 void Shrinker::write_plainly(Loads loads) {
@@ -108,8 +142,49 @@ void Shrinker::write_plainly(Loads loads) {
     if (loads == Loads::written_out && !is_random) return;
     if (executor_.is_interrupted()) return;
     const sim::Trace trace = executor_.record(best_.scenario);
-    if (const auto plain = plain_steps(best_.scenario, trace, best_.finding, loads))
-        adopt_first({draft_of(*plain)}, many_seeds);
+    const Finding failure = at_its_last_event(best_.finding, trace);
+    if (const auto plain = plain_steps(best_.scenario, trace, failure, loads))
+        adopt_first({with_cautious_repairs(draft_of(*plain)), draft_of(*plain)}, many_seeds);
+}
+
+// Replaces the liveness phase by steps. Returns whether that has worked.
+bool Shrinker::write_phase(std::uint64_t other_seeds) {
+    if (best_.scenario.setup.liveness == LivenessScope::off || needs_phase(best_.finding) ||
+        executor_.is_interrupted())
+        return false;
+    const sim::Trace trace = executor_.record(best_.scenario);
+    const Finding failure = at_its_last_event(best_.finding, trace);
+    std::vector<Draft> drafts;
+    if (const auto plain = plain_steps(best_.scenario, trace, failure, Loads::kept))
+        drafts = with_phase_as_steps(*plain, trace, failure);
+    drafts.insert(drafts.begin(), draft())->setup.liveness = LivenessScope::off;
+    for (Draft& each : drafts) each = with_cautious_repairs(each);
+    if (adopt_first(drafts, 0)) return true;
+    drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the others only have other values
+    const std::uint64_t affordable = events_for_other_seeds / (best_.events + 1);
+    return adopt_first(drafts, std::min(other_seeds, affordable)).has_value();
+}
+
+// If the failure needs the liveness phase, its repairs still belong to the story. They come last,
+// because the shrinker would remove what the phase does anyway.
+void Shrinker::write_repairs() {
+    if (best_.scenario.setup.liveness == LivenessScope::off || executor_.is_interrupted()) return;
+    if (best_.finding.name != "recovery" && needs_phase(best_.finding)) return;
+    const Draft before = draft();
+    const auto repaired = with_repairs(best_.scenario, executor_.record(best_.scenario));
+    if (!repaired) return;
+    tried_.clear();  // the original may have had these steps
+    if (!adopt_first({*repaired}, many_seeds)) return;
+    const std::size_t first = before.steps.size();
+    if (repaired->steps[first].after == before.rest) return;
+    while (adopt_first(with_rounder_times(draft(), first), 0)) {
+    }
+}
+
+void Shrinker::drop_cautions() {
+    tried_.clear();  // the original may have had none
+    for (std::size_t i = draft().steps.size(); i-- > 0;)
+        adopt_first(without_caution(draft(), i), 0);
 }
 
 // Returns whether it has found a simpler scenario.
@@ -155,12 +230,14 @@ bool Shrinker::simplify_steps(std::uint64_t other_seeds) {
     for (std::size_t i = 0; i <= draft().steps.size(); ++i)
         apply([&] { return with_rounder_times(draft(), i); });
     apply([&] { return with_plain_values(draft()); });
+    apply([&] { return with_plain_keys(draft()); });
     return is_simpler;
 }
 
 // Adds what costs time in every run, but makes the scenario look like one that somebody wrote.
 void Shrinker::make_readable() {
     adopt_first(with_leader_first(draft()), many_seeds);
+    if (!needs_phase(best_.finding)) return;
     Draft usual = draft();
     usual.setup.liveness = Setup().liveness;
     adopt_first({usual}, 0);

@@ -5,7 +5,8 @@
 //
 // It works on the text of the scenario, not on random draws: it writes the random run out as plain
 // steps, removes what the failure doesn't need, and rounds the rest. A simpler scenario may need
-// another seed, so it also tries a few others.
+// another seed, so it also tries a few others. What the liveness phase did becomes steps, too. The
+// result has `liveness off`, unless its finding needs that phase.
 #pragma once
 
 #include <cstddef>
@@ -63,6 +64,9 @@ class Shrinker {
   private:
     void find_earlier_failure();
     void write_plainly(Loads loads);
+    bool write_phase(std::uint64_t other_seeds);
+    void write_repairs();
+    void drop_cautions();
     bool simplify(std::uint64_t other_seeds);
     bool remove_steps(std::uint64_t other_seeds);
     bool simplify_steps(std::uint64_t other_seeds);

@@ -22,6 +22,14 @@ std::vector<Draft> with_simpler_step(const Draft& draft, std::size_t step);
 std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step);
 // The values 1, 2, 3, and so on, in the order in which clients write them.
 std::vector<Draft> with_plain_values(const Draft& draft);
+// The keys x, y, z, and so on, in the order in which clients use them.
+std::vector<Draft> with_plain_keys(const Draft& draft);
+
+// Returns the draft with `just in case` after each `restart` and `resume`. Otherwise they would
+// fail without their crash or pause, which could then never be removed.
+Draft with_cautious_repairs(Draft draft);
+// The step without its `just in case`, and then the draft without that step.
+std::vector<Draft> without_caution(const Draft& draft, std::size_t step);
 
 // The steps begin when there is a leader, not after some time.
 std::vector<Draft> with_leader_first(const Draft& draft);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "kv/cluster/workload.hpp"
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/shrink/simpler.hpp"
 
@@ -41,6 +42,12 @@ void round_amounts(std::variant<Faults...>& fault, std::int64_t unit) {
     std::visit(round_each, fault);
 }
 
+bool is_repair(const FaultStep& step) {
+    const auto* on = std::get_if<OnMachines>(&step.fault);
+    return on != nullptr && (std::holds_alternative<Restart>(on->fault) ||
+                             std::holds_alternative<Resume>(on->fault));
+}
+
 // Collects variants of one step.
 class StepVariants {
   public:
@@ -51,7 +58,8 @@ class StepVariants {
     // Simplifies each kind of step that has something to simplify.
     void simplify(const FaultStep& fault) {
         if (fault.lasting) change<FaultStep>([](FaultStep& f) { f.lasting.reset(); });
-        if (fault.is_precaution) change<FaultStep>([](FaultStep& f) { f.is_precaution = false; });
+        if (fault.is_precaution && !is_repair(fault))
+            change<FaultStep>([](FaultStep& f) { f.is_precaution = false; });
         simplify_nodes(fault);
         if (const auto* on = std::get_if<OnMachines>(&fault.fault))
             if (const auto* crash = std::get_if<Crash>(&on->fault)) simplify_crash(*crash);
@@ -215,6 +223,36 @@ std::vector<Draft> with_plain_values(const Draft& draft) {
     }
     std::reverse(drafts.begin(), drafts.end());  // the one with all values comes first
     return drafts;
+}
+
+std::vector<Draft> with_plain_keys(const Draft& draft) {
+    std::map<std::string, std::string> names;
+    Draft plain = draft;
+    bool is_changed = false;
+    for (Draft::TimedStep& step : plain.steps) {
+        auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (operation == nullptr) continue;
+        const auto name = names.try_emplace(operation->key, kv::key_name(names.size() + 1)).first;
+        is_changed = is_changed || operation->key != name->second;
+        operation->key = name->second;
+    }
+    if (!is_changed) return {};
+    return {plain};
+}
+
+Draft with_cautious_repairs(Draft draft) {
+    for (Draft::TimedStep& step : draft.steps)
+        if (auto* fault = std::get_if<FaultStep>(&step.action); fault && is_repair(*fault))
+            fault->is_precaution = true;
+    return draft;
+}
+
+std::vector<Draft> without_caution(const Draft& draft, std::size_t step) {
+    const auto* fault = std::get_if<FaultStep>(&draft.steps[step].action);
+    if (fault == nullptr || !fault->is_precaution) return {};
+    Draft plain = draft;
+    std::get<FaultStep>(plain.steps[step].action).is_precaution = false;
+    return {plain, without_steps(draft, step, step + 1)};
 }
 
 std::vector<Draft> with_leader_first(const Draft& draft) {

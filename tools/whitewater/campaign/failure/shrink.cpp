@@ -77,8 +77,12 @@ class Shrink {
             return;
         flush_output();
         if (is_interrupted()) print_err("interrupted; this is the shortest scenario so far\n");
-        print_err("shrunk {} from {} events to {}, in {} runs\n", shrunk.finding.id,
-                  events_at_first_, shrunk.events, shrunk.runs);
+        // Rounder times can make a simpler run longer.
+        const std::string saved =
+            shrunk.events < events_at_first_
+                ? fmt::format(" from {} events to {},", events_at_first_, shrunk.events)
+                : "";
+        print_err("shrunk {}{} in {} runs\n", shrunk.finding.id, saved, shrunk.runs);
         if (output_.empty()) return;
         print_out("{} steps; reproduce with\n  {}\n", shrunk.scenario.steps.size(),
                   command_to_run_saved(options_, output_, shrunk.scenario.setup.seed));
