@@ -26,6 +26,10 @@ void* operator new(std::size_t size) {
     if (block == nullptr) throw std::bad_alloc();
     return block;
 }
+// A sanitizer has its own version of this one, whose blocks must not reach our delete.
+void* operator new(std::size_t size, const std::nothrow_t&) noexcept {
+    return allocate(size);
+}
 void operator delete(void* block) noexcept {
     std::free(block);
 }
