@@ -95,6 +95,12 @@ whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater}
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 
+# Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
+foreach(part Folder Debugger Sanitizers)
+  whitewater_script(failure/${part} tools
+    COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
+endforeach()
+
 # The program itself has the golden fingerprints, too, with whatever options it was built.
 whitewater_script(golden library COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 

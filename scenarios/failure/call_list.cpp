@@ -104,8 +104,7 @@ class CallList {
                               fmt::format("{:>10} -- {}", full_time(event.time),
                                           line_of(formatter_.describe(event)))});
             items_.back().rank = CallItem::Rank::in_story;
-        } else if (run_.trace.raft.empty() && latest_.contains(event.node) &&
-                   is_own_action(event)) {
+        } else if (actions_are_events_ && latest_.contains(event.node) && is_own_action(event)) {
             const bool changes = event.kind != sim::Kind::send &&
                                  !has_kind(event, kv::TraceKind::ignored) &&
                                  !has_kind(event, kv::TraceKind::leased);
@@ -190,7 +189,7 @@ class CallList {
     }
 
     std::vector<bool> choose(std::size_t room) const {
-        // What led to the cause matters more than what followed from it.
+        // Calls before the cause matter more than those after it.
         std::vector<std::tuple<CallItem::Rank, std::size_t, std::size_t>> order;
         for (std::size_t i = 0; i < items_.size(); ++i)
             if (items_[i].rank < CallItem::Rank::repeated)
@@ -229,6 +228,7 @@ class CallList {
 
     const RecordedRun& run_;
     EventFormatter formatter_;
+    const bool actions_are_events_ = !tells_actions(run_);
     std::vector<CallItem> items_;
     std::map<NodeId, std::size_t> latest_;  // the item of each server's latest call
     std::size_t cause_ = 0;                 // its item; after the last one if there is none

@@ -34,7 +34,7 @@ class FolderHost {
     }
 };
 
-// What a folder remembers of the program that found the failure.
+// The program that found the failure, as far as the folder remembers it.
 struct Finder {
     SavedOptions options;  // without the settings that the scenario has
     std::string raft{};    // its title and hash; empty: ours

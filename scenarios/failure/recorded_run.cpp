@@ -1,6 +1,8 @@
 // Finds the call that belongs to an event.
 #include "scenarios/failure/recorded_run.hpp"
 
+#include <algorithm>
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -31,7 +33,7 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
         return last_call(run, [event](const CallPart& call) { return call.after < event; });
     const sim::Record& found = records[seq - 1];
     const auto is_there = [&found](const CallPart& call) { return call.node == found.node; };
-    // Another Raft gets a message late if it is waiting for its disk. The end of a save that it
+    // Another Raft gets a message late if it is waiting for its disk. The end of a write that it
     // waited for is no call.
     const bool may_come_late = found.kind == sim::Kind::deliver;
     for (std::size_t i = 0; is_input(found) && i < run.calls.size(); ++i) {
@@ -40,6 +42,11 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
         if (call.kind == CallPart::Kind::call && is_there(call) && is_next) return i;
     }
     return last_call(run, [&](const CallPart& call) { return is_there(call) && call.after < seq; });
+}
+
+bool tells_actions(const RecordedRun& run) {
+    return std::any_of(run.calls.begin(), run.calls.end(),
+                       [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
 }
 
 bool has_stopped_itself(const RecordedRun& run) {

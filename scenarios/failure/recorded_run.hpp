@@ -26,6 +26,9 @@ struct RecordedRun {
 // none. REQUIRES: the trace has the event.
 std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event);
 
+// Returns whether `run.calls` has the actions of the Raft. If not, they are events of the trace.
+bool tells_actions(const RecordedRun& run);
+
 // Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
 bool has_stopped_itself(const RecordedRun& run);
 

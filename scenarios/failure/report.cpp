@@ -149,7 +149,7 @@ std::string story(const RecordedRun& run) {
 
 std::string calls_section(const RecordedRun& run, std::size_t room) {
     const char* legend =
-        run.result.raft.empty()
+        !tells_actions(run)
             ? "`<-` is a message that arrives, and `->` one that leaves."
             : "`log:` and the texts in quotes are the library's own words. A crash during a save "
               "prevents the later actions of that call.";

@@ -10,7 +10,7 @@ namespace whitewater::scenarios {
 
 inline constexpr std::size_t largest_report = 65'536;  // GitHub refuses a longer issue
 
-// What a report says besides the run.
+// The contents of a report besides the run.
 struct ReportContext {
     std::string scenario_file;  // for `command`; empty: that takes the folder
     std::string scenario_text;

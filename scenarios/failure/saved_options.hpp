@@ -1,4 +1,4 @@
-// What a saved result remembers of its command line: the options, and the Raft.
+// The parts of a command line that a saved result remembers: the options, and the Raft.
 #pragma once
 
 #include <cstdint>

@@ -20,6 +20,7 @@
 #include <iostream>
 
 #include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/testing/test_name.hpp"
 
 namespace whitewater::testing {
 

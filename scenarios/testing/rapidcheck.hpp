@@ -18,6 +18,9 @@
 
 #include "scenarios/swarm/random_scenario.hpp"
 #include "scenarios/testing/scenario_test.hpp"
+#ifdef GTEST_TEST
+#include "scenarios/testing/test_name.hpp"
+#endif
 
 namespace whitewater::testing {
 
@@ -26,6 +29,10 @@ namespace whitewater::testing {
 inline bool holds_for_random_scenarios(const Property& property = {},
                                        const std::string& name = "random_scenario") {
     std::cout << take_exemptions();  // those of other tests
+    if (const auto replayed = replayed_failure(name, property)) {
+        std::cout << *replayed;
+        return replayed->empty();
+    }
     const bool holds = rc::check(name, [&] {
         // The shrinker simplifies the scenario itself. A smaller seed would not be simpler.
         const auto seed = *rc::gen::noShrink(

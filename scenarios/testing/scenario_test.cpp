@@ -17,9 +17,7 @@
 #include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/tally.hpp"
-#include "scenarios/shrink/local_executor.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"
-#include "sim/trace/binary.hpp"
+#include "scenarios/testing/counterexample.hpp"
 
 namespace whitewater::testing {
 
@@ -55,75 +53,11 @@ std::string seed_of(scenarios::RunId run) {
     return fmt::format("seed {}", run.seed);
 }
 
-// Adds a finding to each run that lacks the property.
-class PropertyExecutor : public scenarios::LocalExecutor {
-  public:
-    explicit PropertyExecutor(const Property& property)
-        : LocalExecutor(run_options()), property_(property) {}
-
-    void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
-             const std::function<bool(const RunResult&)>& next) override {
-        LocalExecutor::run(scenarios, bounds,
-                           [&](const RunResult& result) { return next(judged(result)); });
-    }
-    RunResult judged(RunResult result) const {
-        const bool has_ended = result.verdict == Verdict::passed;
-        const std::string problem = property_ && has_ended ? property_(result) : "";
-        if (problem.empty()) return result;
-        result.verdict = Verdict::expectation;
-        result.findings.push_back(
-            make_finding(result.verdict, "property.failed", problem, {problem}));
-        result.findings.back().at = result.figures.ended;
-        return result;
-    }
-
-  private:
-    const Property& property_;
-};
-
-// Replaces the file, or leaves the old one.
-bool save(const std::filesystem::path& file, std::string_view content) {
-    const std::filesystem::path unfinished = file.string() + ".new";
-    std::ofstream out(unfinished, std::ios::binary);
-    out.write(content.data(), static_cast<std::streamsize>(content.size()));
-    out.close();
-    std::error_code problem;
-    if (out) std::filesystem::rename(unfinished, file, problem);
-    return out && !problem;
-}
-
-// Returns a sentence that says where the files are.
-std::string save(const scenarios::Shrunk& shrunk, const std::string& name,
-                 PropertyExecutor& executor) {
-    const char* folder = std::getenv("WHITEWATER_COUNTEREXAMPLES");
-    const std::filesystem::path directory = folder == nullptr ? "." : folder;
-    std::error_code ignored;
-    std::filesystem::create_directories(directory, ignored);
-    const std::filesystem::path file = directory / ("failure_of_" + name + ".scenario");
-    std::filesystem::path trace_file = file;
-    trace_file.replace_extension(".trace");
-    sim::Trace trace = executor.record(shrunk.scenario);
-    trace.version = WHITEWATER_VERSION;
-    if (!save(file, to_text(shrunk)) || !save(trace_file, as_text(to_binary(trace))))
-        return fmt::format("It could not be saved in {}.", directory.string());
-    return fmt::format("It is in {}, and its run in {}.", file.string(), trace_file.string());
-}
-
 std::string describe(const Scenario& scenario, const RunResult& result, const std::string& name,
                      PropertyExecutor& executor) {
-    const scenarios::Finding& finding = result.findings.front();
-    std::string text =
-        fmt::format("{} fails with seed {}: {}: {}: {}\n", scenario.source.file, result.seed,
-                    name_of(result.verdict), finding.name, finding.sentence);
-    if (!gravity_of(finding).empty()) text += fmt::format("  gravity: {}\n", gravity_of(finding));
-    text += fmt::format("  id: {}\n", finding.id);
+    const std::string text = finding_text(scenario, result);
     if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided) return text;
-    Scenario failing = scenario;
-    failing.setup.seed = result.seed;
-    const auto shrunk = scenarios::Shrinker(executor).shrink(failing);
-    if (!shrunk) return text + "It passes if it runs again, so the code keeps some state.\n";
-    return text + "This is the shortest scenario that fails in the same way. " +
-           save(*shrunk, name, executor) + "\n\n" + to_text(*shrunk);
+    return text + save_counterexample(scenario, result, name, executor);
 }
 
 std::uint64_t seeds_per_scenario() {
@@ -201,6 +135,7 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_real_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                                const std::string& name, const Property& property) {
+    if (const auto replayed = replayed_failure(name, property)) return *replayed;
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
     for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
@@ -220,6 +155,25 @@ std::string first_real_failure(const Scenario& scenario, std::uint64_t first, st
     if (!scenario.setup.must) return {};
     return fmt::format("{}: none of {} seeds violates {}", scenario.source.file, last - first + 1,
                        scenario.setup.must->property);
+}
+
+std::optional<std::string> replayed_failure(const std::string& name, const Property& property) {
+    const std::optional<std::string> file = scenario_to_replay(name);
+    if (!file) return std::nullopt;
+    const std::optional<std::string> text = content_of(*file);
+    if (!text) return fmt::format("WHITEWATER_REPLAY: there is no file {}", *file);
+    const Result<Scenario> saved = scenarios::parse(*text, *file);
+    std::vector<Diagnostic> mistakes = saved ? missing_features(saved.value()) : saved.errors();
+    if (mistakes.empty()) mistakes = option_mistakes(adapter(), saved.value());
+    if (!mistakes.empty()) return to_text(mistakes.front());
+    const RunResult result =
+        PropertyExecutor(property).judged(run_here(saved.value(), run_options()));
+    return result.findings.empty() ? "" : finding_text(saved.value(), result);
+}
+
+TestSelector& selector_of_test() {
+    static TestSelector selector = nullptr;
+    return selector;
 }
 
 std::string vacuity() {

@@ -1,9 +1,10 @@
-// Runs scenarios in the tests of any project. A failure comes shrunk, as a scenario file with its
-// trace. googletest.hpp and rapidcheck.hpp make tests of this.
+// Runs scenarios in the tests of any project. A failure comes shrunk, in a folder with its
+// report. googletest.hpp and rapidcheck.hpp make tests of this.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,9 +38,9 @@ scenarios::Swarm swarm();
 using Property = std::function<std::string(const scenarios::RunResult&)>;
 
 // Runs the scenario with each seed from `first` to `last`, and stops at the first one that fails.
-// Shrinks the failure, saves the files failure_of_NAME.scenario and failure_of_NAME.trace in the
-// folder that WHITEWATER_COUNTEREXAMPLES names (default: the working directory), and returns a
-// description. Returns an empty string if every run passes.
+// Shrinks the failure, saves it as the folder failure_of_NAME in the one that
+// WHITEWATER_COUNTEREXAMPLES names (default: the working directory), and returns a description.
+// Returns an empty string if every run passes.
 //
 // If the scenario has a `must` line, one of the seeds has to break that property instead. If a
 // known finding has ended all runs, they haven't passed, and the description says so.
@@ -51,6 +52,14 @@ std::string first_failure(const scenarios::Scenario& scenario, std::uint64_t fir
 std::string first_real_failure(const scenarios::Scenario& scenario, std::uint64_t first,
                                std::uint64_t last, const std::string& name,
                                const Property& property = {});
+
+// If WHITEWATER_REPLAY names a folder failure_of_NAME, runs its shrunk scenario, and returns the
+// failure or an empty string. Otherwise returns nullopt. The two functions above begin with this.
+std::optional<std::string> replayed_failure(const std::string& name, const Property& property = {});
+
+// Returns the argument with which the test program runs only the current test. May be null.
+using TestSelector = std::string (*)();
+TestSelector& selector_of_test();
 
 // Returns why the runs since the last take_exemptions() prove too little, as `whitewater run` would
 // judge them, or an empty string.

@@ -64,6 +64,10 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
     const Result<sim::Trace> recorded = sim::read_trace(as_bytes(trace), "the trace");
     ASSERT_TRUE(recorded);
     EXPECT_TRUE(recorded.value().verdict.starts_with("safety: exactly_once"));
+    const std::string report = testing::read_file(folder / "failure_of_retries/REPORT.md");
+    for (const std::string& part : {text, std::string("```mermaid"), std::string("   <== ")})
+        EXPECT_NE(report.find(part), std::string::npos) << part << "\nis not in\n" << report;
+    EXPECT_EQ(testing::read_file(folder / "failure_of_retries/shrunk.trace"), trace);
 }
 
 TEST(ScenarioFailures, DontExistIfTheBugIsExpected) {
@@ -145,6 +149,22 @@ TEST(Properties, AreShrunkWithTheirScenario) {
     EXPECT_NE(failure.find("expectation: property: there are too many elections"),
               std::string::npos)
         << failure;
+    const std::string saved = folder / "failure_of_elections";
+    EXPECT_NE(failure.find("WHITEWATER_REPLAY=" + saved + " "), std::string::npos) << failure;
+    EXPECT_NE(failure.find(" --gtest_filter=Properties.AreShrunkWithTheirScenario\n"),
+              std::string::npos);
+
+    ::setenv("WHITEWATER_REPLAY", saved.c_str(), 1);
+    std::uint64_t runs = 0;
+    const auto counted = [&](const scenarios::RunResult& run) {
+        ++runs;
+        return few_elections(run);
+    };
+    EXPECT_FALSE(holds_for_random_scenarios(counted, "elections"));
+    EXPECT_EQ(runs, 1U);
+    EXPECT_TRUE(holds_for_random_scenarios({}, "elections"));
+    EXPECT_EQ(replayed_failure("another_test"), std::nullopt);
+    ::unsetenv("WHITEWATER_REPLAY");
 }
 
 }  // namespace

@@ -1,0 +1,146 @@
+// Writes a failure's folder without any other process.
+#include "scenarios/testing/counterexample.hpp"
+
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "scenarios/failure/folder.hpp"
+#include "scenarios/failure/found_with.hpp"
+#include "scenarios/failure/words.hpp"
+#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
+#include "sim/trace/binary.hpp"
+
+namespace whitewater::testing {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::shell_word;
+
+namespace {
+
+std::string folder_name_of(const std::string& test) {
+    return "failure_of_" + test;
+}
+
+// A test may have set another consensus without a name for it.
+std::string raft_under_test() {
+    using Function = decltype(&kv::our_raft);
+    const Function* const function = run_options().consensus.target<Function>();
+    const bool is_ours = function != nullptr && *function == kv::our_raft;
+    return is_ours || !run_options().raft.empty() ? run_options().raft : "the Raft of a test";
+}
+
+class TestHost final : public scenarios::FolderHost {
+  public:
+    explicit TestHost(const PropertyExecutor& executor) : executor_(executor) {}
+
+    std::optional<RunResult> result(const Scenario& scenario) override {
+        RunResult result = executor_.judged(run_here(scenario, run_options()));
+        result.raft = raft_under_test();
+        return result;
+    }
+    Bytes record(scenarios::RecordedRun& run) override {
+        scenarios::RunOptions options = run_options();
+        options.trace = &run.trace;
+        const scenarios::CallTap tap(
+            options, [&run](const scenarios::CallPart& part) { run.calls.push_back(part); });
+        run_here(run.scenario, options);
+        set_findings(run.trace, run.result.findings);  // also that of a property
+        run.trace.version = WHITEWATER_VERSION;
+        latest_trace_ = to_binary(run.trace);
+        return latest_trace_;
+    }
+    bool write(const std::string& file, std::string_view content) override {
+        const std::string unfinished = file + ".new";
+        std::ofstream out(unfinished, std::ios::binary);
+        out.write(content.data(), static_cast<std::streamsize>(content.size()));
+        out.close();
+        std::error_code problem;
+        if (out) std::filesystem::rename(unfinished, file, problem);
+        return out && !problem;
+    }
+
+    std::string_view latest_trace() const { return as_text(ByteView(latest_trace_)); }
+
+  private:
+    const PropertyExecutor& executor_;
+    Bytes latest_trace_;
+};
+
+// The count of seeds is part of the names of the tests.
+std::string command_of_test(const std::filesystem::path& folder) {
+    std::error_code unknown;
+    const std::string program = std::filesystem::read_symlink("/proc/self/exe", unknown);
+    const char* const seeds = std::getenv("WHITEWATER_SEEDS");
+    const std::string selector = selector_of_test() == nullptr ? "" : selector_of_test()();
+    return fmt::format("{}WHITEWATER_REPLAY={} {}{}",
+                       seeds == nullptr ? "" : "WHITEWATER_SEEDS=" + shell_word(seeds) + " ",
+                       shell_word(folder), program.empty() ? "TEST_PROGRAM" : shell_word(program),
+                       selector.empty() ? "" : " " + shell_word(selector));
+}
+
+scenarios::Finder finder_of_test(const std::filesystem::path& folder, const RunResult& result) {
+    const scenarios::RunOptions& run = run_options();
+    scenarios::Finder finder{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
+    for (const scenarios::FaultKind kind : run.inert)
+        finder.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
+    if (run.max_events != scenarios::default_max_events) finder.options.max_events = run.max_events;
+    finder.raft = raft_under_test();
+    finder.test_command = command_of_test(folder);
+    finder.needs_test =
+        !finder.raft.empty() || result.findings.front().id == scenarios::failed_property;
+    return finder;
+}
+
+}  // namespace
+
+std::string finding_text(const Scenario& scenario, const RunResult& result) {
+    const scenarios::Finding& finding = result.findings.front();
+    std::string text =
+        fmt::format("{} fails with seed {}: {}: {}: {}\n", scenario.source.file, result.seed,
+                    name_of(result.verdict), finding.name, finding.sentence);
+    if (!gravity_of(finding).empty()) text += fmt::format("  gravity: {}\n", gravity_of(finding));
+    return text + fmt::format("  id: {}\n", finding.id);
+}
+
+std::string save_counterexample(const Scenario& scenario, const RunResult& result,
+                                const std::string& name, PropertyExecutor& executor) {
+    const auto shrunk = scenarios::Shrinker(executor).shrink(scenario);
+    if (!shrunk) return "It passes if it runs again, so the code keeps some state.\n";
+    const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
+    std::error_code unknown;
+    const std::string folder =
+        std::filesystem::absolute(
+            std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
+            .lexically_normal();
+    const scenarios::Finder finder = finder_of_test(folder, result);
+    const std::string text = scenarios::with_found_with(to_text(*shrunk), finder.raft);
+    RunResult found = result;
+    found.raft = finder.raft;
+    TestHost host(executor);
+    scenarios::FolderWriter writer(folder, finder, host);
+    // Scripts for older versions look for the two files beside the folder.
+    const bool is_saved = writer.save(scenario, found) && writer.add(*shrunk) &&
+                          host.write(folder + ".scenario", text) &&
+                          host.write(folder + ".trace", host.latest_trace());
+    const std::string place =
+        is_saved ? fmt::format("  report: {}/{}\n  repeat it with\n    {}\n", folder,
+                               scenarios::failure_files::report, finder.test_command)
+                 : fmt::format("It could not be saved in {}.\n", folder);
+    return place + "This is the shortest scenario that fails in the same way.\n\n" + text;
+}
+
+std::optional<std::string> scenario_to_replay(const std::string& name) {
+    const char* const given = std::getenv("WHITEWATER_REPLAY");
+    if (given == nullptr) return std::nullopt;
+    const auto file =
+        (std::filesystem::path(given) / scenarios::failure_files::shrunk).lexically_normal();
+    if (file.parent_path().filename() != folder_name_of(name)) return std::nullopt;
+    return file;
+}
+
+}  // namespace whitewater::testing
