@@ -92,6 +92,9 @@ whitewater_script(explore tools
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
 whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
 
+# On a terminal, the commands have colors and fit its width.
+whitewater_script(terminal tools COMMAND ${tests}/tools/terminal/check ${whitewater})
+
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 

@@ -44,7 +44,7 @@ std::string escaped(const std::string& text) {
     return result;
 }
 
-constexpr std::size_t longest_words = 80;  // longer ones would push the lifelines far apart
+constexpr std::size_t longest_words = 110;  // longer ones would push the lifelines far apart
 
 // Returns the time of the failure, or Time::never() if the run did not fail at any event.
 Time failed_at(const Trace& trace) {

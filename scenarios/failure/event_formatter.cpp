@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "kv/observe/trace_words.hpp"
+#include "kv/trace_schema.hpp"
 #include "scenarios/failure/words.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
@@ -24,9 +26,9 @@ namespace {
 
 constexpr std::array phrases = {
     Phrase{"timer_fired", Importance::minor, "{node} timer fires"},
-    Phrase{"send", Importance::unless_repeated, "{node} -> {peer} {label}{contents}"},
-    Phrase{"deliver", Importance::minor, "{node} <- {peer} {label}{contents}[, copy {b}]"},
-    Phrase{"drop", Importance::unless_repeated, "{node} -x {peer} {label}{contents} lost: {b}"},
+    Phrase{"send", Importance::unless_repeated, "{node} -> {peer} {message}"},
+    Phrase{"deliver", Importance::minor, "{node} <- {peer} {message}[, copy {b}]"},
+    Phrase{"drop", Importance::unless_repeated, "{node} -x {peer} {message} lost: {b}"},
     Phrase{"disk_write", Importance::minor, "{node} writes {b} bytes of {label} at {a}"},
     Phrase{"sync_begun", Importance::minor, "{node} begins to sync {label}"},
     Phrase{"sync_done", Importance::minor, "{node} has synced {label}: {a} bytes are durable"},
@@ -42,36 +44,34 @@ constexpr std::array phrases = {
     Phrase{"clock_changed", Importance::milestone,
            "{node} clock is off by {a}us, drifts by {b}ppm"},
     Phrase{"recovered", Importance::milestone,
-           "{node} recovers in term {term}[, its vote for {peer}][, log up to {a}^{b}]"},
+           "{node} recovers in term {term}[, its vote for {peer}][, log up to {last_entry}]"},
     Phrase{"role", Importance::milestone,
            "{node} becomes {label} in term {term}[, following {other}]"},
     Phrase{"term", Importance::standard, "{node} enters term {term}"},
     Phrase{"vote", Importance::with_peer, "{node} [votes for {peer}|has no vote] in term {term}"},
     Phrase{"vote_received", Importance::standard,
            "{node} counts the vote of {peer} in term {term}"},
-    Phrase{"append", Importance::standard, "{node} appends {a}^{term}"},
-    Phrase{"proposed", Importance::minor, "{node} appends {op} to its log as {a}^{term}"},
+    Phrase{"append", Importance::standard, "{node} appends {entry}"},
+    Phrase{"proposed", Importance::minor, "{node} appends {op} to its log as {entry}"},
     Phrase{"truncate", Importance::milestone, "{node} truncates its log from {a}"},
     Phrase{"commit", Importance::standard, "{node} commits up to {a} in term {term}"},
-    Phrase{"apply", Importance::minor, "{node} applies {a}^{term}"},
-    Phrase{"snapshot_taken", Importance::standard, "{node} takes a snapshot up to {a}^{term}"},
+    Phrase{"apply", Importance::minor, "{node} applies {entry}"},
+    Phrase{"snapshot_taken", Importance::standard, "{node} takes a snapshot up to {entry}"},
     Phrase{"snapshot_loaded", Importance::milestone,
-           "{node} loads a snapshot up to {a}^{term} from [{peer}|its disk]"},
-    Phrase{"restored", Importance::minor, "{node} restores its store as of {a}^{term}"},
-    Phrase{"configured", Importance::standard,
-           "{node} uses the configuration {text}[ of {a}^{term}]"},
-    Phrase{"members", Importance::milestone, "members: {text}[, committed as {a}^{term}]"},
+           "{node} loads a snapshot up to {entry} from [{peer}|its disk]"},
+    Phrase{"restored", Importance::minor, "{node} restores its store as of {entry}"},
+    Phrase{"configured", Importance::standard, "{node} uses the configuration {text}[ of {entry}]"},
+    Phrase{"members", Importance::milestone, "members: {text}[, committed as {entry}]"},
     Phrase{"requested", Importance::milestone, "request: {text}"},
     Phrase{"transferring", Importance::milestone,
            "{node} [transfers its leadership to {peer}|gives up its transfer]"},
-    Phrase{"leased", Importance::standard, "{node} [has a lease until {until}|gives up its lease]"},
+    Phrase{"leased", Importance::standard, "{node} [has a lease {until}|gives up its lease]"},
     Phrase{"overloaded", Importance::standard, "{node} is overloaded and refuses a command"},
     Phrase{"replaced", Importance::milestone, "{node} is replaced by a new, empty server"},
     Phrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}"},
     Phrase{"persisting", Importance::minor,
-           "{node} begins to persist term {term}, [vote for {peer}|no vote], log up to {a} (token "
-           "{b})"},
-    Phrase{"persisted", Importance::minor, "{node} has persisted everything up to token {b}"},
+           "{node} begins to persist term {term}, [vote for {peer}|no vote], log up to {a}"},
+    Phrase{"persisted", Importance::minor, "{node} has persisted {write}"},
     Phrase{"vote_sent", Importance::minor, "{node} has sent its vote to {peer} in term {term}"},
     Phrase{"ack_sent", Importance::minor, "{node} has acknowledged up to {a} to {peer}"},
     Phrase{"read_confirmed", Importance::minor, "{node} may serve reads at {a} in term {term}"},
@@ -79,19 +79,21 @@ constexpr std::array phrases = {
     Phrase{"unreported", Importance::milestone, "{node} does not report: {label}"},
     Phrase{"invoke", Importance::standard, "{node} asks[ {peer}]: {op}"},
     Phrase{"result", Importance::standard,
-           "{node} hears[ from {peer}]: {op} -> {label}[ {value}][ at {a}^{term}]"},
+           "{node} hears[ from {peer}]: {op} -> {label}[ {value}][ at {entry}]"},
     Phrase{"read_served", Importance::standard, "{node} serves {op} at {a}"},
-    Phrase{"step", Importance::milestone, "step: {text}[ (line {a})]"},
+    Phrase{"step", Importance::milestone, "step: {step}[ (line {a})]"},
     Phrase{"converged", Importance::milestone, "all servers agree"},
     Phrase{"violation", Importance::milestone, "VIOLATION {text}"},
 };
 
 // Take the place of "apply" if the entry has no effect. Their `kind` is the word for the reason.
 constexpr std::array skips = {
-    Phrase{"duplicate", Importance::standard, "{node} skips {a}^{term} as a retry"},
-    Phrase{"outdated", Importance::standard, "{node} skips {a}^{term} as an old retry"},
-    Phrase{"expired", Importance::standard, "{node} skips {a}^{term}: its session has expired"},
+    Phrase{"duplicate", Importance::standard, "{node} skips {entry} as a retry"},
+    Phrase{"outdated", Importance::standard, "{node} skips {entry} as an old retry"},
+    Phrase{"expired", Importance::standard, "{node} skips {entry}: its session has expired"},
 };
+
+constexpr std::string_view test_read = "test read";
 
 // Formats small negative numbers with a sign, and hashes in hexadecimal.
 std::string number_text(std::uint64_t value) {
@@ -107,7 +109,34 @@ std::string with_underscores(std::string_view name) {
     return text;
 }
 
+bool has_kind(const Record& record, kv::TraceKind kind) {
+    return record.kind == static_cast<sim::Kind>(kind);
+}
+
+// The clients of the liveness phase write "closing1.2" to the key "closing". These names can't
+// change, because they are part of every fingerprint. Returns "c1's test write 2", or nullopt.
+std::optional<std::string> test_write_named(std::string_view value) {
+    constexpr std::string_view stem = "closing";
+    const std::size_t dot = value.find('.');
+    if (!value.starts_with(stem) || dot == std::string_view::npos) return std::nullopt;
+    return printable(fmt::format("c{}'s test write {}",
+                                 value.substr(stem.size(), dot - stem.size()),
+                                 value.substr(dot + 1)));
+}
+
+// Returns the words for an operation that began in the liveness phase.
+std::string in_liveness_phase(std::string_view request) {
+    if (request == "get closing") return std::string(test_read);
+    if (!request.starts_with("put closing closing")) return printable(request);
+    return "test write " + printable(request.substr(request.rfind('.') + 1));
+}
+
 }  // namespace
+
+std::string entry_text(std::uint64_t index, std::uint64_t term) {
+    if (term == 0) return fmt::format("entry {}", index);
+    return fmt::format("entry {} (term {})", index, term);
+}
 
 std::string word_or_number(const WordList* words, std::uint64_t value) {
     const std::string_view word = words == nullptr ? std::string_view() : words->word(value);
@@ -124,9 +153,20 @@ EventFormatter::EventFormatter(const sim::Trace& trace)
     : trace_(trace), names_(trace.schema), phrases_(256, nullptr) {
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
         phrases_[static_cast<std::size_t>(row.kind)] = phrase_for(with_underscores(row.name));
+    std::map<std::pair<NodeId, std::uint64_t>, Seq> begun;  // by node and token
+    for (const Record& record : trace.records) {
+        if (has_kind(record, kv::TraceKind::persisting))
+            begun[{record.node, record.b}] = record.seq;
+        if (has_kind(record, kv::TraceKind::persisted))
+            if (const auto write = begun.extract({record.node, record.b}))
+                writes_.emplace_back(record.seq, write.mapped());
+        if (has_kind(record, kv::TraceKind::step) && record.a == 0 &&
+            trace.text_of(record.seq) == "closing")
+            liveness_phase_ = record.seq;
+    }
     for (const sim::Trace::TextOf& text : trace.texts) {
         const OperationId op = trace.records[text.seq - 1].op;
-        if (op != OperationId{}) operations_.emplace(op, text.text);  // the first: what was asked
+        if (op != OperationId{}) operations_.emplace(op, text.seq);  // the first: what was asked
     }
 }
 
@@ -160,6 +200,7 @@ std::vector<std::string> EventFormatter::remarks(const Record& record) const {
     if (trace_.raft.empty() || !is_node(record.node) || phrase == nullptr ||
         phrase->words.find("{text}") != std::string_view::npos)
         return {};
+    if (record.kind == sim::Kind::send && is_unknown_message(record)) return {};
     std::vector<std::string> lines;
     for (std::string_view rest = trace_.text_of(record.seq); !rest.empty();) {
         const std::string_view line = rest.substr(0, rest.find('\n'));
@@ -167,6 +208,10 @@ std::vector<std::string> EventFormatter::remarks(const Record& record) const {
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
     }
     return lines;
+}
+
+bool EventFormatter::is_unknown_message(const Record& record) const {
+    return value("label", record).text == "other";
 }
 
 std::string EventFormatter::describe_at_node(const Record& record) const {
@@ -205,14 +250,21 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     if (placeholder == "term") return number(nullptr, record.term);
     if (placeholder == "a") return number(names.a.words, record.a);
     if (placeholder == "b") return number(names.b.words, record.b);
-    if (placeholder == "until")
-        return {to_text(Time{static_cast<std::int64_t>(record.b)}), record.b == 0};
-    if (placeholder == "op") return operation(record, Naming::with_id);
-    if (placeholder == "contents") return {contents(record), false};
-    // The value that an operation read. An empty value is shown as "".
+    if (placeholder == "entry") return {entry_text(record.a, record.term), record.a == 0};
+    if (placeholder == "last_entry") return {entry_text(record.a, record.b), record.a == 0};
+    if (placeholder == "until") {
+        const Time end{static_cast<std::int64_t>(record.b)};
+        return {end == Time::never() ? "without an end" : "until " + to_text(end), record.b == 0};
+    }
+    if (placeholder == "op") return operation(record, Naming::with_client);
+    if (placeholder == "message") return {message(record), false};
+    if (placeholder == "write") return {finished_write(record), false};
     if (placeholder == "value")
-        return {printable(kv::word_of(trace_.text_of(record.seq))),
+        return {value_read(record),
                 !word_or_number(names.label.words, record.label).ends_with("value")};
+    if (placeholder == "step")
+        return {record.seq == liveness_phase_ ? "the liveness phase begins"
+                                              : printable(trace_.text_of(record.seq))};
     CHECK(placeholder == "text", "a phrase has the unknown placeholder {}", placeholder);
     const std::string text = printable(trace_.text_of(record.seq));
     return {text, text.empty()};
@@ -221,17 +273,43 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
 EventFormatter::Value EventFormatter::operation(const Record& record, Naming naming) const {
     if (record.op == OperationId{}) return {"-", true};
     const auto asked = operations_.find(record.op);
-    const std::string id = fmt::format("(op 0x{:x})", record.op.value);
-    if (asked == operations_.end()) return {id, false};
-    return {printable(asked->second) + (naming == Naming::with_id ? " " + id : ""), false};
+    if (asked == operations_.end()) return {"an operation", false};
+    const std::string_view request = trace_.text_of(asked->second);
+    const std::string words =
+        asked->second > liveness_phase_ ? in_liveness_phase(request) : printable(request);
+    const NodeId client = trace_.records[asked->second - 1].node;
+    const bool names_client = naming == Naming::with_client && client != record.node;
+    return {names_client ? fmt::format("{}'s {}", name_of(client), words) : words, false};
 }
 
-// Describes the contents of a message. For messages of clients, that is the operation, because
-// their numbers only count retries.
-std::string EventFormatter::contents(const Record& record) const {
-    std::string words = message_words(record, trace_.details_of(record.msg), names_);
-    if (record.op == OperationId{}) return words;
-    return ": " + operation(record, Naming::words_only).text + words;
+// An empty value is shown as "".
+std::string EventFormatter::value_read(const Record& record) const {
+    const std::string_view text = trace_.text_of(record.seq);
+    if (const auto write = test_write_named(text);
+        write && operation(record, Naming::words_only).text == test_read)
+        return "of " + *write;
+    return printable(kv::word_of(text));
+}
+
+std::string EventFormatter::finished_write(const Record& record) const {
+    const auto found =
+        std::lower_bound(writes_.begin(), writes_.end(), std::pair(record.seq, Seq{}));
+    if (found == writes_.end() || found->first != record.seq) return "its writes";
+    return expand("term {term}, [vote for {peer}|no vote], log up to {a}",
+                  trace_.records[found->second - 1])
+        .text;
+}
+
+// Describes a message and its contents. For messages of clients, that is the operation, because
+// their numbers only count retries. If a guest doesn't name the kind, its own text does.
+std::string EventFormatter::message(const Record& record) const {
+    const std::string words = message_words(record, trace_.details_of(record.msg), names_);
+    const std::string kind = value("label", record).text;
+    if (record.op != OperationId{})
+        return kind + ": " + operation(record, Naming::words_only).text + words;
+    if (!is_unknown_message(record)) return kind + words;
+    const std::string_view own = trace_.text_of(record.msg);
+    return "message" + words + (own.empty() ? "" : ": " + printable(own));
 }
 
 // Fills in the placeholders. The result is blank if a value outside of brackets is blank.
@@ -280,7 +358,7 @@ std::string EventFormatter::by_schema(const Record& record) const {
     if (record.term != 0) text += fmt::format(" term {}", record.term);
     column(names.a, record.a);
     column(names.b, record.b);
-    if (record.op != OperationId{}) text += " about " + operation(record, Naming::with_id).text;
+    if (record.op != OperationId{}) text += " about " + operation(record, Naming::with_client).text;
     const std::string_view own = trace_.text_of(record.seq);
     return own.empty() ? text : text + ": " + printable(own);
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/trace.hpp"
@@ -23,8 +24,9 @@ enum class Importance : std::uint8_t {
 
 // The words for one kind of event. They may contain placeholders: {node}, {peer}, {label}, {term},
 // {a}, {b}, {text}, {op}, {value} (of a result), {other} (the peer, unless it is the node itself),
-// and {contents} (of a message). A part in [brackets] is left out if a value in it is 0,
-// nobody, or empty. Then [one|other] becomes "other".
+// {entry} (a and term), {last_entry} (a and b), {message}, {step}, {until}, and {write} (that is
+// now durable). A part in [brackets] is left out if a value in it is 0, nobody, or empty. Then
+// [one|other] becomes "other".
 struct Phrase {
     std::string_view kind;  // its name in the schema, with _ instead of spaces
     Importance importance = Importance::standard;
@@ -36,6 +38,9 @@ const Phrase* phrase_for(std::string_view kind);
 
 // Returns the word for a number or, if it has none, the number.
 std::string word_or_number(const sim::WordList* words, std::uint64_t value);
+
+// Returns "entry 4 (term 3)". A term of 0 is unknown.
+std::string entry_text(std::uint64_t index, std::uint64_t term);
 
 // Describes the events of one trace. Keeps a reference to it.
 class EventFormatter {
@@ -50,6 +55,8 @@ class EventFormatter {
     std::string describe(const sim::Record& record) const;
     // Returns the lines that another Raft logged during the event, or its words for a message.
     std::vector<std::string> remarks(const sim::Record& record) const;
+    // Returns true for the event of a message whose kind the guest doesn't name.
+    bool is_unknown_message(const sim::Record& record) const;
     // Returns the description without the node: "<- n1 append_entries".
     std::string describe_at_node(const sim::Record& record) const;
     // Returns a description such as "n2 role: candidate -> leader".
@@ -63,17 +70,21 @@ class EventFormatter {
     // Returns null for an unknown kind.
     const Phrase* phrase_of(const sim::Record& record) const;
     Value value(std::string_view placeholder, const sim::Record& record) const;
-    enum class Naming : std::uint8_t { words_only, with_id };
+    enum class Naming : std::uint8_t { words_only, with_client };
     Value operation(const sim::Record& record, Naming naming) const;
-    std::string contents(const sim::Record& record) const;
+    std::string value_read(const sim::Record& record) const;
+    std::string finished_write(const sim::Record& record) const;
+    std::string message(const sim::Record& record) const;
     Value expand(std::string_view words, const sim::Record& record) const;
     std::string expand_part(std::string_view part, const sim::Record& record) const;
     std::string by_schema(const sim::Record& record) const;
 
     const sim::Trace& trace_;
     sim::Names names_;
-    std::vector<const Phrase*> phrases_;                  // by kind; null if there is none
-    std::map<OperationId, std::string_view> operations_;  // the text of each request
+    std::vector<const Phrase*> phrases_;                 // by kind; null if there is none
+    std::map<OperationId, sim::Seq> operations_;         // the event of each request
+    std::vector<std::pair<sim::Seq, sim::Seq>> writes_;  // the end and the beginning of each
+    sim::Seq liveness_phase_ = ~sim::Seq{0};             // its first event
 };
 
 // Returns the words that follow the kind of the message, such as " term 2: refused, already voted".

@@ -15,13 +15,15 @@ namespace {
 std::string entry_words(const sim::Record& sent, sim::Details details) {
     const auto last_term = details.find(TraceDetail::last_term);
     if (!last_term) return sent.a == 0 ? "" : fmt::format(" up to {}", sent.a);
-    const std::string last = fmt::format("{}^{}", sent.a, *last_term);
+    const std::string last = entry_text(sent.a, *last_term);
     const auto previous = details.find(TraceDetail::prev_index);
     if (!previous && sent.a == 0) return ", empty log";
     if (!previous) return " up to " + last;
-    return fmt::format("{} after {}^{}, commit {}", *previous >= sent.a ? "" : " up to " + last,
-                       *previous, details.find(TraceDetail::prev_term).value_or(0),
-                       details.find(TraceDetail::commit).value_or(0));
+    const std::uint64_t previous_term = details.find(TraceDetail::prev_term).value_or(0);
+    return fmt::format(
+        "{} {}, commit {}", *previous >= sent.a ? "" : " up to " + last,
+        *previous == 0 ? "from the start" : "after " + entry_text(*previous, previous_term),
+        details.find(TraceDetail::commit).value_or(0));
 }
 
 std::string chunk_words(sim::Details details) {

@@ -2,9 +2,11 @@
 #include "scenarios/runner/report.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
@@ -70,7 +72,46 @@ std::string excused_lines(const RunResult& result) {
     return text;
 }
 
+// Describes the gravest findings after the first, and only names the rest.
+std::string other_lines(const RunResult& result, const kv::Explanation& explanation) {
+    constexpr std::size_t most_described = 3;
+    const std::vector<Finding> findings = distinct_findings(result.findings);
+    std::string text;
+    std::set<std::string> described = {findings.front().name};  // one of each check
+    std::vector<std::string> rest;
+    for (std::size_t i = 1; i < findings.size(); ++i) {
+        const Finding& each = findings[i];
+        if (is_told(each, explanation)) continue;
+        if (explanation.sentences.empty() && described.size() <= most_described &&
+            described.insert(each.name).second)
+            text += fmt::format("  also: {}: {}\n", with_gravity(each.name, each),
+                                each.summary.empty() ? sentence_of(each) : printable(each.summary));
+        else
+            rest.push_back(printable(each.id));
+    }
+    return rest.empty() ? text : text + fmt::format("  also: {}\n", fmt::join(rest, ", "));
+}
+
 }  // namespace
+
+bool is_told(const Finding& finding, const kv::Explanation& explanation) {
+    const auto tells = [&](const kv::Sentence& step) {
+        return step.text.find(finding.sentence) != std::string::npos ||
+               (step.check == finding.name && step.events.front() == finding.event);
+    };
+    return std::any_of(explanation.sentences.begin(), explanation.sentences.end(), tells);
+}
+
+std::vector<Finding> distinct_findings(std::vector<Finding> findings) {
+    if (findings.empty()) return findings;
+    std::stable_sort(findings.begin() + 1, findings.end(),
+                     [](const Finding& a, const Finding& b) { return a.gravity < b.gravity; });
+    std::set<std::string> seen;
+    std::vector<Finding> distinct;
+    for (Finding& each : findings)
+        if (seen.insert(each.id).second) distinct.push_back(std::move(each));
+    return distinct;
+}
 
 const char* unchecked_recovery(const Scenario& scenario) {
     return scenario.setup.liveness == LivenessScope::off ? " (recovery not checked)" : "";
@@ -113,27 +154,27 @@ std::string details(const RunResult& result) {
 
 std::string failure(const Scenario& scenario, const RunResult& result,
                     const std::string& reproduction) {
+    return fmt::format("{}reproduce with\n  {}\n", failure_lines(scenario, result, {}),
+                       reproduction);
+}
+
+std::string failure_lines(const Scenario& scenario, const RunResult& result,
+                          const kv::Explanation& explanation) {
     const Finding& first = result.findings.front();
     std::string text = failed_line(scenario, first);
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
                         raft_of(result));
     text += fmt::format("  {}: {}\n", name_of(result.verdict), first.name);
-    text += fmt::format("  {}\n", sentence_of(first));
+    if (!is_told(first, explanation)) text += fmt::format("  {}\n", sentence_of(first));
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
-    for (std::size_t i = 1; i < result.findings.size() && i <= max_other_findings; ++i)
-        text += fmt::format("  also: {}: {}\n",
-                            with_gravity(result.findings[i].name, result.findings[i]),
-                            sentence_of(result.findings[i]));
-    if (result.findings.size() > max_other_findings + 1)
-        text += fmt::format("  and {} more\n", result.findings.size() - max_other_findings - 1);
+    text += other_lines(result, explanation);
     text += telling_lines(first, result.standard_error);
     text += excused_lines(result) + exemption_lines(result.exemptions);
     if (!gravity_of(first).empty()) text += fmt::format("  gravity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
     if (first.signature != first.id)  // scripts for older versions look for it
         text += fmt::format("  signature: {}\n", printable(first.signature));
-    text += fmt::format("reproduce with\n  {}\n", reproduction);
     return text;
 }
 

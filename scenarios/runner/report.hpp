@@ -29,6 +29,16 @@ std::string details(const RunResult& result);
 std::string failure(const Scenario& scenario, const RunResult& result,
                     const std::string& reproduction);
 
+// Does the same without the command. Leaves out the sentences that the explanation will tell.
+std::string failure_lines(const Scenario& scenario, const RunResult& result,
+                          const kv::Explanation& explanation);
+
+// Returns true if a step of the explanation states the finding.
+bool is_told(const Finding& finding, const kv::Explanation& explanation);
+
+// Returns one finding of each ID. The first finding stays first, and the gravest others follow.
+std::vector<Finding> distinct_findings(std::vector<Finding> findings);
+
 // Returns the result as one line of JSON, including the line break. The order of the keys is fixed,
 // and all numbers are integers. If `explanation` is not null, the last key is "explanation".
 std::string to_json(const Scenario& scenario, const RunResult& result, const std::string& version,

@@ -119,7 +119,7 @@ TEST(Commands, CheckPrintsTheSameFindingsAsTextAndJson) {
     const std::string bug =
         testing::project_file("scenarios/library/bugs/half_is_a_quorum.scenario");
     const std::string trace = traced(bug);
-    const CommandResult words = result_of(check_command, {trace, "--explain"});
+    const CommandResult words = result_of(check_command, {trace});
     const CommandResult result = result_of(check_command, {trace, "--json", "--explain"});
     EXPECT_EQ(result.code, words.code);
     EXPECT_EQ(result.err, "");
@@ -127,8 +127,13 @@ TEST(Commands, CheckPrintsTheSameFindingsAsTextAndJson) {
     EXPECT_EQ(line["exit"], words.code);
     EXPECT_EQ(line["verdict"], "safety");
     ASSERT_FALSE(line["findings"].empty());
-    for (const json& finding : line["findings"])
-        EXPECT_NE(words.out.find(finding["sentence"].get<std::string>()), std::string::npos);
+    std::map<std::string, std::set<std::string>> printed;  // the sentences of each ID
+    for (const json& finding : line["findings"]) {
+        std::set<std::string>& sentences = printed[finding["id"].get<std::string>()];
+        const auto sentence = finding["sentence"].get<std::string>();
+        if (words.out.find(sentence) != std::string::npos) sentences.insert(sentence);
+    }
+    for (const auto& [id, sentences] : printed) EXPECT_EQ(sentences.size(), 1U) << id;
     EXPECT_FALSE(line["explanation"].empty());
     EXPECT_TRUE(
         json::parse(result_of(check_command, {trace, "--json"}).out)["explanation"].empty());

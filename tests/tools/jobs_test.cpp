@@ -53,7 +53,7 @@ TEST(Jobs, CountEqualFailuresAndNameTheFirst) {
     ASSERT_NE(at, std::string::npos) << result.out;
     EXPECT_EQ(result.out.find(first, at + 1), std::string::npos) << result.out;
     const std::uint64_t seed = std::stoull(result.out.substr(at + first.size()));
-    EXPECT_NE(result.out.find(", first with seed " + std::to_string(seed) + ": "),
+    EXPECT_NE(result.out.find(", first with seed " + std::to_string(seed) + "\n"),
               std::string::npos)
         << result.out;
 }

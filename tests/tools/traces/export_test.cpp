@@ -166,7 +166,8 @@ TEST(Mermaid, DrawsMessagesNotesAndLosses) {
     };
     EXPECT_TRUE(has("    participant c1"));
     EXPECT_TRUE(has(
-        "    n1-xn3: 0.200167s append_entries term 1 up to 3^1 after 2^1, commit 2 lost: rule"));
+        "    n1-xn3: 0.200167s append_entries term 1 up to entry 3 (term 1) after entry 2 (term 1)"
+        ", commit 2 lost: rule"));
     EXPECT_TRUE(has("    n3->>n1: 0.184991s append_entries_reply term 1: accepted up to 1"));
     EXPECT_EQ(diagram.lines.front(), "sequenceDiagram");
 }

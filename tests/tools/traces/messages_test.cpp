@@ -37,14 +37,31 @@ constexpr const char* conflicting_logs =
 TEST_F(MessageContent, TellsARejectionFromAnAcknowledgement) {
     record(conflicting_logs);
     expect_shown(
-        {"n1 -> n2 request_vote term 4 up to 3^3\n",
+        {"n1 -> n2 request_vote term 4 up to entry 3 (term 3)\n",
          "n2 -> n1 request_vote_reply term 4: granted\n",
-         "n1 -> n2 append_entries term 4 up to 4^4 after 3^3, commit 0\n",
+         "n1 -> n2 append_entries term 4 up to entry 4 (term 4) after entry 3 (term 3), commit 0\n",
          "n2 -> n1 append_entries_reply term 4: rejected at 3, conflict (it has term 2 from 2",
          "n3 -> n1 append_entries_reply term 4: rejected at 3, log too short (it ends at 0)",
-         "n1 -> n2 append_entries term 4 up to 4^4 after 1^1, commit 0\n",
+         "n1 -> n2 append_entries term 4 up to entry 4 (term 4) after entry 1 (term 1), commit 0\n",
          "n2 -> n1 append_entries_reply term 4: accepted up to 4\n",
-         "up to 5^4 after 4^4, commit 4\n", "-> refused, try n1\n", "-> done\n"});
+         "up to entry 5 (term 4) after entry 4 (term 4), commit 4\n", "-> refused, try n1\n",
+         "-> done\n"});
+}
+
+TEST_F(MessageContent, HasNoInternals) {
+    record("nodes 3\nelect n1\n");
+    const std::string out = result_of(show_command, {temporary_file("trace"), "--all"}).out;
+    for (const char* part : {"step: the liveness phase begins\n", "c1 asks: test write 1\n",
+                             "test read -> value of c1's test write 1 at entry ",
+                             "n2 has persisted term 1, vote for n1, log up to 0\n"})
+        EXPECT_NE(out.find(part), std::string::npos) << part << out;
+    for (const char* part : {"closing", "token", "^", "0x"})
+        EXPECT_EQ(out.find(part), std::string::npos) << part;
+}
+
+TEST_F(MessageContent, KeepsTheNamesThatAUserChose) {
+    record("elect n1\nc1 put closing closing1.1 -> ok\nc1 get closing -> closing1.1\n");
+    expect_shown({"c1 asks: put closing closing1.1\n", "get closing -> value closing1.1 at"});
 }
 
 TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
@@ -52,7 +69,8 @@ TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
     sim::DetailList details;
     details.add(prev_index, 5).add(prev_term, 2).add(last_term, 0).add(commit, 4);
     const sim::Schema schema = kv::trace_schema();
-    EXPECT_EQ(message_words({}, details.view(), sim::Names(schema)), " after 5^2, commit 4");
+    EXPECT_EQ(message_words({}, details.view(), sim::Names(schema)),
+              " after entry 5 (term 2), commit 4");
 }
 
 TEST_F(MessageContent, IsInEveryExport) {
@@ -86,7 +104,7 @@ TEST_F(MessageContent, SaysThatALeaderIsDeposed) {
 
 TEST_F(MessageContent, HasTheOffsetsOfChunks) {
     record("nodes 3\nraft chunk 40B keep 0\nelect n1\ncrash n3\nc1 put x 1 -> ok\nsnapshot n1\n");
-    expect_shown({"install_snapshot term 1 up to 2^1, bytes 40 to 80 of ",
+    expect_shown({"install_snapshot term 1 up to entry 2 (term 1), bytes 40 to 80 of ",
                   "install_snapshot_reply term 1 for offset 40: has 80 bytes\n"});
 }
 

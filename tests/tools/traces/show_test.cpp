@@ -240,8 +240,16 @@ TEST(Show, SaysWhyAnEntryWasSkipped) {
         applied.term = 2;
     }
     const std::string text = show(run.trace(), ShowOptions{});
-    EXPECT_NE(text.find("n1 skips 7^2: its session has expired"), std::string::npos) << text;
+    EXPECT_NE(text.find("n1 skips entry 7 (term 2): its session has expired"), std::string::npos)
+        << text;
     EXPECT_EQ(text.find("applies"), std::string::npos) << text;
+}
+
+TEST(Show, SaysThatALeaseHasNoEnd) {
+    TraceBuilder run;
+    run.event(TraceKind::leased, node(1)).b = static_cast<std::uint64_t>(Time::never().us);
+    const std::string text = show(run.trace(), ShowOptions{});
+    EXPECT_NE(text.find("n1 has a lease without an end\n"), std::string::npos) << text;
 }
 
 TEST(Show, WrapsLongLinesBelowTheDescription) {
@@ -254,24 +262,6 @@ TEST(Show, WrapsLongLinesBelowTheDescription) {
     EXPECT_EQ(text.find(words), std::string::npos) << "it fits into 60: " << text;
     EXPECT_NE(show(short_run(), options).find(words + rest), std::string::npos)
         << show(short_run(), options);
-}
-
-TEST(TextLines, WrapAtSpacesAndSplitLongWords) {
-    EXPECT_EQ(wrapped("one two three", 20, 2), "one two three");
-    EXPECT_EQ(wrapped("one two three", 7, 2), "one two\n  three");
-    EXPECT_EQ(wrapped("one two three", 6, 2), "one\n  two\n  thre\n  e");
-    EXPECT_EQ(wrapped("abcdefghij", 4, 1), "abcd\n efg\n hij");
-    EXPECT_EQ(wrapped("\xE2\x98\x85\xE2\x98\x85\xE2\x98\x85", 2, 0),
-              "\xE2\x98\x85\xE2\x98\x85\n\xE2\x98\x85");
-    EXPECT_EQ(wrapped("  indented  ", 4, 2), "  in\n  de\n  nt\n  ed");
-    EXPECT_EQ(wrapped("", 4, 2), "");
-}
-
-TEST(TextLines, WrapEachLineUnderItselfButNoCommand) {
-    EXPECT_EQ(wrapped_lines("  one two three\nfour\n", 10), "  one two\n    three\nfour\n");
-    EXPECT_EQ(wrapped_lines("  whitewater run x.scenario\n", 10), "  whitewater run x.scenario\n");
-    EXPECT_EQ(wrapped_lines("\none two", 5), "\none\n  two");
-    EXPECT_EQ(wrapped_lines("one two three", 0), "one two three");
 }
 
 TEST(Show, EscapesControlCharacters) {

@@ -3,9 +3,12 @@
 
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/failure_text.hpp"
+#include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/progress.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -15,9 +18,8 @@ using scenarios::Verdict;
 namespace {
 
 // A terminal has one live line. A log gets a new line from time to time.
-Duration progress_interval() {
-    return ProgressLine::is_visible() ? milliseconds(200) : seconds(30);
-}
+constexpr Duration log_interval = seconds(30);
+constexpr Duration page_interval = seconds(5);
 
 struct Explorer {
     const Plan& plan;
@@ -28,8 +30,11 @@ struct Explorer {
     ShardProgress progress{};
     ShardProgress at_start{};
     Stopwatch watch{};
-    Duration next_progress = progress_interval();  // since the start
+    Duration next_log_line = log_interval;  // since the start
+    Duration next_page = page_interval;
     ProgressLine line{};
+    bool is_on_terminal = ProgressLine::is_visible();
+    PageFile page{folder.page_file(), PageFile::Name::by_default};
 
     // The campaign may have been killed while it saved or shrank one of them.
     void complete_earlier_failures() {
@@ -49,6 +54,7 @@ struct Explorer {
                   plan.lasting ? " for " + to_text(*plan.lasting) : "", folder.path());
         at_start = progress;
         watch = {};
+        write_page();
         carry_out(
             {{{0, progress.runs, plan.size() - 1}},
              runs.task(),
@@ -68,7 +74,10 @@ struct Explorer {
         summary.add(record, folder);
         if (!folder.append(record)) return Next::nothing;
         progress.add(record, plan);
-        if (summary.total().failures.size() > ways) save_failure(run, answer.result);
+        if (summary.total().failures.size() > ways) {
+            save_failure(run, answer.result);
+            write_page();
+        }
         show_progress();
         return progress.is_complete(plan) || options.is_interrupted() ? Next::nothing : Next::run;
     }
@@ -84,26 +93,34 @@ struct Explorer {
         const auto shrunk =
             failure.shrink(scenario, options, [this](const std::string& text) { line.show(text); });
         line.clear();
-        if (shrunk) print_err_lines("\n" + to_text(*shrunk) + "\n");
+        // The report states the finding.
+        if (shrunk) print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+    }
+
+    void write_page() {
+        line.clear();
+        page.write(summary.page(Summary::Stage::running));
+        next_page = watch.elapsed() + page_interval;
     }
 
     void show_progress() {
         const Duration passed = watch.elapsed();
-        if (passed < next_progress) return;
-        next_progress = passed + progress_interval();
+        if (passed >= next_page) write_page();
+        if (!is_on_terminal && passed < next_log_line) return;
+        next_log_line = passed + log_interval;
         const auto ratio = [](auto a, auto b) {
             return static_cast<double>(a) / static_cast<double>(b);
         };
         const double of_time =
             plan.lasting ? ratio((at_start.elapsed + passed).us, plan.lasting->us) : 0;
         const double done = std::min(std::max(of_time, ratio(progress.runs, plan.size())), 1.0);
-        const std::string text =
-            fmt::format("{:.0f}%: {}, {:.0f} runs/s", 100 * done, summary.figures(),
-                        1e6 * ratio(progress.runs - at_start.runs, passed.us));
-        if (ProgressLine::is_visible())
-            line.show(text);
+        const std::string speed =
+            fmt::format("{:.0f} runs/s", 1e6 * ratio(progress.runs - at_start.runs, passed.us + 1));
+        if (is_on_terminal)
+            line.show(
+                {at_start.elapsed + passed, done, progress.runs, summary.total().failed, speed});
         else
-            print_err("{}\n", text);
+            print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
     }
 };
 
@@ -119,16 +136,21 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     explorer.progress = earlier.value();
     explorer.complete_earlier_failures();
     if (!explorer.progress.is_complete(plan) && !options.is_interrupted()) explorer.search();
-    if (!explorer.progress.is_complete(plan))
-        summary.add_gap(
-            options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
-            fmt::format("to go on: whitewater explore --resume {}{}", shell_word(folder.path()),
-                        options.guest ? " " + options.guest->option() : ""));
-    const std::string report = summary.report();
+    std::string next;
+    if (!explorer.progress.is_complete(plan)) {
+        summary.add_gap(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
+                        "go on with --resume");
+        next = next_step("go on",
+                         fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
+                                     options.guest ? " " + options.guest->option() : ""));
+    }
+    const std::string report = summary.report(next);
     write_file(folder.report_file(), report);
     folder.write_times(summary.times());
+    explorer.page.write(summary.page(Summary::Stage::ended));
+    explorer.page.announce();
     const int code = summary.finish(options.junit_file);
-    print_wrapped(report);
+    print_summary(report);
     return code;
 }
 

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -10,7 +11,8 @@ namespace whitewater::tools {
 
 using scenarios::Verdict;
 
-int merge_shards(const Words& folders, const std::string& junit_file) {
+int merge_shards(const Words& folders, const std::string& junit_file,
+                 const std::string& html_file) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
     Summary summary(first.value());
@@ -37,8 +39,13 @@ int merge_shards(const Words& folders, const std::string& junit_file) {
     if (!missing.empty())
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
+    PageFile page = html_file.empty()
+                        ? PageFile("whitewater-out/index.html", PageFile::Name::by_default)
+                        : PageFile(html_file, PageFile::Name::given);
+    page.write(summary.page(Summary::Stage::ended));
+    page.announce();
     const int code = summary.finish(junit_file);
-    print_wrapped(summary.report());
+    print_summary(summary.report());
     return code;
 }
 

@@ -8,6 +8,7 @@
 #include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
@@ -46,7 +47,10 @@ class Runner {
         const bool has_listed = summary_.total().runs == 1 && summary_.total().ended == 0 &&
                                 !options_.quiet && !options_.json && !has_expected_;
         const std::string exemptions = has_listed ? "" : summary_.exemptions();
-        (options_.json ? print_err_wrapped : print_wrapped)(exemptions + summary_.conclusion());
+        if (options_.json)
+            print_err_wrapped(exemptions + summary_.conclusion());
+        else
+            print_summary(exemptions + summary_.conclusion({true, next_}));
         return code;
     }
 
@@ -57,18 +61,17 @@ class Runner {
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
-        return {
-            work,
-            task_of(options_.scenarios, task),
-            [](const Outcome& outcome) {
-                return RunId{outcome.seed, outcome.scenario};
-            },
-            [this](const RunId&) { return scenario(); },
-            [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
-            [this](const Activity& activity) {
-                progress_.show(fmt::format("{}: seed {}, {} simulated, {} events", name(),
-                                           activity.seed, to_text(activity.now), activity.steps));
-            }};
+        return {work,
+                task_of(options_.scenarios, task),
+                [](const Outcome& outcome) {
+                    return RunId{outcome.seed, outcome.scenario};
+                },
+                [this](const RunId&) { return scenario(); },
+                [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
+                [this](const Activity& activity) {
+                    show_progress(fmt::format("seed {}, {} simulated, {} events, {}", activity.seed,
+                                              to_text(activity.now), activity.steps, name()));
+                }};
     }
 
     Seeds seeds_of(std::size_t index) const {
@@ -88,8 +91,19 @@ class Runner {
         return scenario().setup.must && (!options_.seeds || seeds().first != seeds().last);
     }
 
+    void show_progress(std::string detail) {
+        const double part = static_cast<double>(tally().runs) /
+                            (static_cast<double>(seeds().last - seeds().first) + 1);
+        progress_.show({watch_.elapsed(),
+                        (static_cast<double>(current_) + part) /
+                            static_cast<double>(options_.scenarios.size()),
+                        summary_.total().runs, summary_.total().failed, std::move(detail)});
+    }
+
+    // On a terminal, the line of progress does this.
     void announce() const {
-        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet)
+        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet &&
+            !ProgressLine::is_visible())
             print_err("{}: {}\n", name(), to_text(seeds()));
     }
 
@@ -105,8 +119,7 @@ class Runner {
         count(result);
         // Without --seeds, one run that finds the bug is enough for a 'must violate' scenario.
         if (result.seed != seeds().last && (!first_expected_ || options_.seeds)) {
-            progress_.show(fmt::format("{}: seed {} of {}, {} failed", name(), result.seed,
-                                       to_text(seeds()), tally().failed));
+            show_progress(name());
             return Next::run;
         }
         conclude(result);
@@ -140,12 +153,9 @@ class Runner {
         if (!options_.out_folder.empty()) leave_folder(result);
         if (options_.json) return;
         progress_.clear();
-        print_wrapped(failure(scenario(), result, reproduction(result)));
-        if (!options_.explain)
-            print_out(
-                "  add --explain to see step by step how it happened, or --html FILE to "
-                "replay it in a browser; 'whitewater shrink' makes it shorter\n");
-        explain(result.seed);
+        const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
+        print_failure(scenario(), result, reproduction(result), trace ? &*trace : nullptr);
+        if (next_.empty()) next_ = next_after(result);
         flush_output();  // before the next messages on standard error
     }
 
@@ -169,13 +179,24 @@ class Runner {
         files_.write(current_, result, reproduction(result), rank);
     }
 
-    void explain(std::uint64_t seed) {
-        if (!options_.explain) return;
+    std::string next_after(const RunResult& failed) const {
+        if (!options_.explain) return next_step_to_explain(reproduction(failed));
+        if (!can_shrink(failed.verdict) || options_.twice || depends_on_earlier_runs(failed))
+            return {};
+        const std::string words = reproduction(failed).substr(std::size("whitewater run"));
+        return next_step("find the shortest scenario that fails", "whitewater shrink " + words);
+    }
+
+    std::optional<sim::Trace> trace_to_explain(std::uint64_t seed) {
+        if (!options_.explain) return std::nullopt;
         const Bytes& binary = recordings_.binary(current_, seed);
-        if (binary.empty()) return;
-        const sim::Trace trace = trace_in(binary);
-        print_lines(
-            to_text(explanation_of(trace), trace, title_of_explanation(!trace.findings.empty())));
+        return binary.empty() ? std::nullopt : std::optional(trace_in(binary));
+    }
+
+    void explain(std::uint64_t seed) {
+        if (const std::optional<sim::Trace> trace = trace_to_explain(seed))
+            print_lines(to_text(explanation_of(*trace), *trace,
+                                title_of_explanation(!trace->findings.empty())));
     }
 
     // If there are many runs, explains only those that did not pass, as the text output does. Each
@@ -189,6 +210,7 @@ class Runner {
                 explanation = explanation_of(trace_in(binary));
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
+        progress_.clear();
         if (summary_.total().runs > 0 || plan_.left_out.empty()) return print_json_lines(line);
         Json first = Json::parse(line);
         first["not_applicable"] = exemptions_json(plan_.left_out);
@@ -230,7 +252,7 @@ class Runner {
         summary_.add({scenarios::make_finding(Verdict::expectation, "must.not_violated", sentence),
                       current_,
                       {command_to_run(options_, name(), seeds())}});
-        if (!options_.json) print_out("FAILED  {}  {}: {}\n", name(), to_text(seeds()), sentence);
+        if (!options_.json) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 
     void conclude_expected(const RunResult& first) {
@@ -239,10 +261,10 @@ class Runner {
         print_out("passed  {}  violated {} as expected, first with seed {} ({} of {} runs)\n",
                   name(), scenario().setup.must->property, first.seed,
                   tally().exemptions.at(scenarios::expected_violation).runs, tally().runs);
-        if (!options_.quiet)
-            print_out("  {}\nreproduce with\n  {}\n", first.findings.front().sentence,
-                      reproduction(first));
+        if (!options_.quiet && !options_.explain)
+            print_out("  {}\n", first.findings.front().sentence);
         explain(first.seed);
+        if (!options_.quiet) print_out("reproduce with\n  {}\n", reproduction(first));
     }
 
     std::string reproduction(const RunResult& result) const {
@@ -259,6 +281,8 @@ class Runner {
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
     bool has_expected_ = false;                // in any scenario
+    std::string next_;                         // the suggestion after the first failure
+    Stopwatch watch_;
     ProgressLine progress_;
 };
 

@@ -8,6 +8,7 @@
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
+#include "tools/whitewater/campaign/page/feature_meter.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -106,9 +107,11 @@ Task Runs::task() const {
         if (options_.guest) options_.guest->raft().fit(fitted);
         scenarios::CostMeter meter(fitted.setup);
         ScenarioTask task{run_options(options_)};
-        if (is_measured(run)) task.options.recording = &meter;
+        FeatureMeter features(meter);
+        if (is_measured(run)) task.options.recording = &features;
         Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
-        Writer writer(answer);  // the costs take the place of a trace
+        Writer writer(answer);  // these numbers take the place of a trace
+        writer.u64(features.worked());
         for (const scenarios::Cost& cost : meter.costs()) {
             writer.u64(cost.needless);
             writer.u64(cost.all);
@@ -129,6 +132,10 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         record.result.verdict = Verdict::vacuous;
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
+    Reader reader(answer.trace);  // empty if the worker died
+    const std::uint64_t worked = answer.trace.empty() ? 0 : reader.u64();
+    record.is_watched = options_.guest == nullptr && is_measured(run);
+    if (record.is_watched) record.result.figures.worked = FeatureMeter::names_in(worked);
     // After harm, a cluster may do anything. A guest's known hazards don't hide its waste.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() &&
@@ -136,7 +143,6 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
                      [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
     if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
         return record;
-    Reader reader(answer.trace);
     for (scenarios::Cost& cost : record.costs) {
         cost.needless = reader.u64();
         cost.all = reader.u64();

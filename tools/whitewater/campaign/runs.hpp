@@ -20,6 +20,7 @@ struct RunRecord {
     scenarios::RunResult result;
     Words faults;  // the kinds that took effect
     scenarios::Costs costs{};
+    bool is_watched = false;          // for the features that worked, although the Raft is ours
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
 
     // A vacuous run is no failure, as long as other runs of its scenario test something.

@@ -33,7 +33,8 @@ void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
         leads = {command_to_repeat(plan_, record.run),
                  folder.failure(result.findings[0].id).path()};
     add(record.run.scenario, result, leads);
-    faults_.insert(record.faults.begin(), record.faults.end());
+    for (const std::string& fault : record.faults) ++faults_[fault];
+    if (record.is_watched) ++watched_;
     add_costs(record);
 }
 

@@ -12,6 +12,8 @@
 
 namespace whitewater::tools {
 
+struct CampaignPage;
+
 // A reason why a campaign doesn't pass.
 struct Problem {
     scenarios::Finding finding;
@@ -19,6 +21,12 @@ struct Problem {
     Words leads{};           // the command that repeats it, and its folder if it has one
     std::uint64_t runs = 0;  // 0: only all runs together show it
     std::uint64_t seed = 0;  // of the first run
+};
+
+// How the text of a summary ends.
+struct Ending {
+    bool has_printed_failures = false;  // those of runs; then their sentences aren't repeated
+    std::string next{};                 // the lines that suggest a command
 };
 
 class Summary {
@@ -46,11 +54,16 @@ class Summary {
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
     // Returns the report of a search: what its runs have tested, and then the next two parts.
-    std::string report() const;
+    // Without `next`, it suggests to explain the worst failure.
+    std::string report(std::string next = "") const;
     std::string exemptions() const;
     // Returns the checks that ran, advice, what was left out, the list of failures, and a last line
     // with the verdict.
-    std::string conclusion() const;
+    std::string conclusion(const Ending& ending = {}) const;
+    // While a search is running, nobody knows what its runs will lack, so the page doesn't say.
+    enum class Stage : std::uint8_t { running, ended };
+    // REQUIRES: all runs were added with their folder.
+    CampaignPage page(Stage stage) const;
     // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
     int finish(const std::string& junit_file) const;
 
@@ -71,8 +84,10 @@ class Summary {
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
     std::string run_name(const RunId& run) const;
-    std::string line_of(const Problem& problem) const;
-    std::string lines_of(const std::string& id, const std::vector<Problem>& all) const;
+    std::string line_of(const Problem& problem, const Ending& ending = {}) const;
+    std::string lines_of(const std::vector<Problem>& alike, const Ending& ending) const;
+    void add_findings_of_runs(CampaignPage& page) const;
+    void add_findings_of_campaign(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
     std::string junit() const;
 
@@ -86,9 +101,13 @@ class Summary {
     std::optional<Problem> gap_;
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
     std::array<OfBudget, scenarios::budgets.size()> budgets_{};
-    std::set<std::string> faults_;
+    std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
+    std::uint64_t watched_ = 0;                    // runs of our own Raft whose features are known
     std::uint64_t simulated_us_ = 0;
 };
+
+// Prints a report or a conclusion. With colors, a rule and an empty line set it off.
+void print_summary(const std::string& text);
 
 // Returns ", 3 ended by a known finding", or an empty string if no run did.
 std::string ended_runs(const scenarios::Tally& tally);

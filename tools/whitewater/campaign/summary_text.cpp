@@ -1,11 +1,17 @@
 // Describes the summary of a campaign for people and for CI servers.
 #include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <tuple>
 
 #include "scenarios/runner/judge/substance.hpp"
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/report/junit.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -73,19 +79,22 @@ std::string Summary::run_name(const RunId& run) const {
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
 
-std::string Summary::line_of(const Problem& problem) const {
+std::string Summary::line_of(const Problem& problem, const Ending& ending) const {
     std::string what = scenarios::name_of(problem.finding.verdict);
     if (problem.runs > 0)
         what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
                             run_name({problem.seed, *problem.scenario}));
     else if (problem.scenario)
         what += " in " + plan_.name_of_scenario(*problem.scenario);
-    return indented({what + ": " + problem.finding.sentence});
+    const bool is_said = ending.has_printed_failures && problem.runs > 0;
+    return indented({is_said ? what : what + ": " + problem.finding.sentence});
 }
 
-std::string Summary::report() const {
+std::string Summary::report(std::string next) const {
+    Words faults;
+    for (const auto& [kind, runs] : faults_) faults.push_back(kind);
     std::string text =
-        faults_.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults_);
+        faults.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults);
     text += fmt::format("operations that were answered: {}\n", total_.answered);
     std::vector<std::string_view> unjudged;
     for (std::size_t i = 0; i < budgets.size(); ++i)
@@ -95,7 +104,17 @@ std::string Summary::report() const {
         for (const std::string& warning : tallies_[i].warnings)
             text += fmt::format("{}: warning, in every run: {}\n",
                                 printable(plan_.scenarios[i].name), printable(warning));
-    return text + exemptions() + conclusion();
+    const auto order = [](const auto& each) {
+        const auto& [example, first, runs] = each.second;
+        return std::tuple(example.verdict, example.gravity, first);
+    };
+    const auto worst =
+        std::min_element(total_.failures.begin(), total_.failures.end(),
+                         [&](const auto& a, const auto& b) { return order(a) < order(b); });
+    if (next.empty() && worst != total_.failures.end())
+        next = next_step_to_explain("whitewater replay " +
+                                    shell_word(leads_.at(worst->second.first).back()));
+    return text + exemptions() + conclusion({.next = next});
 }
 
 std::string Summary::exemptions() const {
@@ -111,16 +130,15 @@ std::string Summary::figures() const {
                        ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));
 }
 
-// Returns a line for each of the first scenarios with this ID, and only the names of the others.
-std::string Summary::lines_of(const std::string& id, const std::vector<Problem>& all) const {
+// Returns a line for each of the first scenarios with one ID, and only the names of the others.
+std::string Summary::lines_of(const std::vector<Problem>& alike, const Ending& ending) const {
     constexpr std::size_t most = 3;
     std::string text;
     std::size_t count = 0;
     Words others;
-    for (const Problem& problem : all) {
-        if (problem.finding.id != id) continue;
+    for (const Problem& problem : alike) {
         if (++count <= most || !problem.scenario)
-            text += line_of(problem);
+            text += line_of(problem, ending);
         else
             others.push_back(plan_.name_of_scenario(*problem.scenario));
     }
@@ -129,20 +147,25 @@ std::string Summary::lines_of(const std::string& id, const std::vector<Problem>&
 }
 
 // Each ID has its scenarios, and then the leads of its first run.
-std::string Summary::conclusion() const {
+std::string Summary::conclusion(const Ending& ending) const {
     std::string text = coverage_and_advice(total_, [this](RunId run) { return run_name(run); });
     const std::vector<scenarios::Finding> advice = judge_together().advice;
     for (const scenarios::Finding& each : advice) text += line_for(each);
     if (!advice.empty() || !total_.advice.empty())
         text += "  advice is harmless, and fails only with --fail-on advice\n";
     text += left_out_lines(plan_);
-    const std::vector<Problem> all = problems();
-    std::set<std::string> listed;
-    for (const Problem& first : all) {
-        if (!listed.insert(first.finding.id).second) continue;
-        text += printable(first.finding.id) + "\n" + lines_of(first.finding.id, all);
-        text += indented(first.leads);
+    std::vector<std::vector<Problem>> groups;
+    std::map<std::string, std::size_t> positions;  // in `groups`, by ID
+    for (const Problem& problem : problems()) {
+        // Of a single run, the list would only repeat what stands right above it.
+        if (ending.has_printed_failures && total_.runs == 1 && problem.runs > 0) continue;
+        const auto [position, is_new] = positions.emplace(problem.finding.id, groups.size());
+        (is_new ? groups.emplace_back() : groups[position->second]).push_back(problem);
     }
+    for (const std::vector<Problem>& alike : groups)
+        text += printable(alike.front().finding.id) + "\n" + lines_of(alike, ending) +
+                indented(alike.front().leads);
+    text += ending.next;
     const Verdict worst = verdict();
     const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;
     text +=
@@ -197,6 +220,13 @@ std::string Summary::junit() const {
     for (const scenarios::Exemption& each : plan_.left_out)
         cases.push_back({printable(each.what), skipped, "not applicable: " + each.reason});
     return junit_text(plan_.raft_title.empty() ? "whitewater" : plan_.raft_title, cases);
+}
+
+void print_summary(const std::string& text) {
+    if (!has_colors(STDOUT_FILENO)) return print_wrapped(text);
+    print_bytes("\n" + painted("────────────", Style::faint) + "\n");
+    const std::size_t total = text.rfind('\n', text.size() - 2) + 1;
+    print_wrapped(text.substr(0, total) + (total == 0 ? "" : "\n") + text.substr(total));
 }
 
 std::string ended_runs(const scenarios::Tally& tally) {

@@ -5,6 +5,7 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/event_filter_options.hpp"
 #include "tools/whitewater/traces/trace_of_folder.hpp"
@@ -27,7 +28,7 @@ std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& opt
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return trace.errors();
     if (auto errors = filter_errors(trace.value(), options, file); !errors.empty()) return errors;
-    write_events(trace.value(), options, print_lines);
+    write_events(trace.value(), options, options.has_colors ? print_bytes : print_lines);
     return {};
 }
 
@@ -55,6 +56,7 @@ int show_command(const Words& words) {
     options.width = count_of(parsed, "width", errors).value_or(0);
     if (!errors.empty()) return report_errors(errors);
     if (options.width == 0) options.wrap = terminal_width();
+    options.has_colors = has_colors(1);
     int code = 0;
     for (const std::string& file : parsed.files) {
         const std::vector<Diagnostic> problems = show_one(file, options);

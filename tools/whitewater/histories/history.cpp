@@ -25,7 +25,10 @@ using scenarios::Verdict;
 
 namespace {
 
-constexpr std::size_t columns = 78;  // of a text that is indented by 2
+// Returns the width of a text that is indented by 2.
+std::size_t columns() {
+    return std::clamp<std::size_t>(terminal_width() == 0 ? 80 : terminal_width(), 20, 80) - 2;
+}
 
 Verdict verdict_of(linearizability::Judgement judgement) {
     if (judgement == linearizability::Judgement::undecided) return Verdict::undecided;
@@ -54,7 +57,8 @@ void print_text(const Log& log, const LogVerdict& verdict) {
             break;
     }
     print_out("NOT LINEARIZABLE  {}  ({})\n", what, verdict.path);
-    print_lines(fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns, 2)));
+    print_lines(
+        fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
     print_lines(to_text(verdict.timeline));
     if (!verdict.edges.empty()) print_out("\n");
     for (const std::string& edge : verdict.edges) print_out("  {}\n", edge);
@@ -66,7 +70,7 @@ void print_text(const Log& log, const LogVerdict& verdict) {
             "\n  This assumes that {} other cas operations really failed, as they reported.\n",
             verdict.failed_cas);
     if (!verdict.hint.empty())
-        print_lines(fmt::format("\n  {}\n", wrapped(printable(verdict.hint), columns, 2)));
+        print_lines(fmt::format("\n  {}\n", wrapped(printable(verdict.hint), columns(), 2)));
 }
 
 void print_json(const Log& log, const LogVerdict& verdict) {

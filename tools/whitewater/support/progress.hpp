@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <cstdint>
 #include <string>
 
 #include "sim/base/printable.hpp"
@@ -22,23 +23,30 @@ class Stopwatch {
     std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
+struct Progress {
+    Duration elapsed;
+    double done = 0;  // from 0 to 1
+    std::uint64_t runs = 0;
+    std::uint64_t failed = 0;
+    std::string detail;  // left out as far as it doesn't fit
+};
+
 // Prints nothing unless standard error is a terminal. Call clear() before you print something else.
 class ProgressLine {
   public:
-    static bool is_visible() { return isatty(STDERR_FILENO) != 0; }
+    static bool is_visible();
 
-    void show(const std::string& text) {
-        if (text == shown_ || !is_visible()) return;
-        print_err_bytes("\r" + printable(text) + " \033[K");
-        shown_ = text;
-    }
-    void clear() {
-        if (!shown_.empty()) print_err_bytes("\r\033[K");
-        shown_.clear();
-    }
+    void show(const std::string& text);
+    // Shows "running [00:00:03] [===>    ] 120 runs, 3 failed", at most ten times per second.
+    void show(const Progress& progress);
+    void clear();
 
   private:
+    void replace(const std::string& line);
+
+    bool is_visible_ = is_visible();
     std::string shown_;
+    Duration next_;  // the earliest time of the next Progress
 };
 
 }  // namespace whitewater::tools

@@ -16,13 +16,23 @@ std::string counted(std::uint64_t count, const char* what);
 using scenarios::full_time;
 
 // Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
-// `indent` spaces. A word that is longer than a line is split. The result has no final newline.
+// `indent` spaces. A long word gets fewer spaces, and one that is longer than a line stays whole,
+// because it may be a path. The result has no final newline.
 // REQUIRES: `indent` < `width`.
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent);
 
 // Wraps each line of the text. The rest of a line is indented by `more` spaces more than its start.
-// Our own commands stay whole, so that people can copy them. If `width` is 0, returns the text.
-std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t more = 2);
+// An indented command of ours goes on after a backslash, so that people can paste it. A line with
+// carets under it stays whole. If `width` is 0, nothing is wrapped. If there is a `decorate`, each
+// line passes through it after it was wrapped.
+std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t more = 2,
+                          std::string (*decorate)(std::string_view) = nullptr);
+
+// Returns a scenario whose first comment is wrapped again for this width, unless that is 0.
+std::string with_wrapped_comment(std::string_view scenario, std::size_t width);
+
+// Returns a shrunk scenario without its first comment, which states the finding.
+std::string without_first_comment(std::string_view scenario);
 
 // Returns the width of the terminal behind the descriptor, or 0 if it is not a terminal. 1 is
 // standard output.

@@ -13,6 +13,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/words.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
@@ -75,15 +76,19 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     const std::string exemptions = notes_on(trace, judged);
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
-        for (const Finding& each : judged.findings)
-            print_out("  {}: {}: {}{}\n", name_of(each.verdict), each.name,
-                      printable(each.sentence), gravity_and_event(each));
-        print_lines(exemptions + explanation);
+        for (const Finding& each : scenarios::distinct_findings(judged.findings))
+            print_out("  {}: {}{}{}\n", name_of(each.verdict), each.name,
+                      scenarios::is_told(each, judged.explanation) ? "" : ": " + each.sentence,
+                      gravity_and_event(each));
+        print_wrapped(exemptions + explanation);
+        if (explanation.empty())
+            print_out("next, read how it happened\n  whitewater check {} --explain\n",
+                      shell_word(file));
         return;
     }
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
               judged.observations, judged.operations, trace.records.size());
-    print_lines(exemptions);
+    print_wrapped(exemptions);
     if (reported)
         print_out(
             "  The trace shows no violation, but the run failed a check that needs more than its "

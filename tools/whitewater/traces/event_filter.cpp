@@ -10,6 +10,7 @@
 #include <set>
 #include <string_view>
 #include <tuple>
+#include <utility>
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
@@ -51,6 +52,12 @@ class RepeatedMessages {
         if (is_first) new_messages_.insert(record.msg);
         return is_first;
     }
+    // Returns true if a guest's text at this event differs from its last one at such an event.
+    bool has_new_text(const Record& record) {
+        const std::string_view text = trace_.text_of(record.seq);
+        if (text.empty() || trace_.raft.empty()) return false;
+        return std::exchange(texts_[{record.kind, record.node, record.peer}], text) != text;
+    }
     bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
 
   private:
@@ -59,6 +66,7 @@ class RepeatedMessages {
     const Trace& trace_;
     std::map<Message, std::set<std::optional<std::uint64_t>>> seen_;
     std::set<std::uint64_t> new_messages_;
+    std::map<std::tuple<sim::Kind, NodeId, NodeId>, std::string_view> texts_;
 };
 
 // Selects a chain of causes, and what each cause did before it led to the next one. For example, a
@@ -83,7 +91,12 @@ bool is_at_detail_level(const Record& record, const EventFilter& filter,
     if (filter.detail == EventFilter::Detail::everything || !filter.kinds.empty()) return true;
     const Importance importance = formatter.importance(record);
     if (filter.detail == EventFilter::Detail::summary) return importance == Importance::milestone;
-    if (importance == Importance::unless_repeated) return messages.is_new(record);
+    if (importance == Importance::unless_repeated && messages.is_new(record)) return true;
+    // The text of a heartbeat may have a counter, which doesn't make it a new message.
+    if (filter.with_remarks && messages.has_new_text(record) &&
+        (record.kind != sim::Kind::send || formatter.is_unknown_message(record)))
+        return true;
+    if (importance == Importance::unless_repeated) return false;
     if (importance != Importance::minor) return formatter.is_notable(record);
     return filter.with_arrivals && record.kind == sim::Kind::deliver &&
            messages.was_new(record.msg);

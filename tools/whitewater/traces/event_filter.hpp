@@ -27,6 +27,8 @@ struct EventFilter {
     std::optional<sim::Seq> why;
     // At the standard level, includes the delivery of each message whose sending is included.
     bool with_arrivals = false;
+    // At the standard level, includes each event at which a guest logged or sent a new text.
+    bool with_remarks = false;
 
     bool selects_everything() const {
         return detail != Detail::summary && from == Time{0} && to == Time::never() &&

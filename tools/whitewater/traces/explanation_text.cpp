@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
@@ -18,26 +17,6 @@ namespace {
 
 constexpr std::size_t most_columns = 100;
 constexpr std::size_t fewest_columns = 40;
-
-// Wraps the text at spaces. Each line starts with `margin`.
-std::string wrapped(std::string_view text, std::string_view margin, std::size_t columns) {
-    std::string lines(margin);
-    std::size_t used = margin.size();
-    for (std::size_t at = 0; at < text.size();) {
-        const std::size_t end = std::min(text.find(' ', at), text.size());
-        const std::string_view word = text.substr(at, end - at);
-        const bool is_first = used == margin.size();
-        if (!is_first && used + 1 + count_characters(word) > columns) {
-            lines += fmt::format("\n{}{}", margin, word);
-            used = margin.size() + count_characters(word);
-        } else {
-            lines += fmt::format("{}{}", is_first ? "" : " ", word);
-            used += (is_first ? 0 : 1) + count_characters(word);
-        }
-        at = end + 1;
-    }
-    return lines;
-}
 
 }  // namespace
 
@@ -53,11 +32,15 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
         terminal == 0 ? most_columns : std::clamp(terminal, fewest_columns, most_columns);
     std::string text = fmt::format("{}\n", title);
     std::size_t number = 0;
+    bool has_marked = false;
     for (const kv::Sentence& sentence : explanation.sentences) {
         const sim::Seq seq = sentence.events.front();
-        text += fmt::format("  {:2}  at {}, event {}\n{}\n", ++number,
+        const bool is_cause = !has_marked && seq == explanation.cause;
+        has_marked = has_marked || is_cause;
+        text += fmt::format("  {:2}  at {}, event {}{}\n", ++number,
                             to_text(trace.records[seq - 1].time), seq,
-                            wrapped(printable(sentence.text), "      ", columns));
+                            is_cause ? "  <- the first wrong decision" : "");
+        text += wrapped("      " + printable(sentence.text), columns, 6) + '\n';
     }
     return text;
 }

@@ -8,6 +8,7 @@
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/failure/drift.hpp"
+#include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
@@ -56,7 +57,7 @@ class Replay {
             show(shown, result, command);
             summary.add(0, result, {command});
         }
-        print_wrapped(summary.conclusion());
+        print_summary(summary.conclusion({true, next_}));
         return summary.finish("");
     }
 
@@ -142,19 +143,21 @@ class Replay {
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !was_ended_by_known(result);
-        print_wrapped(has_failed
-                          ? failure(scenario, result, command)
-                          : headline(scenario, result) + "\n" + exemption_lines(result.exemptions));
+        const bool needs_trace = options_.explain || !options_.html_file.empty();
+        const Bytes binary = needs_trace ? trace_alone(scenario, options_) : Bytes();
+        const bool explains = options_.explain && !binary.empty();
+        const sim::Trace trace = explains ? trace_in(binary) : sim::Trace();
+        if (has_failed)
+            print_failure(scenario, result, command, explains ? &trace : nullptr);
+        else
+            print_wrapped(headline(scenario, result) + "\n" + exemption_lines(result.exemptions));
         if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
-        if (!options_.explain && options_.html_file.empty()) return;
-        const Bytes binary = trace_alone(scenario, options_);
-        if (binary.empty())
+        if (has_failed && !options_.explain) next_ = next_step_to_explain(command);
+        if (needs_trace && binary.empty())
             return print_err("the first event ended the process: nothing to show\n");
-        const sim::Trace trace = trace_in(binary);
-        if (options_.explain)
-            print_lines(
-                tools::to_text(explanation_of(trace), trace, title_of_explanation(has_failed)));
+        if (explains && !has_failed)
+            print_lines(tools::to_text(explanation_of(trace), trace, title_of_explanation(false)));
         if (!options_.html_file.empty())
             write_file(options_.html_file, page_of_run(binary, result, command));
     }
@@ -164,6 +167,7 @@ class Replay {
     const RunCommandOptions& options_;
     std::string remark_;  // about the other forms
     PoolExecutor executor_{options_, [] {}};
+    std::string next_;  // the suggestion after a failure
 };
 
 }  // namespace

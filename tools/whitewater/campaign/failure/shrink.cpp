@@ -10,6 +10,7 @@
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/progress.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -72,7 +73,7 @@ class Shrink {
     void write(const Shrunk& shrunk) {
         const std::string text = scenarios::with_found_with(to_text(shrunk), options_.raft());
         if (output_.empty())
-            print_lines(text);
+            print_lines(with_wrapped_comment(text, terminal_width()));
         else if (!write_file(output_, text))
             return;
         flush_output();

@@ -3,6 +3,7 @@
 //     campaign.json   the plan
 //     results.jsonl   one line per run, in the order of the plan
 //     report.txt      the summary
+//     index.html      the page
 //     times.json      the real time that each scenario took, for JUnit
 //     failures/       one folder per ID (failure/folder.hpp)
 //
@@ -41,6 +42,7 @@ class CampaignFolder {
 
     const std::string& path() const { return path_; }
     std::string report_file() const { return file("report.txt"); }
+    std::string page_file() const { return file("index.html"); }
     // Returns the files that no other output may replace.
     Words own_files() const;
     FailureFolder failure(const std::string& id) const;

@@ -40,6 +40,13 @@ std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* fi
     return list;
 }
 
+// An older record doesn't have it. Then it is the worst that the finding's check can have.
+raft::Gravity gravity_in(const Json& json, std::string_view id) {
+    if (const auto saved = raft::gravity_named(json.value("gravity", ""))) return *saved;
+    const auto check = raft::check_named(id.substr(0, id.find_first_of(".:")));
+    return check ? check_row(*check).gravity : raft::Gravity::harm;
+}
+
 // The bits of "checked" stand for the rows of the table of checks, which never move.
 void write_substance(const scenarios::RunResult& result, Json& json) {
     const scenarios::RunFigures& figures = result.figures;
@@ -129,11 +136,13 @@ std::string to_json(const RunRecord& record) {
         json["id"] = result.findings.front().id;
         json["signature"] = result.findings.front().signature;
         json["sentence"] = result.findings.front().sentence;
+        json["gravity"] = name_of(result.findings.front().gravity);
     }
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
     write_substance(result, json);
+    if (record.is_watched) json["watched"] = true;
     if (!record.faults.empty()) json["faults"] = record.faults;
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
@@ -159,6 +168,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             json.at("signature").get_to(finding.signature);
             json.at("sentence").get_to(finding.sentence);
             finding.id = json.value("id", finding.signature);  // version 1 has no IDs
+            finding.gravity = gravity_in(json, finding.id);
         }
         result.exemptions = exemptions_in(json, "exemptions");
         if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions
@@ -166,6 +176,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
         result.figures.answered = count_in(json.at("answered"));
         read_substance(json, result);
+        record.is_watched = json.value("watched", false);
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.costs = costs_in(json["costs"]);

@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -40,27 +41,29 @@ bool is_plain(std::string_view text) {
                        [](char c) { return (c >= ' ' && c < '\x7F') || c == '\n' || c == '\t'; });
 }
 
-void write_escaped(std::FILE* to, std::string_view text, int& error) {
-    if (is_plain(text)) return write(to, text, error);
-    write(to, printable_lines(text), error);
+// The colors come last, so they are the only escape codes in the output.
+void write_escaped(std::FILE* to, std::string_view text, std::size_t width, int& error) {
+    const auto decorate = has_colors(fileno(to)) ? highlighted : nullptr;
+    if (width == 0 && decorate == nullptr && is_plain(text)) return write(to, text, error);
+    write(to, wrapped_lines(printable_lines(text), width, 2, decorate), error);
 }
 
 }  // namespace
 
 void print_lines(std::string_view text) {
-    write_escaped(stdout, text, losses.out);
+    write_escaped(stdout, text, 0, losses.out);
 }
 
 void print_err_lines(std::string_view text) {
-    write_escaped(stderr, text, losses.err);
+    write_escaped(stderr, text, 0, losses.err);
 }
 
 void print_wrapped(std::string_view text) {
-    print_lines(wrapped_lines(text, terminal_width(STDOUT_FILENO)));
+    write_escaped(stdout, text, terminal_width(STDOUT_FILENO), losses.out);
 }
 
 void print_err_wrapped(std::string_view text) {
-    print_err_lines(wrapped_lines(text, terminal_width(STDERR_FILENO)));
+    write_escaped(stderr, text, terminal_width(STDERR_FILENO), losses.err);
 }
 
 void print_json_lines(std::string_view lines) {

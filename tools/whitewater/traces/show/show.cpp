@@ -8,9 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "kv/trace_schema.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/show/columns.hpp"
@@ -30,13 +32,29 @@ std::size_t digits(std::uint64_t number) {
     return std::to_string(number).size();
 }
 
+// Returns the style that makes faults, leaders, and violations stand out.
+Style style_of(const Record& record, const EventFormatter& formatter) {
+    const auto kind = static_cast<kv::TraceKind>(record.kind);
+    if (kind == kv::TraceKind::violation) return Style::bad;
+    if (kind == kv::TraceKind::step) return Style::command;
+    for (const sim::Kind fault : {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash,
+                                  sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost})
+        if (record.kind == fault) return Style::warning;
+    return formatter.importance(record) == Importance::milestone ? Style::strong : Style::plain;
+}
+
+EventFilter with_remarks(EventFilter filter) {
+    filter.with_remarks = true;
+    return filter;
+}
+
 class Show {
   public:
     Show(const Trace& trace, const ShowOptions& options, const sim::TextOut& out)
         : trace_(trace),
           options_(options),
           formatter_(trace),
-          selected_(selected_events(trace, options, formatter_)),
+          selected_(selected_events(trace, with_remarks(options), formatter_)),
           columns_(trace, options.nodes),
           seq_width_(std::max<std::size_t>(5, digits(trace.records.size()))),
           out_(out) {}
@@ -75,11 +93,17 @@ class Show {
         return fact;
     }
 
-    void line(const std::string& text, std::size_t indent = 2) {
+    std::string fitted(const std::string& text, std::size_t indent) const {
         std::string cut = text.substr(0, text.find_last_not_of(' ') + 1);
         if (options_.width > 0) cut = std::string(first_characters(cut, options_.width));
-        if (options_.wrap >= indent + least_words) cut = wrapped(cut, options_.wrap, indent);
-        out_.text() += cut + '\n';
+        if (options_.wrap <= narrow_indent) return cut;
+        return wrapped(cut, options_.wrap,
+                       options_.wrap >= indent + least_words ? indent : narrow_indent);
+    }
+
+    void line(const std::string& text, std::size_t indent = 2, Style style = Style::plain) {
+        out_.text() += painted(fitted(text, indent), options_.has_colors ? style : Style::plain);
+        out_.text() += '\n';
     }
 
     void head() {
@@ -87,10 +111,13 @@ class Show {
         line(fmt::format("seed {}  whitewater {}  fingerprint {:016x}", trace_.seed,
                          printable(trace_.version), trace_.fingerprint));
         if (!trace_.raft.empty()) line(fmt::format("raft {}", printable(trace_.raft)));
-        if (!trace_.verdict.empty()) line(fmt::format("verdict {}", printable(trace_.verdict)));
+        if (!trace_.verdict.empty())
+            line(fmt::format("verdict {}", printable(trace_.verdict)), 2,
+                 trace_.verdict == "passed" ? Style::good : Style::bad);
         if (options_.why) why();
         out_.text() += '\n';
-        line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()));
+        line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()), 2,
+             Style::strong);
     }
 
     void why() {
@@ -102,11 +129,23 @@ class Show {
     }
 
     void event(const Record& record) {
-        line(fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
-                         columns_.cells(record.node), formatter_.describe(record)),
-             words_column());
+        const std::string text = fitted(
+            fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
+                        columns_.cells(record.node), formatter_.describe(record)),
+            words_column());
+        out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
+        out_.text() += '\n';
         for (const std::string& remark : formatter_.remarks(record))
-            line(std::string(words_column() + 1, ' ') + "> " + remark, words_column() + 3);
+            line(std::string(words_column() + 1, ' ') + "> " + remark, words_column() + 3,
+                 Style::faint);
+    }
+
+    // Makes the time and the number faint, and gives the description its style.
+    std::string in_colors(std::string_view text, Style style) const {
+        const std::string_view numbers = first_characters(text, 13 + seq_width_);
+        const std::string_view columns = first_characters(text, words_column());
+        return painted(numbers, Style::faint) + std::string(columns.substr(numbers.size())) +
+               painted(text.substr(columns.size()), style);
     }
 
     // The column where the description of an event begins.
@@ -137,8 +176,9 @@ class Show {
         line(fmt::format("{} of {} events", shown, trace_.records.size()));
     }
 
-    static constexpr std::size_t least_words =
-        20;  // wrap only if this many characters fit beside the indent
+    // If fewer characters fit beside the columns, the rest of a line goes below them.
+    static constexpr std::size_t least_words = 20;
+    static constexpr std::size_t narrow_indent = 5;
 
     const Trace& trace_;
     const ShowOptions& options_;

@@ -13,6 +13,7 @@ namespace whitewater::tools {
 struct ShowOptions : EventFilter {
     std::size_t width = 0;  // lines are truncated to this many characters; 0: they are not
     std::size_t wrap = 0;   // lines are wrapped at this many characters; 0: they are not
+    bool has_colors = false;
 };
 
 // Writes a heading with the scenario, then a line for each selected event: the time, the event's

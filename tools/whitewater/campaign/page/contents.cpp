@@ -1,0 +1,186 @@
+// Collects what the page of a campaign says from its summary.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/feature_watch.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/report/campaign_page.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+CampaignPage::Kind kind_on_page(const scenarios::Finding& finding) {
+    using enum CampaignPage::Kind;
+    if (gravity_of(finding).empty()) return other;
+    if (finding.gravity == raft::Gravity::advice) return advice;
+    return finding.gravity == raft::Gravity::harm ? harm : hazard;
+}
+
+bool is_known_finding(const scenarios::Exemption& exemption) {
+    return exemption.id.starts_with("known.");
+}
+
+std::string known_sentence(const scenarios::Tally& tally, const std::string& id) {
+    std::string sentence = "It doesn't fail the campaign, because --known names it.";
+    const auto found = tally.consequences.find(id);
+    if (found == tally.consequences.end()) return sentence;
+    for (const auto& [other, group] : found->second)
+        sentence += other == scenarios::rest_of_run
+                        ? fmt::format(" It ended {}.", counted(group.runs, "run"))
+                        : fmt::format(" It led to {} in {}.", group.example.what,
+                                      counted(group.runs, "run"));
+    return sentence;
+}
+
+Words facts_of(const Plan& plan) {
+    Words names;
+    for (const ScenarioText& scenario : plan.scenarios) names.push_back(scenario.name);
+    const bool has_files = !plan.scenarios.empty() && !plan.scenarios.front().text.empty();
+    Words facts = {fmt::format("{}; {}{}{}; Whitewater {}",
+                               plan.raft.empty() ? "Whitewater's own Raft" : plan.raft,
+                               names.size() <= 3 ? fmt::format("{}", fmt::join(names, ", "))
+                                                 : counted(names.size(), "scenario"),
+                               plan.is_swarm && has_files ? " and the swarm" : "",
+                               plan.seeds ? ", " + to_text(*plan.seeds) : "", plan.version)};
+    if (!plan.options.settings.empty())
+        facts.push_back(fmt::format("Settings: {}", fmt::join(plan.options.settings, ", ")));
+    return facts;
+}
+
+CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
+    CampaignPage::Coverage coverage{"Checks", "A check is exercised once it compares something."};
+    if (!tally.checked) return {"Checks", "No run has recorded which checks compared something."};
+    for (std::size_t i = 0; i < raft::check_count; ++i) {
+        const raft::CheckRow& row = raft::check_row(static_cast<raft::Check>(i));
+        CampaignPage::Item item{std::string(row.name), std::string(row.meaning)};
+        const bool is_checked = tally.checked->test(i);
+        const auto skipped = tally.exemptions.find("not_checked." + item.name);
+        if (!is_checked && skipped != tally.exemptions.end()) {
+            const scenarios::Exemption& why = skipped->second.example;
+            item.remark = "skipped, because " + why.reason;
+            if (!why.remedy.empty()) item.remark += "; to check it, " + why.remedy;
+        }
+        if (is_checked) item.remark.clear();
+        (is_checked ? coverage.exercised : coverage.never).push_back(item);
+    }
+    return coverage;
+}
+
+CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint64_t>& runs) {
+    using enum scenarios::FaultKind;
+    CampaignPage::Coverage coverage{
+        "Faults",
+        "A fault is exercised once it takes effect. A random partition of any shape counts as a "
+        "partition. The rates of the network, such as its loss, aren't counted."};
+    for (const auto& [name, count] : runs)
+        coverage.exercised.push_back({name, counted(count, "run")});
+    for (const std::string_view word : scenarios::words_for<scenarios::FaultKind>()) {
+        const scenarios::FaultKind kind = *scenarios::value_for<scenarios::FaultKind>(word);
+        const bool is_counted = kind != isolate && kind != bridge && kind < loss;
+        if (is_counted && !runs.contains(std::string(word)))
+            coverage.never.push_back({std::string(word)});
+    }
+    return coverage;
+}
+
+CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const Plan& plan,
+                                            std::uint64_t watched) {
+    CampaignPage::Coverage coverage{"Features", "A feature is exercised once it works."};
+    if (plan.raft.empty() ? watched == 0 : !tally.checked)
+        return {"Features", "No run has recorded which features worked."};
+    if (plan.raft.empty())
+        coverage.note += fmt::format(" This is based on a sample of {}.", counted(watched, "run"));
+    for (const scenarios::WatchedFeature& feature : scenarios::watched_features) {
+        CampaignPage::Item item{std::string(feature.name)};
+        const bool has_worked = tally.worked.contains(item.name);
+        if (const auto asked = tally.asked.find(item.name); !has_worked && !plan.raft.empty())
+            item.remark =
+                asked == tally.asked.end()
+                    ? fmt::format("no run that passed asked for it; that needs {}", feature.flag)
+                    : fmt::format("{} asked for it, but {}", counted(asked->second.runs, "run"),
+                                  feature.missing);
+        (has_worked ? coverage.exercised : coverage.never).push_back(item);
+    }
+    return coverage;
+}
+
+}  // namespace
+
+void Summary::add_findings_of_runs(CampaignPage& page) const {
+    const auto add = [&](CampaignPage::Finding finding, const auto& group) {
+        finding.runs = group.runs;
+        finding.first_run = run_name(group.first);
+        finding.command = command_to_repeat(plan_, group.first);
+        page.findings.push_back(std::move(finding));
+    };
+    for (const auto& [id, group] : total_.failures) {
+        add({kind_on_page(group.example), id, group.example.sentence}, group);
+        page.findings.back().folder = leads_.at(group.first).back();
+    }
+    for (const auto& [id, group] : total_.advice)
+        add({CampaignPage::Kind::advice, id, group.example.sentence}, group);
+    for (const auto& [id, group] : total_.exemptions) {
+        const scenarios::Exemption& first = group.example;
+        if (is_known_finding(first))
+            add({CampaignPage::Kind::known, id.substr(id.find('.') + 1),
+                 known_sentence(total_, id)},
+                group);
+        else if (!id.starts_with("not_checked."))
+            page.exemptions.push_back(
+                {id, fmt::format("{}, first with {}: {}, because {}", counted(group.runs, "run"),
+                                 run_name(group.first), first.what, first.reason)});
+    }
+    std::stable_sort(page.findings.begin(), page.findings.end(),
+                     [](const auto& a, const auto& b) { return a.runs > b.runs; });
+}
+
+void Summary::add_findings_of_campaign(CampaignPage& page) const {
+    for (const Problem& problem : problems()) {
+        if (problem.runs > 0) continue;
+        const std::string place =
+            problem.scenario ? plan_.name_of_scenario(*problem.scenario) + ": " : "";
+        page.findings.push_back(
+            {kind_on_page(problem.finding), problem.finding.id, place + problem.finding.sentence});
+        if (!problem.leads.empty()) page.findings.back().command = problem.leads.front();
+    }
+    const scenarios::RunResult together = judge_together();
+    for (const scenarios::Finding& each : together.advice)
+        page.findings.push_back({CampaignPage::Kind::advice, each.id, each.sentence});
+    for (const std::string& word : together.known)
+        page.findings.push_back(
+            {CampaignPage::Kind::known, word, known_sentence(total_, "known." + word)});
+}
+
+CampaignPage Summary::page(Stage stage) const {
+    using enum CampaignPage::State;
+    CampaignPage page;
+    page.figures = figures();
+    page.facts = facts_of(plan_);
+    page.runs = total_.runs;
+    add_findings_of_runs(page);
+    page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
+                     coverage_of_features(total_, plan_, watched_)};
+    for (const scenarios::Exemption& each : plan_.left_out)
+        page.exemptions.push_back({each.what, "not applicable: " + each.reason});
+    if (stage == Stage::running) {
+        page.state = total_.failed > 0 ? failed : unfinished;
+        page.verdict = total_.failed > 0 ? "FAILED, and not finished" : "Not finished";
+        page.facts.emplace_back("The campaign was running when it wrote this page. Reload it.");
+        return page;
+    }
+    add_findings_of_campaign(page);
+    const scenarios::Verdict worst = verdict();
+    page.state = worst == scenarios::Verdict::passed        ? passed
+                 : worst == scenarios::Verdict::interrupted ? unfinished
+                                                            : failed;
+    page.verdict = fmt::format("{}{}", page.state == failed ? "FAILED: " : "", name_of(worst));
+    return page;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,107 @@
+// Reads the stories from the folders of failures, and writes the page.
+#include "tools/whitewater/campaign/page/page_file.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// A larger trace would take too long to explain while the campaign runs.
+constexpr std::uintmax_t largest_file = 1'000'000;
+
+bool is_small_file(const std::string& name) {
+    std::error_code none;
+    return fs::file_size(name, none) <= largest_file && !none;
+}
+
+// Returns an empty string if the file is missing or large.
+std::string text_in(const std::string& name) {
+    if (!is_small_file(name)) return {};
+    const Result<Bytes> bytes = read_file(name);
+    return bytes ? std::string(as_text(bytes.value())) : "";
+}
+
+std::vector<FailureStory::Step> steps_in(const std::string& trace_file) {
+    if (!is_small_file(trace_file)) return {};
+    const Result<sim::Trace> trace = load_trace(trace_file);
+    if (!trace) return {};
+    const Result<Judgement> judged =
+        judge(trace.value(), trace_file, ExplainMode::with_explanation);
+    if (!judged) return {};
+    const kv::Explanation& explanation = judged.value().explanation;
+    std::vector<FailureStory::Step> steps;
+    sim::Seq cause = explanation.cause;
+    for (const kv::Sentence& sentence : explanation.sentences) {
+        steps.push_back({sentence.text, sentence.events.front() == cause});
+        if (steps.back().is_cause) cause = 0;
+    }
+    return steps;
+}
+
+// A browser resolves links without looking at the disk, so this does, too.
+std::string seen_from(const std::string& page, const std::string& file) {
+    std::error_code none;
+    const fs::path base = fs::absolute(page, none).lexically_normal().parent_path();
+    return fs::absolute(file, none).lexically_normal().lexically_relative(base);
+}
+
+}  // namespace
+
+const FailureStory& PageFile::story_in(const std::string& folder) {
+    const auto [found, is_new] = stories_.try_emplace(folder);
+    FailureStory& story = found->second;
+    if (!is_new) return story;
+    const FailureFolder failure(folder);
+    story.scenario = without_first_comment(text_in(failure.file(failure_files::shrunk)));
+    story.steps = steps_in(
+        failure.file(story.scenario.empty() ? failure_files::trace : failure_files::shrunk_trace));
+    for (const FailureStory::Link& link :
+         {FailureStory::Link{"Watch the replay", failure_files::page},
+          FailureStory::Link{failure_files::report, failure_files::report}})
+        if (failure.has(link.path.c_str()))
+            story.links.push_back({link.title, seen_from(path_, failure.file(link.path.c_str()))});
+    return story;
+}
+
+// Returns an empty string, or what went wrong.
+std::string PageFile::try_to_write(const CampaignPage& page) {
+    if (std::error_code none; name_ == Name::by_default) {
+        if (fs::exists(path_, none) && !text_in(path_).starts_with(start_of_campaign_page))
+            return "did not write the campaign's page, because another file is in " + path_;
+        fs::create_directories(fs::path(path_).parent_path(), none);
+    }
+    const std::string html = to_html(
+        page,
+        [this](const std::string& folder) -> const FailureStory& { return story_in(folder); });
+    FileWriter file(path_);
+    file.write(html);
+    return file.commit();
+}
+
+void PageFile::write(const CampaignPage& page) {
+    const std::string before = std::exchange(problem_, try_to_write(page));
+    if (problem_.empty() || problem_ == before) return;
+    if (name_ == Name::given)
+        print_unwritten(problem_);
+    else
+        print_err("whitewater: {}\n", problem_);
+}
+
+void PageFile::announce() const {
+    if (problem_.empty()) print_err("wrote {} (open it in a browser)\n", path_);
+}
+
+}  // namespace whitewater::tools

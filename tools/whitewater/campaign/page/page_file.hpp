@@ -1,0 +1,35 @@
+// The file with a campaign's page.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "tools/whitewater/report/campaign_page.hpp"
+
+namespace whitewater::tools {
+
+class PageFile {
+  public:
+    // A file that nobody asked for replaces only an earlier page, and can't change the exit code.
+    enum class Name : std::uint8_t { given, by_default };
+
+    PageFile(std::string path, Name name) : path_(std::move(path)), name_(name) {}
+
+    // Replaces the file in one step. The first failure is reported on standard error. The folder
+    // of a failure is read only once, so it must be complete.
+    void write(const CampaignPage& page);
+    // Says on standard error where the page is, if the last write() succeeded.
+    void announce() const;
+
+  private:
+    std::string try_to_write(const CampaignPage& page);
+    const FailureStory& story_in(const std::string& folder);
+
+    std::string path_;
+    Name name_;
+    std::map<std::string, FailureStory> stories_;  // by folder
+    std::string problem_;                          // of the last write()
+};
+
+}  // namespace whitewater::tools

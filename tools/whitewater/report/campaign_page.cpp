@@ -1,0 +1,232 @@
+// Writes the HTML of a campaign's page, and keeps each part within its share of the size.
+#include "tools/whitewater/report/campaign_page.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/report/campaign_style.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using StorySource = std::function<const FailureStory&(const std::string&)>;
+
+// Bytes of HTML. A part may exceed its share by its last item, and all of that is below a million.
+constexpr std::size_t share_of_stories = 400'000;
+constexpr std::size_t share_of_kind = 60'000;  // for the findings of one kind, without stories
+constexpr std::size_t share_of_list = 10'000;
+constexpr std::size_t share_of_steps = 20'000;
+constexpr std::size_t longest_name = 300;
+constexpr std::size_t longest_sentence = 2'000;
+constexpr std::size_t longest_scenario = 8'000;
+
+constexpr std::array<std::string_view, 5> kind_names = {"harm", "hazard", "other", "advice",
+                                                        "known"};
+constexpr std::array<std::string_view, 3> state_names = {"passed", "failed", "unfinished"};
+
+// Returns the text as HTML of about `most` bytes. REQUIRES: it is printable.
+std::string markup_of(std::string_view text, std::size_t most) {
+    std::string html;
+    for (const char c : text) {
+        if (html.size() >= most && starts_character(c)) return html + " […]";
+        if (c == '<' || c == '>' || c == '&' || c == '"')
+            html += fmt::format("&#{};", static_cast<int>(c));
+        else
+            html += c;
+    }
+    return html;
+}
+
+std::string html_of(std::string_view text, std::size_t most = longest_sentence) {
+    return markup_of(printable(text), most);
+}
+
+// Returns a relative address, in which no part of a name can be a scheme, a host, or a query.
+std::string address_of(std::string_view path) {
+    std::string address = "./";
+    for (const char c : path) {
+        const auto byte = static_cast<unsigned char>(c);
+        const bool is_plain =
+            std::isalnum(byte) != 0 || std::string_view("/._-").find(c) != path.npos;
+        address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
+    }
+    return address;
+}
+
+std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all) {
+    if (finding.runs == 0) return "all runs together";
+    const double percent = 100.0 * static_cast<double>(finding.runs) / static_cast<double>(all);
+    const std::string share = percent < 0.1 ? "below 0.1" : fmt::format("{:.3g}", percent);
+    return fmt::format("{} of {} ({}%), first with {}", finding.runs, counted(all, "run"), share,
+                       html_of(finding.first_run, longest_name));
+}
+
+std::string steps_of(const FailureStory& story) {
+    if (story.steps.empty()) return {};
+    std::string html;
+    for (const FailureStory::Step& step : story.steps) {
+        if (html.size() > share_of_steps) {
+            html += "<li>The replay has the other steps.</li>";
+            break;
+        }
+        html +=
+            fmt::format("<li{}{}</li>\n",
+                        step.is_cause ? " class=\"cause\"><b>The first wrong decision:</b> " : ">",
+                        html_of(step.text));
+    }
+    return "<div><h3>How it happened</h3><ol>" + html + "</ol></div>";
+}
+
+std::string html_of(const FailureStory& story) {
+    std::string links;
+    for (const FailureStory::Link& link : story.links)
+        if (const std::string address = address_of(link.path); address.size() < longest_sentence)
+            links += fmt::format("<a href=\"{}\">{}</a>", address, html_of(link.title));
+    std::string html = links.empty() ? "" : "<p class=\"links\">" + links + "</p>\n";
+    html += "<div class=\"columns\">";
+    if (!story.scenario.empty())
+        html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",
+                            markup_of(printable_lines(story.scenario), longest_scenario));
+    return html + steps_of(story) + "</div>\n";
+}
+
+class FindingList {
+  public:
+    FindingList(const CampaignPage& page, const StorySource& story_in)
+        : page_(page), story_in_(story_in) {}
+
+    std::string html() {
+        if (page_.findings.empty()) return "<p>No run has a finding.</p>\n";
+        std::string filters = filter("all", page_.findings.size());
+        for (std::size_t i = 0; i < kind_names.size(); ++i)
+            if (const std::size_t count = add_all(static_cast<CampaignPage::Kind>(i)); count > 0)
+                filters += filter(kind_names[i], count);
+        if (left_out_ == 0) return filters + list_;
+        return fmt::format(
+            "{}{}<p>{} more findings don't fit on this page. The printed report has all.</p>\n",
+            filters, list_, left_out_);
+    }
+
+  private:
+    static std::string filter(std::string_view name, std::size_t count) {
+        return fmt::format(R"(<input type="radio" name="kind" id="{0}"{1}>)"
+                           "<label for=\"{0}\" class=\"{0}\">{0} <b>{2}</b></label>\n",
+                           name, name == "all" ? " checked" : "", count);
+    }
+
+    // Returns the number of findings of this kind.
+    std::size_t add_all(CampaignPage::Kind kind) {
+        const std::size_t limit = size_without_stories() + share_of_kind;
+        std::size_t count = 0;
+        for (const CampaignPage::Finding& finding : page_.findings) {
+            if (finding.kind != kind) continue;
+            ++count;
+            if (size_without_stories() < limit)
+                add(finding);
+            else
+                ++left_out_;
+        }
+        return count;
+    }
+
+    std::size_t size_without_stories() const { return list_.size() - size_of_stories_; }
+
+    void add(const CampaignPage::Finding& finding) {
+        list_ += fmt::format(
+            "<details class=\"{0}\"{1}><summary><span class=\"kind\">{0}</span> <code>{2}</code> "
+            "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span></summary>\n"
+            "<div class=\"story\">",
+            kind_names[static_cast<std::size_t>(finding.kind)], list_.empty() ? " open" : "",
+            html_of(finding.id, longest_name), rate_of(finding, page_.runs),
+            html_of(finding.sentence));
+        if (!finding.folder.empty()) add_story(finding.folder);
+        list_ += finding.command.empty()
+                     ? "<p class=\"quiet\">No single run shows this.</p>"
+                     : fmt::format("<h3>Repeat the first run</h3><pre class=\"command\">{}</pre>",
+                                   html_of(finding.command));
+        list_ += "</div></details>\n";
+    }
+
+    void add_story(const std::string& folder) {
+        if (size_of_stories_ > share_of_stories) {
+            list_ += fmt::format("<p>Its story is in <code>{}</code>.</p>", html_of(folder));
+            return;
+        }
+        const std::string story = html_of(story_in_(folder));
+        list_ += story;
+        size_of_stories_ += story.size();
+    }
+
+    const CampaignPage& page_;
+    const StorySource& story_in_;
+    std::string list_;
+    std::size_t size_of_stories_ = 0;
+    std::size_t left_out_ = 0;
+};
+
+std::string list_of(const std::vector<CampaignPage::Item>& items) {
+    std::string html;
+    std::size_t count = 0;
+    for (; count < items.size() && html.size() < share_of_list; ++count)
+        html += fmt::format("<div><dt>{}</dt><dd>{}</dd></div>\n",
+                            html_of(items[count].name, longest_name), html_of(items[count].remark));
+    return fmt::format(
+        "<dl>{}</dl>{}", html,
+        count == items.size() ? "" : fmt::format("<p>and {} more</p>", items.size() - count));
+}
+
+std::string group_of(std::string_view name, std::string_view title,
+                     const std::vector<CampaignPage::Item>& items) {
+    if (items.empty()) return {};
+    const bool are_short = std::all_of(items.begin(), items.end(),
+                                       [](const auto& item) { return item.remark.size() < 16; });
+    return fmt::format("<div class=\"{}{}\"><h3>{}</h3>{}</div>\n", name, are_short ? " short" : "",
+                       title, list_of(items));
+}
+
+std::string section_of(const CampaignPage::Coverage& coverage) {
+    if (coverage.never.empty() && coverage.exercised.empty())
+        return fmt::format("<section><h2>{}</h2><p class=\"quiet\">{}</p></section>\n",
+                           html_of(coverage.title), html_of(coverage.note));
+    return fmt::format(
+        "<section><h2>{}: {} of {} exercised</h2>\n"
+        "<div class=\"panel\">{}{}</div><p class=\"quiet\">{}</p></section>\n",
+        html_of(coverage.title), coverage.exercised.size(),
+        coverage.exercised.size() + coverage.never.size(),
+        group_of("never", "Never", coverage.never),
+        group_of("exercised", "Exercised", coverage.exercised), html_of(coverage.note));
+}
+
+}  // namespace
+
+std::string to_html(const CampaignPage& page, const StorySource& story_in) {
+    std::string html(start_of_campaign_page);
+    html += fmt::format(
+        "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+        "<meta http-equiv=\"Content-Security-Policy\" "
+        "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
+        "<title>{0} · Whitewater</title>\n<style>{1}</style>\n"
+        "<header><p class=\"quiet\">Whitewater campaign</p><h1 class=\"{2}\">{0}</h1>\n"
+        "<p class=\"figures\">{3}</p>\n",
+        html_of(page.verdict), campaign_style, state_names[static_cast<std::size_t>(page.state)],
+        html_of(page.figures));
+    for (const std::string& fact : page.facts)
+        html += fmt::format("<p class=\"quiet\">{}</p>\n", html_of(fact));
+    html += "</header>\n<main>\n<section id=\"findings\"><h2>Findings</h2>\n";
+    html += FindingList(page, story_in).html() + "</section>\n";
+    for (const CampaignPage::Coverage& coverage : page.coverage) html += section_of(coverage);
+    if (!page.exemptions.empty())
+        html += fmt::format(
+            "<section><h2>What didn't count</h2><div class=\"panel\">{}</div></section>\n",
+            group_of("other", "Exempt", page.exemptions));
+    return html + "</main>\n</html>\n";
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,76 @@
+// The page of a campaign: one static file with its findings, and with what its runs have exercised.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+// The page as plain text. Any string may come from a guest or from a damaged file.
+struct CampaignPage {
+    // In the order of the page. `other` says nothing against the Raft, such as missing runs.
+    enum class Kind : std::uint8_t { harm, hazard, other, advice, known };
+    struct Finding {
+        Kind kind{};
+        std::string id;
+        std::string sentence;
+        std::uint64_t runs = 0;   // 0: only all runs together show it
+        std::string first_run{};  // "seed 2"
+        std::string command{};    // that repeats the first run
+        std::string folder{};
+    };
+
+    // A check, a fault, or a feature.
+    struct Item {
+        std::string name;
+        std::string remark{};
+    };
+    struct Coverage {
+        std::string title;
+        std::string note;
+        std::vector<Item> never{};
+        std::vector<Item> exercised{};
+    };
+
+    enum class State : std::uint8_t { passed, failed, unfinished };
+    State state{};
+    std::string verdict;  // "FAILED: safety"
+    std::string figures;
+    Words facts;  // about the plan
+    std::uint64_t runs = 0;
+    std::vector<Finding> findings;
+    std::vector<Coverage> coverage;
+    std::vector<Item> exemptions;
+};
+
+// The parts of a failure's folder that the page shows. Each may be missing.
+struct FailureStory {
+    struct Step {
+        std::string text;
+        bool is_cause = false;
+    };
+    struct Link {
+        std::string title;
+        std::string path;  // relative to the page
+    };
+    std::string scenario;  // the shrunk one
+    std::vector<Step> steps;
+    std::vector<Link> links;
+};
+
+// Every page begins with this text.
+inline constexpr std::string_view start_of_campaign_page =
+    "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
+    "<meta name=\"generator\" content=\"whitewater campaign\">\n";
+
+// Returns less than a million bytes of HTML, which has no scripts and loads nothing. To stay that
+// small, it cuts long texts and lists short, and says so. It asks only for the stories that fit.
+std::string to_html(const CampaignPage& page,
+                    const std::function<const FailureStory&(const std::string& folder)>& story_in);
+
+}  // namespace whitewater::tools
