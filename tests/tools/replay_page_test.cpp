@@ -87,6 +87,12 @@ TEST(ReplayPage, ContainsTheReportAsJson) {
     EXPECT_EQ(json["reproduction"], "two leaders");
 }
 
+TEST(ReplayPage, NamesTheCauseOfTheExplanation) {
+    kv::Explanation explanation;
+    explanation.cause = 7;
+    EXPECT_EQ(nlohmann::json::parse(report_json(report_of({}, explanation)))["cause"], 7);
+}
+
 TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {
     const std::string hostile = "</script><script>alert(1)</script><!-- {{whitewater trace}} \xFF";
     const std::string harmless = replay_page(trace_with("x"), report_with("x"));

@@ -76,14 +76,14 @@ void simulate(const scenarios::Scenario& scenario) {
     options.trace = &trace;
     const scenarios::RunResult result = scenarios::run(scenario, options);
     trace.version = WHITEWATER_VERSION;
-    tools::ReplayReport report;
-    report.verdict = result.verdict;
-    report.findings = result.findings;
+    kv::Explanation explanation;
     if (request.should_explain) {
         const auto judged =
             tools::judge(trace, trace.scenario_file, tools::ExplainMode::with_explanation);
-        if (judged) report.explanation = judged.value().explanation.sentences;
+        if (judged) explanation = judged.value().explanation;
     }
+    tools::ReplayReport report = tools::report_of(result.findings, explanation);
+    report.verdict = result.verdict;
     answer.trace = to_binary(trace);
     answer.report = report_json(report);
     answer.fingerprint = fmt::format("{:016x}", result.fingerprint);

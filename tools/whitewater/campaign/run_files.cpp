@@ -84,10 +84,8 @@ std::string RunFiles::unwritten() const {
 
 std::string page_of_run(const Bytes& binary, const RunResult& result,
                         const std::string& reproduction) {
-    ReplayReport report;
+    ReplayReport report = report_of(result.findings, explanation_of(trace_in(binary)));
     report.verdict = result.verdict;
-    report.findings = result.findings;
-    report.explanation = explanation_of(trace_in(binary)).sentences;
     report.reproduction = reproduction;
     return replay_page(binary, report);
 }

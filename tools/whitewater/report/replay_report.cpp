@@ -39,7 +39,7 @@ Ordered step_json(const kv::Sentence& step) {
 ReplayReport report_of(std::vector<scenarios::Finding> findings,
                        const kv::Explanation& explanation) {
     const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
-    return {verdict, std::move(findings), explanation.sentences, ""};
+    return {verdict, std::move(findings), explanation.sentences, "", explanation.cause};
 }
 
 std::string report_json(const ReplayReport& report) {
@@ -56,6 +56,7 @@ std::string report_json(const ReplayReport& report) {
     json["explanation"] = Ordered::array();
     for (const kv::Sentence& step : report.explanation)
         json["explanation"].push_back(step_json(step));
+    json["cause"] = report.cause;
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.

@@ -16,6 +16,7 @@ struct ReplayReport {
     // The steps of the guided tour, which jumps to the first event of each. May be empty.
     std::vector<kv::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
+    sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
 };
 
 // REQUIRES: the findings are ranked.
@@ -25,7 +26,7 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,
 // its check's `title` and `severity` ("property" or "rule"); `explanation`, each step with `title`,
-// `text`, `events`, `entries`, and `remarks`; `reproduction`.
+// `text`, `events`, `entries`, and `remarks`; `cause`; `reproduction`.
 std::string report_json(const ReplayReport& report);
 
 }  // namespace whitewater::tools
