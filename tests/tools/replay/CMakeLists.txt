@@ -12,7 +12,8 @@ set_tests_properties(page/packages PROPERTIES
   LABELS page FIXTURES_SETUP page_packages TIMEOUT 300 SKIP_RETURN_CODE 77)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
-    watch watch_panels places pictures membership links details recording campaign)
+    watch watch_panels places pictures membership links details recording campaign
+    captions messages cause)
   add_test(NAME page/${part} COMMAND ${replay}/test/run ${part})
   set_tests_properties(page/${part} PROPERTIES
     LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 SKIP_RETURN_CODE 77
@@ -22,5 +23,5 @@ endforeach()
 set_tests_properties(page/damaged page/page page/panels page/layout page/pictures PROPERTIES
   RESOURCE_LOCK browser TIMEOUT 1500)
 set_tests_properties(page/investigate page/watch page/watch_panels page/places page/links
-  page/campaign
+  page/campaign page/messages page/cause
   PROPERTIES RESOURCE_LOCK other_browser TIMEOUT 1500)

@@ -31,8 +31,8 @@ const without = (scenario, ...settings) =>
 const isViolation = ({ verdict }, scenario) => /^must +violate +liveness/m.test(scenario)
   ? verdict === 'liveness' : verdict === 'safety' || verdict === 'not linearizable';
 
-test('there are ten runs, and each has its own address', () => {
-  assert.equal(runs.length, 10);
+test('there are twelve runs, and each has its own address', () => {
+  assert.equal(runs.length, 12);
   const all = new Set([healthy, busy, ...runs, ...bugs.map(({ run }) => run)]);
   assert.equal(new Set([...all].map(({ id }) => id)).size, all.size);
 });
@@ -57,6 +57,8 @@ const claims = {
   lost_reply: (servers, run, seq) => run.kinds.of('drop').some((drop) =>
     drop <= seq && run.operations.of(run.trace.events.op[drop])?.verb === 'append'),
   catching_up: (servers) => servers[0].last - servers.at(-1).last === 20,
+  new_members: (_, run, seq) => run.configurations.current(seq).isJoint,
+  snapshot: (_, run, seq) => run.messages.inFlight(seq).some((send) => run.label(send) === 'install_snapshot'),
   one_way_link: (servers) => leadersIn(servers) === 1 && candidatesIn(servers) === 1,
 };
 const leadersIn = (servers) => servers.filter(({ role }) => role === 'leader').length;

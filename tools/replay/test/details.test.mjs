@@ -141,9 +141,9 @@ test('messages say what they carry', async () => {
   const run = new Run(await traceOf(behind));
   const all = [...run.kinds.of('send')].map((seq) => eventText(run, seq)).join('\n');
   assert.match(all, /request vote to n\d \(term 1, empty log\)/);
-  assert.match(all, /request vote to n\d \(term 2, up to entry \d of term 1\)/);
+  assert.match(all, /request vote to n\d \(term 2, up to entry \d \(term 1\)\)/);
   assert.match(all, /\(term 1, granted\)/);
-  assert.match(all, /\(term 1, entry 2 of term 1 after entry 1 of term 1, commit index \d\)/);
-  assert.match(all, /\(term \d, no entries after entry \d of term \d, commit index \d\)/);
+  assert.match(all, /\(term 1, entry 2 \(term 1\) after entry 1 \(term 1\), commit index \d\)/);
+  assert.match(all, /\(term \d, no entries after entry \d \(term \d\), commit index \d\)/);
   assert.match(all, /sends reply to c1 \(put x 1: done\)/);
 });

@@ -150,7 +150,7 @@ test('events describe the lost data and the removed entries', async () => {
     return [...run.kinds.of(kind)].map((seq) => eventText(run, seq));
   };
   assert.deepEqual(await words('stranded_leader', 'truncate'),
-    ['n2 removes entry 3 of term 1 (put x stranded)', 'n3 removes entry 3 of term 1 (put x stranded)']);
+    ['n2 removes entry 3 (term 1) with put x stranded', 'n3 removes entry 3 (term 1) with put x stranded']);
   const lost = await words('lost_write', 'disk_lost');
   assert.ok(lost.length >= 3 && lost.every((text) => /^n\d loses all 120 unsynced bytes of its log file$/.test(text)), lost.join('; '));
 });
@@ -311,6 +311,7 @@ test('the page and the command-line tool show keys and values in the same way', 
   const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
   const values = [];
   for (const seq of run.kinds.of('invoke', 'result')) {
+    if (run.operations.of(run.trace.events.op[seq]).isFinal) continue; // the page gives it a name
     const line = shown.find((words) => words.slice(13, 19).trim() === String(seq));
     const words = eventText(run, seq);
     const of = (text, pattern) => pattern.exec(text)[1];
@@ -322,6 +323,5 @@ test('the page and the command-line tool show keys and values in the same way', 
     if (value) values.push(of(words, /\u2192 (.*)$/));
     if (value) assert.equal(values.at(-1), value[1], line);
   }
-  assert.deepEqual(values, ['""', String.raw`"a b\n\t\r\"c\" \\ \x01\x7f \u00e9\xe2\x80\xae"`.replace('\\u00e9', '\u00e9'),
-    'closing1.1']); // the read of the liveness phase
+  assert.deepEqual(values, ['""', String.raw`"a b\n\t\r\"c\" \\ \x01\x7f \u00e9\xe2\x80\xae"`.replace('\\u00e9', '\u00e9')]);
 });

@@ -276,7 +276,7 @@ test('a run of the start page opens completely, with its explanation', async () 
   assert.equal(await page.textContent('#verdict-word'), 'not linearizable');
   const seen = () => page.evaluate(() => {
     const { model } = window.whitewater.app;
-    return { seq: model.view.seq, violation: model.verdictEvent, steps: model.report.explanation.length };
+    return { seq: model.view.seq, violation: model.report.cause || model.verdictEvent, steps: model.report.explanation.length };
   });
   const { seq, violation, steps } = await seen();
   assert.ok(steps >= 5 && seq === violation, JSON.stringify([seq, violation, steps]));

@@ -293,14 +293,20 @@ test('truncated text ends with an ellipsis, and the mark in the logs is below th
   await settled(page);
   const marks = await page.evaluate(() => {
     const pen = CanvasRenderingContext2D.prototype;
-    const { lineTo } = pen;
-    const found = [];
+    const { fill, lineTo } = pen;
+    const { app } = window.whitewater;
+    const [found, path] = [[], []];
     pen.lineTo = function (x, y) {
-      if (this.canvas.id === 'logs') found.push(y);
+      if (this.canvas.id === 'logs') path.push(y);
       return lineTo.call(this, x, y);
     };
-    window.whitewater.app.renderAll();
-    pen.lineTo = lineTo;
+    pen.fill = function () {
+      const points = path.splice(0);
+      if (this.fillStyle === app.theme.accent) found.push(...points);
+      return fill.call(this);
+    };
+    app.renderAll();
+    Object.assign(pen, { fill, lineTo });
     return found;
   });
   assert.equal(marks.length, 2, 'a triangle');

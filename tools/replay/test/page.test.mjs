@@ -333,7 +333,7 @@ test('a trace opened in the empty page shows its own verdict', async () => {
   await page.waitForSelector('#page:not([hidden])');
   assert.equal(await page.textContent('#verdict-word'), 'safety: durability');
   assert.match(await page.textContent('#verdict-sentence'), /^n3 became leader of term 2 without entry 2 \(term 1\), a write/);
-  assert.match(await page.textContent('#now'), /n3 becomes leader of term 2/, 'opens at the finding');
+  assert.match(await page.textContent('#now'), /^n\d acknowledges entries/, 'opens at the cause');
   assert.match(await page.textContent('#run-name'), /planted bug: ack before fsync/);
   assert.equal(await page.isVisible('#explain'), true);
   await close();

@@ -124,10 +124,10 @@ test('an event without direct effects leads to the next event of the same step',
   await close();
   // After an election, a checker's finding must not end the chain.
   const lost = await open(chrome, pageOfRun('lost_write'), { hash: 'e=217&tab=why' });
-  assert.match(await lost.page.locator('#inspector-body').textContent(), /Next in the same step.*violation of durability.*n3 appends entry 2 of term 2/);
+  assert.match(await lost.page.locator('#inspector-body').textContent(), /Next in the same step.*violation of durability.*n3 appends entry 2 \(term 2\)/);
   await lost.page.keyboard.press('ArrowDown');
   await settled(lost.page);
-  assert.match(await lost.page.textContent('#now'), /^n3 appends entry 2 of term 2/);
+  assert.match(await lost.page.textContent('#now'), /^n3 appends entry 2 \(term 2\)/);
   assert.match(await lost.page.textContent('#toast'), /Next event in the same step/);
   await lost.close();
 });
@@ -325,7 +325,7 @@ test('the Node tab separates what is on disk from what is in memory', async () =
   const [disk, memory] = await page.locator('#inspector-body section').allTextContents();
   assert.match(disk, /On disk.*survives a crash.*term1.*voten3.*log up to1/);
   assert.match(memory, /In memory.*roleleader.*log up to2.*committed2.*applied2/);
-  assert.match(await page.textContent('#inspector-body table'), /x = preciousapplied, not on disk/);
+  assert.match(await page.textContent('#inspector-body table.small'), /x = preciousapplied, not on disk/);
   assert.match(await page.textContent('.gauge-row'), /1 of 2 entries in memory only/);
   const cells = await page.evaluate(() => [...document.querySelectorAll('.gauge span')].map((cell) => cell.className));
   assert.deepEqual(cells, ['', 'unsynced'], 'the newer one');

@@ -121,6 +121,7 @@ test('a client sends what the user types', async () => {
   const { page } = run;
   for (const [verb, fields, step] of [
     ['Put', { key: 'city', value: 'New York' }, 'c1 put city "New York"'], ['Get', { key: 'city' }, 'c1 get city'],
+    ['Delete', { key: 'city' }, 'c1 delete city'],
     ['Cas', { key: 'city', expected: 'Pune', 'new value': 'Nashik' }, 'c1 cas city Pune Nashik'],
   ]) {
     await page.locator('.w-client').first().click();

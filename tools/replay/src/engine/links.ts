@@ -69,6 +69,7 @@ function ruleOf(fault: Fault, healed: number[]): Rule | undefined {
 }
 
 function stateOf({ kind, messages, nth, share }: Fault): LinkState | undefined {
+  if (kind === 'drop' && nth > 0) return undefined; // it loses a single message
   if (kind === 'drop' || kind === 'damage')
     return messages === 'any' && nth === 0 && share === 100 ? 'cut' : 'lossy';
   if (kind === 'slow' || kind === 'delay' || kind === 'hold') return 'slow';

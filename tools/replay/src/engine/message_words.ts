@@ -34,10 +34,10 @@ function entryWords({ details }: Run, send: Seq, last: number): string[] {
   const [lastTerm, previous, previousTerm, commit] =
     ['last_term', 'prev_index', 'prev_term', 'commit'].map((name) => details.number(send, name));
   if (lastTerm === undefined) return last > 0 ? [`up to entry ${last}`] : [];
-  const end = `entry ${last} of term ${lastTerm}`;
+  const end = `entry ${last} (term ${lastTerm})`;
   if (previous === undefined) return [last > 0 ? `up to ${end}` : 'empty log'];
   const entries = last <= previous ? 'no entries' : last === previous + 1 ? end : `up to ${end}`;
-  const after = previous > 0 ? ` after entry ${previous} of term ${previousTerm}` : '';
+  const after = previous > 0 ? ` after entry ${previous} (term ${previousTerm})` : '';
   return [entries + after, `commit index ${commit}`];
 }
 

@@ -9,6 +9,7 @@ import type { Seq, Texts, Trace } from './trace.js';
 export class Operation {
   result: Seq = 0; // 0: none
   outcome = ''; // ok, value, none, failed, refused, timeout, ...; '' if there is no result
+  isFinal = false; // the liveness phase runs it, to see whether the cluster works again
   private cachedParts: string[] | undefined;
 
   constructor(
@@ -17,6 +18,9 @@ export class Operation {
 
   // Returns the request, such as "put x 1".
   get words(): string {
+    return this.isFinal ? `the final ${this.verb === 'get' ? 'read' : 'write'}` : this.request;
+  }
+  private get request(): string {
     return bytesToText(this.texts.get(this.invoke));
   }
   get verb(): string {
@@ -33,7 +37,7 @@ export class Operation {
     return bytesToText(this.texts.get(this.result));
   }
   private get parts(): string[] {
-    return (this.cachedParts ??= splitWords(this.words));
+    return (this.cachedParts ??= splitWords(this.request));
   }
 }
 
@@ -46,6 +50,10 @@ export class Operations {
     const result = names.kind('result');
     for (const seq of kinds.of('invoke'))
       this.begin(new Operation(texts, events.op[seq], events.node[seq], seq));
+    const closing = names.label('step', 'closing');
+    const phase = kinds.of('step').find((seq) => events.label[seq] === closing) ?? Infinity;
+    for (const operation of this.all)
+      operation.isFinal = operation.invoke > phase && operation.key === 'closing';
     for (const seq of kinds.of('result')) {
       const operation = this.byName.get(events.op[seq]);
       if (!operation || operation.result !== 0) continue;

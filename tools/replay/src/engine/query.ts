@@ -1,6 +1,7 @@
 // Parses the search box: `node=2 kind=drop term>=7 stranded` finds events that meet all conditions.
 import { addressOf, nameOf } from './names.js';
 import type { Run } from './run.js';
+import { serverLines } from './server_lines.js';
 import { eventText } from './words.js';
 import type { Seq } from './trace.js';
 
@@ -71,7 +72,8 @@ function contains(run: Run, word: string): Test {
     const { node, peer } = run.trace.events;
     return (seq) => nameOf(node[seq]) === wanted || nameOf(peer[seq]) === wanted;
   }
-  return (seq: Seq) => eventText(run, seq).toLowerCase().includes(wanted);
+  return (seq: Seq) => [eventText(run, seq), ...serverLines(run, seq)]
+    .some((text) => text.toLowerCase().includes(wanted));
 }
 
 // Accepts 1.5s, 200ms, 30us, or plain microseconds.

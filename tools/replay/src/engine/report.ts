@@ -27,6 +27,7 @@ export interface TourStep {
   events: Seq[];
   entries: EntryName[];
   remarks: { server: string; words: string }[];
+  log?: string[]; // what another Raft logged at this step
 }
 
 // tools/whitewater/report/replay_report.hpp describes its JSON form.
@@ -35,6 +36,7 @@ export interface Report {
   exit: number;
   findings: Finding[];
   explanation: TourStep[];
+  cause: Seq; // the first wrong decision; 0: unknown
   reproduction: string;
 }
 
@@ -47,12 +49,17 @@ export function parseReport(text: string, run: Run): Report {
     raw = {};
   }
   const isEvent = (seq: Seq) => seq >= 1 && seq <= run.last;
+  const explanation = (raw.explanation ?? [])
+    .filter(({ events }) => events.length > 0 && events.every(isEvent));
+  // Without a cause, the first violated check is the best guess.
+  const cause = [raw.cause, explanation.find(({ title }) => title)?.events[0]]
+    .find((seq) => Number.isInteger(seq) && isEvent(seq!));
   return {
     verdict: raw.verdict || 'not judged',
     exit: raw.exit ?? 0,
     findings: raw.findings ?? [],
-    explanation: (raw.explanation ?? [])
-      .filter(({ events }) => events.length > 0 && events.every(isEvent)),
+    explanation,
+    cause: cause ?? 0,
     reproduction: raw.reproduction ?? '',
   };
 }

@@ -24,8 +24,10 @@ export function printable(text: string): string {
 }
 
 // Returns a key or value as operations show it: in quotes if it would not read as one word. So an
-// empty one is visible.
+// empty one is visible. The values that the liveness phase writes get a name.
 export function quotedWord(text: string): string {
+  const [, client, attempt] = /^closing(\d+)\.(\d+)$/.exec(text) ?? [];
+  if (client) return `final value ${client}${attempt === '1' ? '' : ` (attempt ${attempt})`}`;
   return printable(/^[^ "\\]+$/.test(text) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`);
 }
 

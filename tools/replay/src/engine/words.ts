@@ -2,6 +2,7 @@
 import { formatDuration, formatTime } from './time_format.js';
 import { contentWords, replyWords } from './message_words.js';
 import { nameOf } from './names.js';
+import { countUpTo } from './rows.js';
 import type { Run } from './run.js';
 import { printable, quotedWord } from './text.js';
 import type { Seq } from './trace.js';
@@ -24,7 +25,7 @@ export function numberText(run: Run, double: number): string {
 // Returns the entry's index and term, and its operation if that is known.
 export function entryText(run: Run, index: number, term: number): string {
   const op = run.logs.operationIn(index, term);
-  return `entry ${index} of term ${term}${op === 0 ? '' : ` (${operationText(run, op)})`}`;
+  return `entry ${index} (term ${term})${op === 0 ? '' : ` with ${operationText(run, op)}`}`;
 }
 
 type Phrase = (e: Event) => string;
@@ -49,7 +50,8 @@ const phrases: Record<string, Phrase> = {
   send: (e) => `${e.node} sends ${e.label} to ${e.peer}${aboutText(e)}`,
   deliver: (e) =>
     `${e.node} receives ${e.label} from ${e.peer}${aboutText(e)}${e.b > 0 ? ', a duplicate' : ''}`,
-  drop: (e) => `${e.label} from ${e.node} to ${e.peer} is lost${aboutText(e)}: ${lossText(e)}`,
+  drop: (e) => `${e.label} from ${e.node} to ${e.peer} is lost${aboutText(e)}: ` +
+    lossText(e.run, e.seq),
   disk_write: (e) => `${e.node} writes ${e.b} bytes to its ${e.label} file without syncing yet`,
   sync_begun: (e) => `${e.node} starts to sync its ${e.label} file`,
   sync_done: (e) => `${e.node} has synced its ${e.label} file: ${e.a} more bytes are durable`,
@@ -80,10 +82,8 @@ const phrases: Record<string, Phrase> = {
     `${e.node} loads a snapshot up to entry ${e.a} from ${e.other || 'its disk'}`,
   restored: (e) => `${e.node} replaces its store by the snapshot up to entry ${e.a}`,
   match: (e) => `${e.node} learns that ${e.peer}’s log matches up to entry ${e.a}`,
-  persisting: (e) => `${e.node} starts to persist term ${e.term}, ` +
-    `${e.peer === '–' ? 'no vote' : `its vote for ${e.peer}`}, and its log up to entry ${e.a} ` +
-    `(token ${e.b})`,
-  persisted: (e) => `${e.node} has persisted everything up to token ${e.b}`,
+  persisting: (e) => `${e.node} starts to persist ${writeText(e)}`,
+  persisted: (e) => `${e.node} has persisted ${persistedText(e)}`,
   vote_sent: (e) => `${e.node} sends ${e.peer} its vote for term ${e.term}`,
   ack_sent: (e) => `${e.node} acknowledges entries up to ${e.a} to ${e.peer}`,
   read_confirmed: (e) => `${e.node} may serve reads at index ${e.a} in term ${e.term}`,
@@ -131,6 +131,24 @@ function eventOf(run: Run, seq: Seq): Event {
   };
 }
 
+function writeText({ a, peer, term }: Event): string {
+  return `term ${term}, ${peer === '–' ? 'no vote' : `its vote for ${peer}`}, and ` +
+    (a > 0 ? `its log up to entry ${a}` : 'an empty log');
+}
+
+const longestWrite = 10_000; // events of a server that are searched for the start of a write
+
+// Describes the write that has the token of this event.
+function persistedText({ b: token, run, seq }: Event): string {
+  const { b, node } = run.trace.events;
+  const own = run.eventsAt(node[seq]);
+  const end = countUpTo(own, seq);
+  for (let i = end - 1; i >= Math.max(0, end - longestWrite); --i)
+    if (run.kindName(own[i]) === 'persisting' && b[own[i]] <= token)
+      return writeText(eventOf(run, own[i]));
+  return 'its earlier writes';
+}
+
 function configurationText({ a }: Event): string {
   return a === 0 ? 'the first configuration' : `the configuration of entry ${a}`;
 }
@@ -146,13 +164,15 @@ function aboutText({ op, run, seq }: Event): string {
   return ` (${isOfClient ? op + replyWords(run, seq) : contentWords(run, seq)})`;
 }
 
-function lossText(e: Event): string {
-  const word = e.run.names.word('drop', e.b);
+// Says why a message is lost.
+export function lossText(run: Run, drop: Seq): string {
+  const reason = run.trace.events.b[drop];
+  const word = run.names.word('drop', reason);
   const known: Record<string, string> = {
     loss: 'random loss', cut: 'the link is cut',
     down: 'the receiver is down', rule: 'a fault dropped it',
   };
-  return known[word ?? ''] ?? word ?? String(e.b);
+  return known[word ?? ''] ?? word ?? String(reason);
 }
 
 function crashText(style: string): string {
@@ -179,7 +199,7 @@ function truncateText(e: Event): string {
   const before = e.seq - 1;
   const first = e.run.entry(node, e.a, before);
   if (!first) return `${e.node} truncates its log from entry ${e.a} on`;
-  const others = e.run.value(node, 'last', before) > e.a ? ' and all later entries' : '';
+  const others = e.run.value(node, 'last', before) > e.a ? ', and all later entries' : '';
   return `${e.node} removes ${entryText(e.run, e.a, first.term)}${others}`;
 }
 

@@ -62,7 +62,7 @@ export class App implements Page {
     const view = fromHash(location.hash);
     if (view.seq === undefined) {
       const isGood = model.report.exit === 0;
-      view.seq = model.verdictEvent || model.run.last;
+      view.seq = model.openingEvent || model.run.last;
       view.tab ??= isGood || this.inspector.tour.steps.length === 0 ? 'timeline' : 'explain';
     }
     if (view.from === undefined && view.axis === undefined)
@@ -73,8 +73,9 @@ export class App implements Page {
 
   // Returns a window in which single events can be told apart. For a short run, that is all of it.
   private windowAround(seq: Seq): { from: number; to: number } {
-    const { axis, run } = this.model;
-    const end = seq === this.model.verdictEvent ? axis.position(seq) * 1.2 : axis.total;
+    const { axis, openingEvent, run, verdictEvent } = this.model;
+    const isFailure = verdictEvent !== 0 && (seq === verdictEvent || seq === openingEvent);
+    const end = isFailure ? axis.position(Math.max(seq, verdictEvent)) * 1.2 : axis.total;
     if (run.last <= 900) return { from: 0, to: Math.min(axis.total, end) };
     const first = axis.position(Math.max(0, seq - 450));
     const last = axis.position(Math.min(run.last, seq + 150));
@@ -303,9 +304,9 @@ export class App implements Page {
     if (this.inspector.tour.steps.length === 0)
       return this.showMessage(this.model.report.exit === 0
         ? 'Nothing went wrong in this run.'
-        : 'A trace file has no explanation. Use “whitewater view” to get one.');
-    const isThere = this.model.view.tab === 'explain';
+        : 'This failure has no explanation.');
     const { tour } = this.inspector;
+    const isThere = this.model.view.tab === 'explain' && !tour.isWaiting;
     const isOver = isThere && tour.current() === tour.steps.length - 1;
     if (isOver) this.showMessage('Back to the first step.');
     this.inspector.goToStep(isThere && !isOver ? tour.current() + 1 : 0);

@@ -7,11 +7,12 @@ import { nameOf } from '../engine/names.js';
 import { type Retry, retryBetween } from '../engine/retries.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
+import { serverLines } from '../engine/server_lines.js';
 import { printable } from '../engine/text.js';
 import { formatTime, formatDuration } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
-import { entryText, eventText, numberText, operationText } from '../engine/words.js';
-import { eventLink } from './event_link.js';
+import { entryText, eventText, numberText, operationText, untilText } from '../engine/words.js';
+import { eventLink, linesBox } from './event_link.js';
 import type { Model } from './model.js';
 import { readPanel } from './read_panel.js';
 
@@ -22,6 +23,7 @@ export function eventPanel(model: Model): Node[] {
   return [
     h('p', { class: 'lead' }, eventText(run, seq)),
     fields(model, seq),
+    ...ownWords(run, seq),
     ...changes(model, seq),
     ...message(model, seq),
     ...evidence(model, seq),
@@ -42,15 +44,24 @@ function fields(model: Model, seq: Seq): HTMLElement {
   if (events.node[seq]) add('at', nameOf(events.node[seq]));
   if (events.peer[seq]) add('peer', nameOf(events.peer[seq]));
   const label = run.names.labelWord(events.kind[seq], events.label[seq]);
-  if (row?.label) add(row.label, label.replaceAll('_', ' '));
+  if (row?.label) add(row.label, run.isStep(seq, 'closing') ? 'liveness phase'
+    : label.replaceAll('_', ' '));
   if (events.term[seq]) add('term', String(events.term[seq]));
   if (row?.a) add(row.a.replaceAll('_', ' '), numberText(run, events.a[seq]));
   const word = run.names.word(row?.b, events.b[seq]);
-  if (row?.b) add(row.b.replaceAll('_', ' '), word ?? numberText(run, events.b[seq]));
+  if (row?.b === 'until') add('lease', events.b[seq] === 0 ? 'none' : untilText(events.b[seq]));
+  else if (row?.b && row.b !== 'token' && row.b !== 'ticket')
+    add(row.b.replaceAll('_', ' '), word ?? numberText(run, events.b[seq]));
   if (events.op[seq]) add('operation', operationText(run, events.op[seq]));
   for (const [name, value] of run.details.all(events.msg[seq] || seq))
     add(name.replaceAll('_', ' '), value.replaceAll('_', ' '));
   return list;
+}
+
+// Shows what another Raft logged at this event, or how it describes the message that it sends.
+function ownWords(run: Run, seq: Seq): Node[] {
+  const box = linesBox(serverLines(run, seq));
+  return box ? [h('h3', {}, `In ${nameOf(run.trace.events.node[seq])}’s own words`), box] : [];
 }
 
 // Lists the changes of the servers' state.

@@ -102,7 +102,10 @@ export class Inspector {
   }
   private center(here: HTMLElement): void {
     const away = here.getBoundingClientRect().top - this.body.getBoundingClientRect().top;
-    this.body.scrollTop += away - this.body.clientHeight / 2;
+    // A step of the tour can be high, and its end should be visible, too.
+    const above = Math.min(this.body.clientHeight / 2,
+      Math.max(60, this.body.clientHeight - here.offsetHeight));
+    this.body.scrollTop += away - above;
   }
 
   private choose(tab: Tab): void {

@@ -1,14 +1,16 @@
 // Draws the logs of all servers, aligned by index: what is in memory, on disk, committed, and
 // applied, and where logs differ.
 import { byId, Surface } from '../drawing/dom.js';
+import type { Place } from '../drawing/frames.js';
 import { CanvasPen, type Pen, type TextStyle } from '../drawing/pen.js';
 import { scrollBar } from '../drawing/shapes.js';
 import { light, type Theme } from '../drawing/theme.js';
 import type { EntryName } from '../engine/report.js';
 import type { Entry } from '../engine/logs.js';
 import { nameOf } from '../engine/names.js';
+import { latestLeader, progressOf } from '../engine/progress.js';
 import type { ServerState } from '../engine/run.js';
-import { entryLabel } from './entry_label.js';
+import { configurationLabels, entryLabel } from './entry_label.js';
 import { type Columns, labelled } from './index_labels.js';
 import type { Model } from './model.js';
 import { revealInspector } from './reveal.js';
@@ -45,9 +47,14 @@ export class LogsView {
       this.scrolled += event.deltaY;
       this.draw(this.theme);
     }, { passive: true });
+    const boxAt = ({ offsetX: x, offsetY: y }: MouseEvent) =>
+      this.boxes.find((b) => x >= b.x && x < b.x + b.w && y >= b.y && y < b.y + b.h);
+    this.surface.canvas.addEventListener('pointermove', (event) => {
+      const box = boxAt(event);
+      this.surface.canvas.title = box ? entryLabel(model, box.entry) : '';
+    });
     this.surface.canvas.addEventListener('click', (event) => {
-      const box = this.boxes.find((b) => event.offsetX >= b.x && event.offsetX < b.x + b.w &&
-        event.offsetY >= b.y && event.offsetY < b.y + b.h);
+      const box = boxAt(event);
       if (!box) return;
       model.goTo(box.entry.seq, { tab: 'event', node: box.node });
       revealInspector();
@@ -68,18 +75,31 @@ export class LogsView {
     this.follow(row, room);
     this.scrolled = Math.max(0, Math.min(hidden, this.scrolled));
     const outlined = this.explained();
-    drawLegend(pen, theme, width, outlined);
+    const leader = latestLeader(run, view.seq);
+    const progress = progressOf(run, leader, view.seq);
     const longest = Math.max(0, ...states.map((s) => s.term));
     const term = pen.measure(`t${longest}`, { color: '', size: 11 });
     const indices = view.tab === 'explain' ? outlined.map((entry) => entry.index) : [];
     const columns = columnsOf(states, width - left - 12, term, Math.min(...indices));
     const sheet = { pen, theme, columns, term, outlined };
+    drawLegend(sheet, width, progress.length > 0 ? leader : 0);
     drawIndices(sheet);
     if (columns.count === 0)
       pen.text(left, top + 18, 'All logs are empty.', { color: theme.quiet, size: 12 });
     pen.clip(0, top - 2, width, height - top + 2, () => {
       this.drawNames(sheet, states, row);
       this.drawEntries(sheet, states, row);
+      for (const { node, match, next } of progress) {
+        const y = top + (run.servers.indexOf(node) + 1) * row - this.scrolled - 4;
+        // The next index can be one after the last column.
+        const xOf = (index: number) =>
+          left + Math.min(columns.count * columns.cell + 4,
+            columns.cell * (index - columns.first + 0.5) - 1.5);
+        const isSeen = (index: number) =>
+          index >= columns.first && index <= columns.first + columns.count;
+        if (isSeen(match)) drawMatch(sheet, xOf(match), y);
+        if (isSeen(next)) drawNext(sheet, xOf(next), y);
+      }
     });
     scrollBar(pen, theme.quiet, width, top, room, hidden, this.scrolled);
   }
@@ -158,16 +178,39 @@ export class LogsView {
     const term = `t${entry.term}`;
     const roomy = [style, { ...style, size: 9 }].find((each) =>
       columns.cell > 45 && style.max! >= pen.measure(`${term} · no-op`, each));
-    if (roomy) pen.text(x, y, entryLabel(this.model, entry), roomy);
+    if (entry.kind === 'configuration' && this.drawMembers(pen, entry, { x, y }, style)) return;
+    if (roomy && entry.kind !== 'configuration')
+      pen.text(x, y, entryLabel(this.model, entry), roomy);
     else pen.text(x, y, term, { ...style, max: undefined });
   }
+
+  // Configurations differ at their ends, so they are never cut off. Returns false if no form fits.
+  private drawMembers(pen: Pen, entry: Entry, { x, y }: Place, style: TextStyle): boolean {
+    for (const lines of configurationLabels(this.model, entry)) {
+      if (lines.length > 1 && style.size === 9) continue; // the row is too low
+      const fitting = [...lines.length > 1 ? [] : [style], { ...style, size: 9 }]
+        .find((each) => lines.every((line) => pen.measure(line, each) <= style.max!));
+      if (!fitting) continue;
+      lines.forEach((line, i) => pen.text(x, y + 10 * i - 5 * (lines.length - 1), line, fitting));
+      return true;
+    }
+    return false;
+  }
+}
+
+function drawMatch({ pen, theme }: Sheet, x: number, y: number): void {
+  pen.circle(x, y, 3.5, { fill: theme.ink, stroke: theme.panel });
+}
+
+function drawNext({ pen, theme }: Sheet, x: number, y: number): void {
+  pen.poly([x - 5, y + 3, x, y - 5, x + 5, y + 3], { fill: theme.ink, stroke: theme.panel });
 }
 
 // Shows the last entries, as many as fit. If the explanation speaks of an earlier one, which has
 // the index `outlined`, includes it.
 function columnsOf(states: ServerState[], room: number, term: number, outlined: number): Columns {
   const longest = Math.max(0, ...states.map((s) => s.last));
-  const cell = Math.max(26, term + 13, Math.min(260, room / Math.max(6, longest)));
+  const cell = Math.max(26, term + 13, Math.min(260, room / Math.max(4, longest)));
   const count = Math.max(0, Math.min(longest, Math.floor(room / cell)));
   const first = longest - count + 1;
   return { first: Math.max(1, Math.min(first, outlined - 2)), count, cell };
@@ -205,7 +248,9 @@ function frame({ pen, theme }: Sheet, { x, y, w, h }: Box): void {
   pen.rect(x - 1, y - 1, w + 2, h + 2, { stroke: theme.violation, width: 2, radius: 4 });
 }
 
-function drawLegend(pen: Pen, theme: Theme, width: number, outlined: EntryName[]): void {
+// `leader` is the server whose match and next indexes are marked, or 0.
+function drawLegend(sheet: Sheet, width: number, leader: number): void {
+  const { pen, theme, outlined } = sheet;
   if (width < 560) return;
   const y = 9;
   let x = width - 12;
@@ -227,5 +272,9 @@ function drawLegend(pen: Pen, theme: Theme, width: number, outlined: EntryName[]
   word('committed', (at) => pen.rect(at, y + 2, 11, 3, { fill: theme.commit }));
   word('on disk', (at) => box(at, { stroke: theme.quiet }));
   word('in memory only', (at) => box(at, { stroke: red, width: 1.4, dash: [3, 2] }));
+  if (leader !== 0 && x > 250) {
+    word('next index', (at) => drawNext(sheet, at + 6, y + 1));
+    word(`${nameOf(leader)}’s match index`, (at) => drawMatch(sheet, at + 7, y));
+  }
   pen.text(12, y, 'index', { color: theme.quiet, size: 10 });
 }

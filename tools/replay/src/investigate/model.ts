@@ -34,6 +34,7 @@ export class Model {
   axis: Axis;
   readonly search: Search;
   verdictEvent: Seq = 0; // the event of the finding that determines the verdict
+  readonly openingEvent: Seq; // where a failure opens: at its cause, if that is known
   hovered: Seq = 0; // the event under the pointer; not part of the URL
   private readonly listeners: ((changed: Set<Change>) => void)[] = [];
   private changed = new Set<Change>();
@@ -44,6 +45,7 @@ export class Model {
     this.timeline = timelineOf(run);
     const verdictEvent = report.findings[0]?.event ?? 0;
     this.verdictEvent = verdictEvent <= run.last ? verdictEvent : 0;
+    this.openingEvent = (report.exit !== 0 && report.cause) || this.verdictEvent;
     this.axis = new Axis(run, 'squeezed');
     this.search = new Search(run, () => this.note('found'));
     this.view = {

@@ -1,6 +1,8 @@
 // The Node tab: what a server has on disk and in memory, its log, and its store.
 import { h } from '../drawing/dom.js';
+import { progressTable } from '../drawing/progress_table.js';
 import { nameOf } from '../engine/names.js';
+import { progressOf } from '../engine/progress.js';
 import { elided, printable, quotedWord } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
@@ -16,7 +18,7 @@ export function nodePanel(model: Model): Node[] {
   const { run, view } = model;
   const chosen = view.node || run.servers[0];
   if (!chosen) return [h('p', { class: 'quiet' }, 'There are no servers in this run.')];
-  const parts = [state, leadership, configuration, disk, log, store]
+  const parts = [state, leadership, followers, configuration, disk, log, store]
     .flatMap((part) => part(model, chosen));
   return [chooser(model, chosen), ...parts];
 }
@@ -80,6 +82,11 @@ function leadership(model: Model, node: number): Node[] {
   return [h('h3', {}, 'Leadership'), h('dl', { class: 'facts' },
     ...lease ? value(model, 'lease', untilText(lease.until), lease.since) : [],
     ...transfer ? value(model, 'transfer', `to ${nameOf(transfer.to)}`, transfer.since) : [])];
+}
+
+function followers({ run, view }: Model, leader: number): Node[] {
+  const table = progressTable(progressOf(run, leader, view.seq));
+  return table ? [h('h3', {}, 'What it knows about its followers'), table] : [];
 }
 
 function configuration(model: Model, node: number): Node[] {

@@ -9,10 +9,11 @@ import type { Theme } from '../drawing/theme.js';
 import { electionTimer } from '../engine/election_timer.js';
 import { isClient, nameOf } from '../engine/names.js';
 import type { ServerState } from '../engine/run.js';
-import { LabelSpace } from './drawing.js';
+import type { Seq } from '../engine/trace.js';
 import { drawGauge, gaugeCells } from './gauge.js';
 import type { Model } from './model.js';
 import { revealInspector } from './reveal.js';
+import { around, distance, placesOnEllipse, RingSpace } from './ring_space.js';
 
 export class RingView {
   private readonly surface = new Surface(byId('ring') as HTMLCanvasElement);
@@ -23,17 +24,19 @@ export class RingView {
   private height = 0;
   private scale = 1; // from these sizes and places to pixels
   radius = 18;
-  private words = new LabelSpace();
+  private ellipse = { rx: 0, ry: 0, offsets: [] as Place[] };
+  private space = new RingSpace(0, 0);
+  private messages: (Place & { send: Seq })[] = [];
 
   constructor(private readonly model: Model) {
     this.surface.canvas.addEventListener('click', (event) => {
-      const node = model.run.servers.find((server) => {
-        const { x, y } = this.places.get(server)!;
-        const away = Math.hypot(x - event.offsetX / this.scale, y - event.offsetY / this.scale);
-        return away < this.radius + 8;
-      });
-      if (node === undefined) return;
-      model.set({ node, tab: 'node' });
+      const here = { x: event.offsetX / this.scale, y: event.offsetY / this.scale };
+      const node = model.run.servers.find((server) =>
+        distance(this.places.get(server)!, here) < this.radius + 8);
+      const message = this.messages.find((place) => distance(place, here) < 9);
+      if (node !== undefined) model.set({ node, tab: 'node' });
+      else if (message) model.goTo(message.send, { tab: 'event' });
+      else return;
       revealInspector();
     });
   }
@@ -48,9 +51,9 @@ export class RingView {
     context.scale(this.scale, this.scale);
     const pen = new CanvasPen(context);
     this.place();
-    this.words = new LabelSpace();
-    this.drawGroups(pen, theme);
     const { run, view } = this.model;
+    this.reserveServers();
+    const letters = this.drawGroups(pen, theme);
     const marks = drawLinks(pen, theme, { run, seq: view.seq }, this);
     this.drawMessages(pen, theme, time);
     // More important servers get room for their text first.
@@ -58,6 +61,9 @@ export class RingView {
       2 * Number(run.role(node, view.seq) === 'leader');
     const servers = [...run.servers].sort((a, b) => weight(b) - weight(a));
     for (const node of servers) this.drawServer(pen, theme, node, time);
+    for (const [letter, place] of letters) this.drawLetter(pen, theme, letter, place);
+    for (const node of this.radius > 12 ? servers : [])
+      this.drawUnder(pen, theme, run.server(node, view.seq), this.places.get(node)!);
     this.drawClients(pen, theme);
     drawLinkLegend(pen, theme, marks);
   }
@@ -69,34 +75,61 @@ export class RingView {
     const bottom = clients.length > 0 ? 44 : 8;
     const centerX = width / 2;
     const centerY = (height - bottom) / 2 + 4;
-    // Leave gaps between servers for the text below them.
-    const reach = Math.max(10, Math.min(width, height - bottom) / 2 - 48);
-    const chord = 2 * reach * Math.sin(Math.PI / Math.max(2, servers.length));
-    this.radius = Math.max(7, Math.min(21, chord * 0.34));
-    let rx = Math.max(10, width / 2 - this.radius - 34);
-    let ry = Math.max(10, (height - bottom) / 2 - this.radius - 28);
+    const margin = servers.length > 9 ? 7 : servers.length > 5 ? 13 : 16; // about a radius
+    let rx = Math.max(10, width / 2 - margin - 30);
+    let ry = Math.max(10, (height - bottom) / 2 - margin - 18);
     // The smaller the panel, the longer the ellipse, so that the text below the servers has room.
     const shorter = Math.min(rx, ry);
     const longest = Math.max(shorter, 210 - 1.4 * shorter);
     [rx, ry] = [Math.min(rx, longest), Math.min(ry, longest)];
     this.middle = centerX;
     this.center = centerY;
-    servers.forEach((node, i) => {
-      const angle = -Math.PI / 2 + (2 * Math.PI * i) / servers.length;
-      const isAlone = servers.length === 1;
-      const [dx, dy] = isAlone ? [0, 0] : [rx * Math.cos(angle), ry * Math.sin(angle)];
-      this.places.set(node, { x: centerX + dx, y: centerY + dy });
-    });
+    const offsets = servers.length === 1 ? [{ x: 0, y: 0 }] : this.offsetsFor(rx, ry);
+    servers.forEach((node, i) =>
+      this.places.set(node, { x: centerX + offsets[i].x, y: centerY + offsets[i].y }));
+    // Leave gaps between servers for the text beside them.
+    const gap = Math.min(...offsets.slice(1).map((place, i) => distance(place, offsets[i])));
+    this.radius = Math.max(7, Math.min(margin + 3, gap * 0.22));
     clients.forEach((client, i) => this.places.set(client, {
       x: (width * (i + 1)) / (clients.length + 1), y: height - 20,
     }));
   }
 
-  // Draws frames around the groups of a partition.
-  private drawGroups(pen: Pen, theme: Theme): void {
+  // Remembers the places, because every frame needs them.
+  private offsetsFor(rx: number, ry: number): Place[] {
+    if (this.ellipse.rx !== rx || this.ellipse.ry !== ry)
+      this.ellipse = { rx, ry, offsets: placesOnEllipse(this.model.run.servers.length, rx, ry) };
+    return this.ellipse.offsets;
+  }
+
+  // Keeps words and letters away from the servers, their crowns, and the clients.
+  private reserveServers(): void {
+    const { run, view } = this.model;
+    this.space = new RingSpace(this.width, this.height - (run.clients.length > 0 ? 28 : 0));
+    for (const node of run.servers) {
+      const { x, y } = this.places.get(node)!;
+      this.space.reserveCircle({ x, y }, this.reachOf(node) - 1);
+      if (run.role(node, view.seq) === 'leader')
+        this.space.reserveCircle({ x, y: y - 1.2 * this.radius }, 0.6 * this.radius);
+    }
+  }
+
+  // Returns the radius of a server with the circles around it.
+  private reachOf(node: number): number {
+    const { run, view } = this.model;
+    return this.radius + (run.trace.events.node[view.seq] === node ? 10 : this.radius > 12 ? 7 : 2);
+  }
+
+  // Returns the direction from the ring's center to a place.
+  private outwards({ x, y }: Place): number {
+    return Math.atan2(y - this.center, x - this.middle);
+  }
+
+  // Draws frames around the groups of a partition. Returns the letters that the frames need.
+  private drawGroups(pen: Pen, theme: Theme): [string, Place][] {
     const { run, view } = this.model;
     const groups = run.faults.groups(view.seq);
-    if (groups.length === 0) return;
+    if (groups.length === 0) return [];
     const ring = run.servers.map((node): [number, Place] => [node, this.places.get(node)!]);
     const { frames, joints, width } = framesOf(ring, groups, 2 * this.radius + 62);
     for (const [from, to] of joints)
@@ -112,26 +145,26 @@ export class RingView {
       pen.poly(around, { stroke: theme.panel, width });
       pen.poly(around, { stroke: theme.fault, width, alpha: 0.07 });
     }
-    if (joints.length === 0 && !groups.flat().some(isClient)) return;
-    for (const { letter, run: [first] } of frames)
-      this.drawLetter(pen, theme, letter, first, width / 2);
+    if (joints.length === 0 && !groups.flat().some(isClient)) return [];
     groups.forEach((group, i) => group.filter(isClient).forEach((client) => {
       const place = this.places.get(client);
       if (place) letterMark(pen, theme, letterOf(i), place.x + 24, place.y);
     }));
+    return frames.map(({ letter, run: [first] }) => [letter, first]);
   }
 
-  // Draws a group's letter on the outer edge of its frame, above the center, because the text below
-  // a server needs the rest.
-  private drawLetter(pen: Pen, theme: Theme, letter: string, { x, y }: Place, away: number): void {
-    const side = x < this.middle - 1 ? -1 : 1;
-    const at = Math.max(9, Math.min(this.width - 9, x + side * away * 0.87));
-    letterMark(pen, theme, letter, at, Math.max(9, y - away * 0.5));
+  // Draws a group's letter beside a member. It prefers the top, because words go below.
+  private drawLetter(pen: Pen, theme: Theme, letter: string, place: Place): void {
+    const best = place.x < this.middle - 1 ? (-7 * Math.PI) / 8 : -Math.PI / 8;
+    const centers = around(place, this.radius + 17, best, [0, 0]);
+    const { x, y } = this.space.take(centers, 6.5, 6.5) ?? centers[0];
+    letterMark(pen, theme, letter, x, y);
   }
 
   private drawMessages(pen: Pen, theme: Theme, time: number): void {
     const { run, view } = this.model;
     const { events } = run.trace;
+    this.messages = [];
     for (const send of run.messages.inFlight(view.seq).slice(-120)) {
       const from = this.places.get(events.node[send]);
       const to = this.places.get(events.peer[send]);
@@ -145,6 +178,7 @@ export class RingView {
       const x = from.x + (to.x - from.x) * at;
       const y = from.y + (to.y - from.y) * at;
       const color = theme.message[shape.sort];
+      this.messages.push({ x, y, send });
       pen.line(from.x + (x - from.x) * 0.6, from.y + (y - from.y) * 0.6, x, y,
         { stroke: color, width: 1.2, alpha: 0.5 });
       messageShape(pen, shape, x, y, shape.sort === 'heartbeat' ? 8 : 9, color, theme.panel);
@@ -170,36 +204,36 @@ export class RingView {
     });
     pen.text(place.x, place.y + 8, s.isPaused ? 'paused' : `t${s.term}`,
       { color: theme.quiet, size: 10, align: 'center' });
-    this.drawUnder(pen, theme, s, place);
   }
 
   // Writes the name outside the ring, where no other name is.
-  private nameBeside(pen: Pen, theme: Theme, node: number, { x, y }: Place): void {
+  private nameBeside(pen: Pen, theme: Theme, node: number, place: Place): void {
     const style = { color: theme.ink, size: 9, weight: 600, align: 'center' as const };
     const half = pen.measure(nameOf(node), style) / 2 + 1;
-    const { run, view } = this.model;
-    const away = this.radius + (run.trace.events.node[view.seq] === node ? 9 : 3);
-    const [dx, dy] = [x - this.middle, (y - this.center) * 2];
-    const length = Math.hypot(dx, dy) || 1;
-    const at = x + (dx / length) * (away + half);
-    const on = y + (dy / length) * (away + 6);
-    if (this.words.take(at - half, at + half, on)) pen.text(at, on, nameOf(node), style);
+    const centers = around(place, this.reachOf(node), this.outwards(place), [half, 5]);
+    const at = this.space.take(centers, half, 5);
+    if (!at) return;
+    pen.rect(at.x - half, at.y - 5, 2 * half, 10, { fill: theme.panel, radius: 3, alpha: 0.9 });
+    pen.text(at.x, at.y, nameOf(node), style);
   }
 
   // Writes the server's role, leader, or vote, or the number of unsynced entries.
   private drawUnder(pen: Pen, theme: Theme, s: ServerState, place: Place): void {
-    const isActing = this.model.run.trace.events.node[this.model.view.seq] === s.node;
-    const y = place.y + this.radius + (isActing ? 17 : 12); // below the current event's circle
+    const reach = this.reachOf(s.node);
     const say = (words: string, color: string, weight = 400) => {
       const style = { color, size: 10, align: 'center' as const, weight };
       const half = pen.measure(words, style) / 2 + 2;
-      if (this.words.take(place.x - half, place.x + half, y)) pen.text(place.x, y, words, style);
+      const at = this.space.take(around(place, reach, Math.PI / 2, [half, 6]), half, 6);
+      if (!at) return;
+      pen.rect(at.x - half, at.y - 6, 2 * half, 12, { fill: theme.panel, radius: 4, alpha: 0.9 });
+      pen.text(at.x, at.y, words, style);
     };
     if (!s.isUp) return say('down', theme.down);
     const membership = this.model.run.configurations.membership(s.node, this.model.view.seq);
-    if (this.radius < 17 && s.role === 'follower' && s.last === s.durable) return;
+    const y = place.y + reach + 5;
+    if (this.radius < 17 && !membership && s.role === 'follower' && s.last === s.durable) return;
     const unsynced = s.last - s.durable;
-    if (unsynced > 0 && !this.isRoomBelow(place, y + 14))
+    if (unsynced > 0 && !this.space.take([{ x: place.x, y: y + 5 }], 30, 10))
       say(`${unsynced} unsynced`, theme.violation);
     else if (unsynced > 0) {
       drawGauge(pen, theme, gaugeCells(s.last, s.durable, 8), place.x, y - 1);
@@ -211,13 +245,6 @@ export class RingView {
       const voted = s.vote !== 0 ? `voted ${nameOf(s.vote)}` : '';
       say(membership || (s.leader !== 0 ? `follows ${nameOf(s.leader)}` : voted), theme.quiet);
     }
-  }
-
-  // Returns true if no other server is between a place and the line `bottom` below it.
-  private isRoomBelow({ x, y }: Place, bottom: number): boolean {
-    const reach = this.radius + 28;
-    return !this.model.run.servers.map((node) => this.places.get(node)!).some((other) =>
-      other.y > y && other.y - this.radius - 8 < bottom && Math.abs(other.x - x) < reach);
   }
 
   // Draws an arc that closes when the election timeout may expire.

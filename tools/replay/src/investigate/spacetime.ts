@@ -221,13 +221,19 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
   const share = isLost ? (x2 - x1 < 4 ? 0.3 : 0.55) : 1;
   const hx = isLost && x2 - x1 < 4 ? x1 + 8 : x1 + (x2 - x1) * share;
   const hy = from.y + (to.y - from.y) * share;
-  const color = isLost ? theme.violation : theme.message[sort];
+  // A partition loses hundreds of heartbeats, some of which repeat entries. Only those that the
+  // explanation names matter.
+  const isRepeated = sort === 'entries' && run.kindName(events.cause[send]) === 'timer_fired';
+  const isRoutine = isLost && (sort === 'heartbeat' || isRepeated) && !isRefusal &&
+    !model.report.explanation.some(({ events: named }) => named.includes(end));
+  const color = isRoutine ? theme.faint : isLost ? theme.violation : theme.message[sort];
   const alpha = isRefusal ? 0.8 : sort === 'heartbeat' ? 0.3 : isReply ? 0.45 : 0.8;
   pen.line(x1, from.y, hx, hy, {
     stroke: color, width: sort === 'heartbeat' ? 0.8 : 1.15, alpha: isLost ? 0.55 : alpha,
     ...(isReply ? { dash: [4, 3] } : {}),
   });
-  if (isLost) {
+  if (isRoutine) cross(pen, hx, hy, 2, color, 1);
+  else if (isLost) {
     cross(pen, hx, hy, 3.5, color);
     picture.labels.reserve(hx - 4, hx + 4, hy);
   } else if (end !== 0)

@@ -7,6 +7,7 @@ import { RecordingPen } from '../drawing/recording_pen.js';
 import { scrollBar } from '../drawing/shapes.js';
 import { light, type Theme } from '../drawing/theme.js';
 import { isServer } from '../engine/names.js';
+import { serverLines } from '../engine/server_lines.js';
 import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
@@ -183,7 +184,8 @@ export class SpaceTimeView {
     this.moving.canvas.style.cursor = seq ? 'pointer' : 'default';
     if (seq === 0) return this.hideTip();
     const when = formatTime(model.run.trace.events.time[seq]);
-    this.tip.textContent = `${shortened(eventText(model.run, seq))}\n${when} · event ${seq}`;
+    const words = [eventText(model.run, seq), ...serverLines(model.run, seq).slice(0, 4)];
+    this.tip.textContent = `${shortened(words.join('\n'))}\n${when} · event ${seq}`;
     this.tip.hidden = false;
     const room = this.moving.width - this.tip.offsetWidth - 8;
     this.tip.style.left = `${Math.max(4, Math.min(event.offsetX + 14, room))}px`;

@@ -2,6 +2,7 @@
 import { byId, formatCount, h } from '../drawing/dom.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
+import { serverLines } from '../engine/server_lines.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
@@ -92,6 +93,7 @@ export class TableView {
     const { run, view } = this.model;
     const { events } = run.trace;
     const isHere = seq === view.seq;
+    const lines = serverLines(run, seq).join(' · ');
     return h('tr', {
       class: isHere ? 'here' : '', 'aria-current': isHere ? 'true' : undefined,
       click: () => this.model.goTo(seq, { tab: 'event' }),
@@ -100,6 +102,7 @@ export class TableView {
       h('td', { class: 'number' }, formatTime(events.time[seq])),
       h('td', {}, events.node[seq] === 0 ? '' : nameOf(events.node[seq])),
       h('td', {}, run.kindName(seq).replaceAll('_', ' ')),
-      h('td', {}, h('button', { class: 'value', tabindex: -1 }, eventText(run, seq))));
+      h('td', {}, h('button', { class: 'value', tabindex: -1 }, eventText(run, seq),
+        lines !== '' && h('samp', {}, lines))));
   }
 }

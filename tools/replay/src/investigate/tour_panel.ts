@@ -3,7 +3,7 @@ import { h } from '../drawing/dom.js';
 import type { EntryName, TourStep } from '../engine/report.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
-import { eventLink, shortText } from './event_link.js';
+import { eventLink, linesBox, shortText } from './event_link.js';
 import type { Model } from './model.js';
 
 export class TourPanel {
@@ -20,14 +20,18 @@ export class TourPanel {
     return own.length > 0 ? own : this.model.report.findings[0]?.entries ?? [];
   }
 
+  // True while the page is where it opened. That alone doesn't start the tour.
+  get isWaiting(): boolean {
+    return this.step < 0 && this.model.view.seq === this.model.openingEvent;
+  }
+
   // Returns the index of the current step, or -1. If several steps are about the current event, it
   // is the one that the user went to.
   current(): number {
     const { seq } = this.model.view;
     const isAt = (step?: TourStep) => step !== undefined && this.stopOf(step) === seq;
     if (isAt(this.steps[this.step])) return this.step;
-    // The page opens at the violation. That alone doesn't start the tour.
-    if (this.step < 0 && seq === this.model.verdictEvent) return -1;
+    if (this.isWaiting && seq !== this.model.report.cause) return -1;
     const first = this.steps.findIndex(isAt);
     return first >= 0 ? first : this.steps.findIndex((step) => step.events.includes(seq));
   }
@@ -53,11 +57,11 @@ export class TourPanel {
     this.steps.forEach((step, i) => list.append(this.item(step, i === current, () => go(i))));
     const count = this.steps.length;
     const where = current < 0 ? `${count} step${count > 1 ? 's' : ''}, press Y to start`
-      : `step ${current + 1} of ${count}`;
+      : `step ${current + 1} of ${count}${this.isWaiting ? ', the cause' : ''}`;
     const button = (words: string, index: number) =>
       h('button', { class: 'plain', click: () => go(index) }, words);
     return [
-      h('div', { class: 'row' }, button('← Back', Math.max(0, current - 1)),
+      h('div', { class: 'row tour-head' }, button('← Back', Math.max(0, current - 1)),
         h('span', { class: 'quiet' }, where), button('Next →', current + 1)),
       list,
     ];
@@ -72,6 +76,7 @@ export class TourPanel {
         'aria-current': isHere ? 'step' : undefined, click: go,
       }, h('span', { class: 'when' }, formatTime(time)),
         shortText(step.text)),
+      linesBox(step.log ?? []),
       ...further.map((seq) => h('div', { class: 'further' }, eventLink(this.model, seq))));
   }
 }

@@ -1,6 +1,7 @@
 // Lists what the user can do to a server, a link, or a client, with the step that it adds.
 import { isolatedBy } from '../engine/faults.js';
 import { nameOf } from '../engine/names.js';
+import { latestLeader } from '../engine/progress.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 
@@ -45,6 +46,30 @@ export function serverGestures(run: Run, node: number, seq: Seq): Gesture[] {
   }));
   else if (isUp) list.push(gesture('drift', 'T', {
     title: 'Clock drift', text: 'Its clock runs 5% fast.', step: `clock ${name} drift 5%`,
+  }));
+  return [...list, ...requestGestures(run, node, seq)];
+}
+
+// Returns what an administrator can ask for.
+function requestGestures(run: Run, node: number, seq: Seq): Gesture[] {
+  const { isUp, isPaused, applied, snapshot } = run.server(node, seq);
+  const { newVoters, members } = run.configurations.current(seq);
+  const name = nameOf(node);
+  const leader = latestLeader(run, seq);
+  const isVoter = newVoters.includes(node);
+  const list: Gesture[] = [];
+  if (isUp && !isPaused && applied > snapshot) list.push(gesture('snapshot', 'S', {
+    title: 'Take a snapshot', text: 'It replaces the applied entries.', step: `snapshot ${name}`,
+  }));
+  if (isUp && isVoter && leader !== 0 && leader !== node) list.push(gesture('transfer', 'L', {
+    title: 'Make it the leader', text: `${nameOf(leader)} transfers its leadership.`,
+    step: `transfer leadership to ${name}`,
+  }));
+  if (!members.includes(node)) list.push(gesture('add', 'A', {
+    title: 'Add', text: 'It catches up, and then votes.', step: `add ${name}`,
+  }));
+  else if (newVoters.length > 1 || !isVoter) list.push(gesture('remove', 'R', {
+    title: 'Remove', text: 'It leaves the cluster.', step: `remove ${name}`,
   }));
   return list;
 }

@@ -75,6 +75,15 @@ export class Script {
     return new Script([...lines, ...codes.map((code) => newLine(this.aligned(code))), newLine('')]);
   }
 
+  // Adds a step before the one at this position, or at the end if there is none.
+  insert(position: number, code: string): Script {
+    const step = this.steps[position];
+    if (!step) return this.append(code);
+    const lines = [...this.lines];
+    lines.splice(step.line - 1, 0, newLine(this.aligned(code)));
+    return new Script(lines);
+  }
+
   // Replaces a step's first line, but keeps its comment.
   replace(id: number, code: string): Script {
     return new Script(this.lines.map((line) => {

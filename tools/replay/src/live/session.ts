@@ -2,10 +2,11 @@
 import { readTrace } from '../engine/read.js';
 import { parseReport, type Report } from '../engine/report.js';
 import { Run } from '../engine/run.js';
+import type { Seq } from '../engine/trace.js';
 import type { Problem } from './module.js';
 import { Script } from './script.js';
 import {
-  addStep, type Change, changeScript, endScript, horizon, replaceText, type Shown,
+  addDrop, addStep, type Change, changeScript, endScript, horizon, replaceText, type Shown,
 } from './session_edits.js';
 import { Queue } from './session_queue.js';
 import { endOfSteps, matchLines, whyDifferent } from './session_recorded.js';
@@ -182,6 +183,14 @@ export class Session {
       const isReady = prepared?.shown === before && prepared.step === step && prepared.time === at;
       const change = await (isReady ? prepared.change : addStep(this.player, shown, step, at));
       this.newest = { asked: time, at: change.shown.end };
+      return { ...change, time: change.shown.end };
+    });
+  }
+
+  // Drops the message that the event `send` sent, and stays at `time`.
+  drop(send: Seq, time: number): Promise<Outcome> {
+    return this.perform(async (shown) => {
+      const change = await addDrop(this.player, shown, send, time);
       return { ...change, time: change.shown.end };
     });
   }

@@ -1,4 +1,6 @@
 // What gestures do to a scenario and its run. Returns new states, and never changes an old one.
+import type { Seq } from '../engine/trace.js';
+import { dropOf, isDroppedIn } from './message_drop.js';
 import {
   atStep, type Cut, cutAt, release, Script, startedSteps, timeAfter,
 } from './script.js';
@@ -34,6 +36,22 @@ export async function addStep(
   const own = script.steps.at(-1)!.id;
   const { leftOut, ...played } = await player.playWhatRuns(script, { until }, own);
   return { shown: { ...played, until, end: at, isEdited: true }, removed, leftOut };
+}
+
+// Adds the step that drops a message, and removes the steps after its sending. The run is shown up
+// to `time`.
+export async function addDrop(
+  player: Player, shown: Shown, send: Seq, time: number): Promise<Change> {
+  const { run } = shown;
+  const { before, step } = dropOf(run, send);
+  const at = timeAfter(run, run.trace.events.time[send] - (before < 0 ? 1 : 0));
+  const { script: rest, removed } = await cutAfter(player, shown, at);
+  const script = before < 0 ? rest.append(atStep(at), step) : rest.insert(before, step);
+  const end = Math.max(at, time);
+  const until = end + shortHorizon;
+  const { leftOut, ...played } = await player.playWhatRuns(script, { until });
+  if (!isDroppedIn(played.run, run, send)) throw new Error('No step can drop only this message.');
+  return { shown: { ...played, until, end, isEdited: true }, removed, leftOut };
 }
 
 // Returns the script with only what has happened before `at`. Nothing is left that would wait.

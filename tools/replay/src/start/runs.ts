@@ -80,6 +80,14 @@ export const runs: StartRun[] = [
     title: 'One-way link', text: 'One server hears nobody and keeps asking for votes.',
     time: 1_092_000,
   }),
+  runOf('demos/new_members', {
+    title: 'New members', text: 'Two servers replace two others. For a while, both groups vote.',
+    time: 600_000,
+  }),
+  runOf('demos/snapshot', {
+    title: 'Snapshot', text: 'A server needs entries that are gone, so it gets a snapshot.',
+    time: 761_000,
+  }),
   runWith('vote_before_persist', 'Two leaders in one term',
     'A server forgets its vote and votes again.'),
   runWith('read_local_leader', 'Stale read', 'A deposed leader returns an old value.'),

@@ -1,4 +1,4 @@
-// The start page: what Whitewater is, a cluster to begin with, and ten runs.
+// The start page: what Whitewater is, a cluster to begin with, and twelve runs.
 import { h } from '../drawing/dom.js';
 import { bugs } from './bugs.js';
 import { cardOf, linkTo } from './cards.js';

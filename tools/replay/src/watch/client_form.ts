@@ -3,13 +3,14 @@ import { h } from '../drawing/dom.js';
 import { nameOf } from '../engine/names.js';
 import { operationStep } from '../live/gesture.js';
 
-type Verb = 'put' | 'get' | 'cas';
+type Verb = 'put' | 'get' | 'cas' | 'delete';
 
 const verbs: { verb: Verb; name: string; fields: [keyof Values, string][] }[] = [
   { verb: 'put', name: 'Put', fields: [['key', 'key'], ['value', 'value']] },
   { verb: 'get', name: 'Get', fields: [['key', 'key']] },
   { verb: 'cas', name: 'Cas',
     fields: [['key', 'key'], ['expected', 'expected'], ['value', 'new value']] },
+  { verb: 'delete', name: 'Delete', fields: [['key', 'key']] },
 ];
 
 interface Values {

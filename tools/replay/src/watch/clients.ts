@@ -2,7 +2,7 @@
 import { h } from '../drawing/dom.js';
 import { nameOf } from '../engine/names.js';
 import type { Run } from '../engine/run.js';
-import { elided, printable } from '../engine/text.js';
+import { elided, printable, quotedWord } from '../engine/text.js';
 import { formatDuration } from '../engine/time_format.js';
 import { ClientForm } from './client_form.js';
 import type { Moment } from './moment.js';
@@ -108,7 +108,7 @@ function stateOf({ run, time, seq }: Moment, client: number): ClientState {
   const taken = inWords(events.time[operation.result] - begun);
   const isLost = operation.outcome === 'timeout' || operation.outcome === 'refused';
   const answer = isLost ? operation.outcome
-    : operation.outcome === 'value' ? elided(printable(operation.value), 24)
+    : operation.outcome === 'value' ? elided(quotedWord(operation.value), 24)
       : operation.outcome === 'none' ? 'no such key' : operation.outcome.replaceAll('_', ' ');
   return { request, state: `→ ${answer} after ${taken}`, isGood: !isLost };
 }

@@ -1,15 +1,21 @@
-// Handles gestures on the stage: people choose a server, a link, a client, or a partition, and then
-// what happens to it. Time stands still until they have chosen.
+// Handles gestures on the stage: people choose a server, a link, a message, a client, or a
+// partition, and then what happens to it. Time stands still until they have chosen.
 import { h } from '../drawing/dom.js';
+import { progressTable } from '../drawing/progress_table.js';
 import { nameOf } from '../engine/names.js';
+import { progressOf } from '../engine/progress.js';
+import type { Seq } from '../engine/trace.js';
 import {
   type Gesture, healGesture, linkGestures, partitionStep, serverGestures,
 } from '../live/gesture.js';
+import { dropOf } from '../live/message_drop.js';
 import { Clients } from './clients.js';
 import { Menu, type MenuContent } from './menu.js';
+import { isLost, messageFacts, messageTitle } from './message_facts.js';
 import type { Moment } from './moment.js';
 import { Pointer } from './pointer.js';
 import { roleWords, Spots } from './spots.js';
+import type { MessageSpot } from './stage/hits.js';
 import type { Place, StageLayout, StageOptions } from './stage/types.js';
 import { nodeList } from './words/phrases.js';
 
@@ -18,7 +24,9 @@ export interface Actor {
   readonly moment: Moment;
   readonly layout: StageLayout;
   readonly canAct: boolean; // false: the run can't be changed
+  readonly messages: MessageSpot[]; // those that people can choose
   act(step: string): void;
+  drop(send: Seq): void;
   prepare(step: string): void; // the user may choose this step next
   hold(isHeld: boolean): void;
   draw(): void;
@@ -57,6 +65,8 @@ export class Gestures {
       get layout() { return actor.layout; },
       get moment() { return actor.moment; },
       get canAct() { return actor.canAct; },
+      get messages() { return actor.messages; },
+      chooseMessage: (message) => this.chooseMessage(message),
       chooseLink: (link, at) => this.chooseLink(link, at),
       choosePartition: (at) => this.choosePartition(at),
       chooseNothing: () => this.close(),
@@ -84,6 +94,7 @@ export class Gestures {
     if (!place || !this.mayAct()) return;
     this.open({ servers: [node] }, `What should happen to ${nameOf(node)}?`, {
       name: nameOf(node), role: roleWords(run, node, seq), at: place,
+      facts: progressTable(progressOf(run, node, seq)),
       keepAway: this.actor.layout.radius + 16, items: itemsOf(serverGestures(run, node, seq)),
     });
   }
@@ -96,6 +107,30 @@ export class Gestures {
       name: `${nameOf(a)} – ${nameOf(b)}`, role: '', at, keepAway: 24,
       items: itemsOf(linkGestures(run, a, b, seq)),
     });
+  }
+
+  // Shows the fields of a message, even if the run can't be changed.
+  private chooseMessage({ send, ...at }: MessageSpot): void {
+    const { actor } = this;
+    const { run } = actor.moment;
+    const { node, peer } = run.trace.events;
+    const title = messageTitle(run, send);
+    const focus = { servers: [node[send], peer[send]], message: send };
+    this.open(focus, `A message from ${title.role}.`, {
+      ...title, at, keepAway: 24, facts: messageFacts(run, send),
+      items: !actor.canAct || isLost(run, send) ? [] : [{
+        title: 'Drop', explanation: 'Only this message is lost.', key: 'd',
+        step: dropOf(run, send).step, take: () => actor.drop(send),
+      }],
+    });
+  }
+
+  // Chooses the first visible message, or the one after the chosen one.
+  private nextMessage(): boolean {
+    const { messages } = this.actor;
+    const next = messages.find(({ send }) => send > (this.focus?.message ?? 0)) ?? messages[0];
+    if (next) this.chooseMessage(next);
+    return true;
   }
 
   private choosePartition(at: Place): void {
@@ -193,8 +228,9 @@ export class Gestures {
     if (this.chosen && key === 'Enter') return this.applyChosen();
     if (key === 'Escape') return this.close();
     if (node >= 1 && this.actor.layout.servers.has(node)) return this.digit(node);
-    if (this.isOpen) return false;
     const word = key.toLowerCase();
+    if (word === 'm' && (!this.isOpen || this.focus?.message)) return this.nextMessage();
+    if (this.isOpen) return false;
     if (word === 'b') this.beginChoice();
     else if (word === 'h' && this.mayAct()) this.actor.act(healGesture.step);
     else if (word === 'a') this.chooseClient(this.actor.moment.run.clients[0] ?? 65);
@@ -204,7 +240,7 @@ export class Gestures {
 
   // A digit selects a server. While the menu of another server is open, it selects their link.
   private digit(node: number): boolean {
-    const [other] = this.menu.isOpen ? this.focus?.servers ?? [] : [];
+    const [other] = this.menu.isOpen && !this.focus?.message ? this.focus?.servers ?? [] : [];
     if (this.chosen) this.toggleChosen(node);
     else if (other !== undefined && other !== node) {
       const link: [number, number] = [Math.min(other, node), Math.max(other, node)];

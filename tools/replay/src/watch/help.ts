@@ -4,9 +4,10 @@ import { h } from '../drawing/dom.js';
 const rows: [string, string[][]][] = [
   ['Click a server, then choose what happens to it', [['2'], ['Enter'], ['X']]],
   ['Click a link between two servers', [['2'], ['Enter'], ['3']]],
+  ['Click a message to see its fields, or to drop it', [['M']]],
   ['Drag across the ring to partition the network', [['B'], ['1'], ['5'], ['Enter']]],
   ['Click the partition to heal the network', [['H']]],
-  ['Click a client to write or read', [['A']]],
+  ['Click a client to write, read, or delete', [['A']]],
   ['Go to the steps, to change or remove one', [['T']]],
   ['Undo the last change', [['Ctrl', 'Z']]],
   ['Play or pause', [['Space']]],

@@ -1,5 +1,5 @@
-// The menu of a server, a link, or a partition: what could happen to it, and the step that this
-// adds. On small screens, it is a sheet at the bottom.
+// The menu of a server, a link, a message, or a partition: what could happen to it, and the step
+// that this adds. On small screens, it is a sheet at the bottom.
 import { h } from '../drawing/dom.js';
 import type { Place } from './stage/types.js';
 
@@ -8,18 +8,22 @@ export interface MenuItem {
   explanation: string; // "It can lose what isn't on disk yet."
   key: string; // "x"; '' if none
   step: string; // the scenario line that it adds
+  take?(): void; // adds the step, unless it just belongs to the present moment
 }
 
 export interface MenuContent {
   name: string; // "n2"
   role: string; // "follows n1"
+  facts?: Node | false; // what there is to know about it
   items: MenuItem[];
   at: Place; // what the menu belongs to, in the coordinates of its box
   keepAway: number; // the distance to it
 }
 
 export class Menu {
-  private readonly element = h('div', { class: 'w-menu', role: 'menu', hidden: true });
+  private readonly element = h('div', {
+    class: 'w-menu', role: 'group', tabindex: -1, hidden: true,
+  });
   private readonly preview = h('code');
   private content: MenuContent | undefined;
   private buttons: HTMLButtonElement[] = [];
@@ -43,14 +47,17 @@ export class Menu {
     this.opener = document.activeElement;
     this.content = content;
     this.buttons = content.items.map((item) => this.button(item));
-    this.element.setAttribute('aria-label', `${content.name}, ${content.role}`);
+    const label = `${content.name}, ${content.role}`;
+    this.element.setAttribute('aria-label', label);
     this.element.replaceChildren(
       h('p', { class: 'w-menu-head' }, h('strong', {}, content.name), ` ${content.role}`),
-      ...this.buttons,
-      h('p', { class: 'w-menu-step' }, 'Adds this step', this.preview));
+      content.facts || '',
+      ...this.buttons.length === 0 ? [] : [
+        h('div', { role: 'menu', 'aria-label': label }, ...this.buttons),
+        h('p', { class: 'w-menu-step' }, 'Adds this step', this.preview)]);
     this.element.hidden = false;
     this.place(content);
-    this.buttons[0]?.focus({ preventScroll: true });
+    (this.buttons[0] ?? this.element).focus({ preventScroll: true });
   }
 
   // Gives the focus back to the element that had it before.
@@ -65,7 +72,7 @@ export class Menu {
   private button(item: MenuItem): HTMLButtonElement {
     const show = () => {
       this.preview.textContent = item.step;
-      this.consider(item.step);
+      if (!item.take) this.consider(item.step);
     };
     return h('button', {
       role: 'menuitem', class: 'w-menu-item', focus: show,
@@ -78,7 +85,8 @@ export class Menu {
 
   private take(item: MenuItem): void {
     this.close();
-    this.choose(item.step);
+    if (item.take) item.take();
+    else this.choose(item.step);
   }
 
   // Chooses the item with this key. Returns false if there is none.

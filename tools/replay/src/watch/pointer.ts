@@ -1,6 +1,6 @@
 // Pointer and touch on the stage: a click selects what lies there, and a drag partitions the
 // network.
-import { linkAt, partitionAt } from './stage/hits.js';
+import { linkAt, messageAt, type MessageSpot, partitionAt } from './stage/hits.js';
 import { partitionThrough } from './stage/partition.js';
 import type { Place, StageLayout } from './stage/types.js';
 import type { Moment } from './moment.js';
@@ -9,6 +9,8 @@ export interface Stage {
   readonly layout: StageLayout;
   readonly moment: Moment;
   readonly canAct: boolean;
+  readonly messages: MessageSpot[];
+  chooseMessage(message: MessageSpot): void;
   chooseLink(link: [number, number], at: Place): void;
   choosePartition(at: Place): void;
   chooseNothing(): void;
@@ -23,6 +25,7 @@ const dragFrom = 8; // px; a shorter move is a click
 export class Pointer {
   private start: Place | undefined;
   private isDragging = false;
+  private pressed: MessageSpot | undefined; // it moves on until the button is released
 
   constructor(private readonly canvas: HTMLElement, private readonly stage: Stage) {
     canvas.addEventListener('pointerdown', (event) => this.press(event));
@@ -35,6 +38,7 @@ export class Pointer {
   private press(event: PointerEvent): void {
     if (event.button !== 0 || !event.isPrimary) return;
     this.start = placeOf(event);
+    this.pressed = messageAt(this.stage.messages, this.start);
     this.isDragging = false;
     this.canvas.setPointerCapture(event.pointerId);
   }
@@ -43,7 +47,10 @@ export class Pointer {
     const { stage, start } = this;
     const here = placeOf(event);
     if (!start) {
-      stage.hoverLink(stage.canAct ? linkAt(stage.layout, here.x, here.y) : undefined);
+      const isMessage = messageAt(stage.messages, here) !== undefined;
+      this.canvas.style.cursor = isMessage ? 'pointer' : '';
+      const link = stage.canAct && !isMessage ? linkAt(stage.layout, here.x, here.y) : undefined;
+      stage.hoverLink(link);
       return;
     }
     if (!stage.canAct) return;
@@ -67,6 +74,7 @@ export class Pointer {
 
   private click(here: Place): void {
     const { stage } = this;
+    if (this.pressed) return stage.chooseMessage(this.pressed);
     if (!stage.canAct) return stage.chooseNothing();
     if (partitionAt(stage.moment, stage.layout, here.x, here.y))
       return stage.choosePartition(here);

@@ -3,6 +3,7 @@
 import { h } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import type { Run } from '../engine/run.js';
+import type { Seq } from '../engine/trace.js';
 import type { Outcome, Session } from '../live/session.js';
 import { Answer } from './answer.js';
 import { BugChip, bugIn } from './bug_chip.js';
@@ -15,6 +16,7 @@ import { Transport } from './panels/transport.js';
 import { Playback } from './playback.js';
 import { RunFacts } from './run_facts.js';
 import { Sentence } from './sentence.js';
+import { type MessageSpot, messageSpots } from './stage/hits.js';
 import { StageView } from './stage_view.js';
 import { centerAt } from './words/center.js';
 import { Narrator } from './words/narrator.js';
@@ -35,7 +37,7 @@ export interface WatchHost {
 const isNarrow = matchMedia('(max-width: 700px), (max-width: 900px) and (min-height: 600px)');
 const isLow = matchMedia('(max-height: 480px) and (min-width: 701px)');
 const click = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
-const clickHint = `${click} a server, a link, or a client to change what happens next. ` +
+const clickHint = `${click} a server, a link, a message, or a client to change the run. ` +
   'Drag across the ring to partition the network.';
 const pastHint = 'If you change something here, the later steps are removed. Undo restores them.';
 const conflictHint = 'The run pauses at the first violated property. Press Play to continue.';
@@ -176,6 +178,12 @@ export class Watch {
   }
   get canAct(): boolean {
     return !this.host.isEmbedded && this.session.readOnlyReason === undefined;
+  }
+  get messages(): MessageSpot[] {
+    return this.host.isEmbedded ? [] : messageSpots(this.moment, this.layout, this.playback);
+  }
+  drop(send: Seq): void {
+    void this.change(this.session.drop(send, this.playback.time));
   }
   prepare(step: string): void {
     this.session.prepare(step, this.playback.time);

@@ -23,6 +23,7 @@ export function entryText(run: Run, node: number, entry: Entry, seq: Seq): Entry
     return { ...plain('members', 'new members'), ...configurationText(run, entry) };
   const operation = run.operations.of(entry.op);
   if (!operation) return plain('command', 'command');
+  if (operation.isFinal) return plain('final', operation.words);
   const isRetry = run.logs.proposalsOf(entry.op).some((proposal) => {
     const index = run.trace.events.a[proposal];
     return index < entry.index && run.entry(node, index, seq)?.op === entry.op;

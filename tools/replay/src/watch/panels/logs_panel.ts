@@ -2,6 +2,7 @@
 import { h } from '../../drawing/dom.js';
 import type { Entry } from '../../engine/logs.js';
 import { nameOf } from '../../engine/names.js';
+import { latestLeader, type Progress, progressOf } from '../../engine/progress.js';
 import type { Run, ServerState } from '../../engine/run.js';
 import type { Moment } from '../moment.js';
 import { entryText } from './entry_text.js';
@@ -25,6 +26,7 @@ export class LogsPanel {
   readonly element: HTMLElement;
   private readonly indices: HTMLElement[];
   private readonly body = h('tbody');
+  private readonly marks = h('p', { class: 'w-marks', 'aria-hidden': 'true' });
   private rows: Row[] = [];
   private shown: { run: Run; seq: number } | undefined;
 
@@ -41,7 +43,7 @@ export class LogsPanel {
       ([look, words]) => h('li', {}, h('span', { class: `w-box ${look}` }), words)));
     this.element = h('section', {
       class: `w-logs${columns < 5 ? ' w-compact' : ''}`, 'aria-label': 'Logs',
-    }, table, legend);
+    }, table, legend, this.marks);
     setColors(this.element, (theme) => theme.commit);
   }
 
@@ -53,7 +55,13 @@ export class LogsPanel {
     const longest = Math.max(0, ...states.map(({ last }) => last));
     const first = Math.max(1, longest - this.options.columns + 1);
     this.indices.forEach((element, i) => setText(element, String(first + i)));
-    states.forEach((state, i) => this.showRow(this.rows[i], state, first));
+    const leader = latestLeader(run, seq);
+    const followers = progressOf(run, leader, seq);
+    states.forEach((state, i) => {
+      this.showRow(this.rows[i], state, first);
+      showProgress(this.rows[i], followers.find(({ node }) => node === state.node), first);
+    });
+    setText(this.marks, followers.length > 0 ? `${nameOf(leader)}’s ● match and ▲ next index` : '');
   }
 
   private build(count: number): void {
@@ -99,11 +107,23 @@ export class LogsPanel {
     setColors(cell.box, ({ terms }) => terms[entry.term % terms.length]);
     cell.box.title = full;
     cell.words.textContent = `${words}, term ${entry.term}, ${safety}`;
+    cell.box.dataset.term = `t${entry.term}`;
     if (value === '') return cell.box.replaceChildren(stepIcon('leader'));
     cell.box.replaceChildren(
       h('span', { class: 'w-key' }, h('span', {}, key), note && h('em', {}, note)),
       h('span', { class: 'w-value' }, value));
   }
+}
+
+// Marks the leader's match index and next index for this follower. The next index can be one after
+// the last column.
+function showProgress({ cells }: Row, progress: Progress | undefined, first: number): void {
+  cells.forEach(({ box }, i) => {
+    const isBeyond = i === cells.length - 1 && progress?.next === first + i + 1;
+    setClass(box.parentElement!, [progress?.match === first + i && 'w-match',
+      progress?.next === first + i && 'w-next', isBeyond && 'w-next w-beyond',
+    ].filter(Boolean).join(' '));
+  });
 }
 
 function showSnapshot(cell: Cell, index: number, { durable, snapshot }: ServerState): void {

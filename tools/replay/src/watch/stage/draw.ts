@@ -5,7 +5,7 @@ import type { Theme } from '../../drawing/theme.js';
 import { nameOf } from '../../engine/names.js';
 import type { Moment } from '../moment.js';
 import { drawCenter } from './draw_center.js';
-import { drawFlights } from './draw_flights.js';
+import { drawFlights, shareOf } from './draw_flights.js';
 import { drawBridges, drawCut, drawPartition } from './draw_partition.js';
 import { drawServer } from './draw_servers.js';
 import { FadedPen } from './faded_pen.js';
@@ -14,6 +14,7 @@ import { drawLabels, type Label } from './labels.js';
 import { reachOf } from './layout.js';
 import { drawLinkWords } from './link_words.js';
 import { messageTime } from './pace.js';
+import { placeOn } from './paths.js';
 import { type ServerFacts, serversAt } from './servers.js';
 import type { StageLayout, StageOptions } from './types.js';
 
@@ -30,10 +31,17 @@ export function drawStage(
   if (focus?.link) drawLink(pen, theme, layout, focus.link, 3.5);
   else if (options.hovered) drawLink(pen, theme, layout, options.hovered, 2.5);
   const messages = conflict || isFocused ? new FadedPen(pen, conflict ? 0.25 : faded) : pen;
-  drawFlights(messages, theme, flightsAt(moment, layout), {
+  const flights = flightsAt(moment, layout);
+  const motion = {
     time: moment.time, messageTime: messageTime(moment.run), style: layout.style,
     isStill: options.isStill,
-  });
+  };
+  drawFlights(messages, theme, flights, motion);
+  for (const flight of flights.filter(({ send }) => send === focus?.message)) {
+    const { x, y } = placeOn(flight.path, shareOf(flight, moment.time, options.isStill));
+    pen.circle(x, y, 14, { stroke: theme.accent, width: 2.5 });
+    drawFlights(pen, theme, [flight], motion);
+  }
   const isBusy = isFocused || conflict || options.cut || options.groups;
   if (options.center && !isBusy) drawCenter(pen, theme, options.center, layout);
   for (const server of serversAt(moment, layout)) {

@@ -32,14 +32,21 @@ export function drawFlights(pen: Pen, theme: Theme, flights: Flight[], motion: M
   }
 }
 
+// Returns the share of its path at which a message is drawn.
+export function shareOf(
+  { ends, isReply, sent, stop }: Flight, time: number, isStill?: boolean): number {
+  if (isStill) return stop * (isReply ? 0.4 : 0.5);
+  return Math.min(1, Math.max(0, (time - sent) / (ends - sent))) * stop;
+}
+
 function drawFlight(pen: Pen, theme: Theme, flight: Flight, motion: Motion): void {
-  const { path, sent, ends, stop, isLost } = flight;
+  const { path, ends, stop, isLost } = flight;
   const size = sizes[motion.style];
   if (isLost && motion.time >= ends) {
     if (motion.time < ends + motion.messageTime) drawLoss(pen, theme, placeOn(path, stop), size);
     return;
   }
-  const share = Math.min(1, Math.max(0, (motion.time - sent) / (ends - sent))) * stop;
+  const share = shareOf(flight, motion.time);
   if (size.tail > 0) drawTail(pen, theme, flight, share, size.tail);
   const at = placeOn(path, share);
   drawSymbol(pen, theme, flight, at, directionAt(path, share), size.symbol);
@@ -82,7 +89,7 @@ function drawStill(pen: Pen, theme: Theme, flight: Flight, { time, ...motion }: 
     const [from, to] = [part, part + 1].map((at) => placeOn(path, (stop * at) / parts));
     pen.line(from.x, from.y, to.x, to.y, style);
   }
-  const share = stop * (isReply ? 0.4 : 0.5);
+  const share = shareOf(flight, time, motion.isStill);
   drawSymbol(pen, theme, flight, placeOn(path, share), directionAt(path, share), size.symbol);
   if (isLost) drawLoss(pen, theme, placeOn(path, stop), size);
 }

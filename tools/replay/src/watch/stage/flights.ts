@@ -11,6 +11,7 @@ import { type Path, pathBetween } from './paths.js';
 import type { StageLayout } from './types.js';
 
 export interface Flight extends Shape {
+  send: Seq;
   path: Path;
   isLost: boolean;
   sent: number; // simulated microseconds
@@ -51,7 +52,7 @@ function flightOf(run: Run, send: Seq, layout: StageLayout): Flight | undefined 
   // A message that is lost when it is sent still travels to the place of its loss.
   const isKnown = end !== 0 && events.time[end] > sent;
   const ends = isKnown ? events.time[end] : sent + stop * messageTime(run);
-  return { path, ...run.messages.shape(send), isLost, sent, ends, stop };
+  return { send, path, ...run.messages.shape(send), isLost, sent, ends, stop };
 }
 
 // Returns the share of the path at which a message is lost: at its receiver if that is down, at the

@@ -1,9 +1,14 @@
 // Finds what lies under the pointer on the stage.
 import { awayFromRun } from '../../drawing/frames.js';
+import type { Seq } from '../../engine/trace.js';
 import type { Moment } from '../moment.js';
+import { shareOf } from './draw_flights.js';
+import { flightsAt } from './flights.js';
 import { reachOf } from './layout.js';
+import { messageTime } from './pace.js';
 import { bridgeWidth, bridgesOf, partitionLines } from './partition.js';
-import type { StageLayout } from './types.js';
+import { placeOn } from './paths.js';
+import type { Place, StageLayout } from './types.js';
 
 const touchTarget = 22; // px from the center of a server, so that a finger can hit it
 
@@ -12,6 +17,27 @@ export function serverAt(layout: StageLayout, x: number, y: number): number | un
   for (const [node, place] of layout.servers)
     if (Math.hypot(place.x - x, place.y - y) <= reach) return node;
   return undefined;
+}
+
+export interface MessageSpot extends Place {
+  send: Seq;
+}
+
+// Returns the visible messages with their places, in the order in which they were sent.
+export function messageSpots(
+  moment: Moment, layout: StageLayout, { isStill }: { isStill: boolean }): MessageSpot[] {
+  return flightsAt(moment, layout)
+    .filter(({ ends, isLost }) => !isLost || moment.time < ends + messageTime(moment.run))
+    .map((flight) =>
+      ({ send: flight.send, ...placeOn(flight.path, shareOf(flight, moment.time, isStill)) }))
+    .sort((a, b) => a.send - b.send);
+}
+
+// Returns the nearest message within `reach` pixels.
+export function messageAt(
+  spots: MessageSpot[], { x, y }: Place, reach = 14): MessageSpot | undefined {
+  const away = (spot: Place) => Math.hypot(spot.x - x, spot.y - y);
+  return spots.filter((spot) => away(spot) <= reach).sort((a, b) => away(a) - away(b))[0];
 }
 
 // Returns the servers at both ends of the nearest link within `reach` pixels.

@@ -1,5 +1,6 @@
 // The geometry of the stage, and what may be highlighted on it.
 import type { Place } from '../../drawing/frames.js';
+import type { Seq } from '../../engine/trace.js';
 import type { Center, Conflict } from '../facts.js';
 
 export type { Place };
@@ -30,7 +31,7 @@ export interface StageOptions {
   conflict?: Conflict; // its parties are red and connected, and messages fade
   // A menu is open for these servers or this link: everything else fades. Nothing fades for a
   // client, because its card isn't on the canvas.
-  focus?: { servers: number[]; link?: [number, number]; client?: number };
+  focus?: { servers: number[]; link?: [number, number]; client?: number; message?: Seq };
   hovered?: [number, number]; // the link under the pointer
   cut?: [Place, Place]; // the line that the user is dragging across the ring
   groups?: number[][]; // the partition that the user is choosing with the keyboard

@@ -1,6 +1,7 @@
 // Answers questions about the cluster at one event: who leads, who reaches whom, and who could
 // commit.
 import { among } from '../../engine/configurations.js';
+import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 
@@ -58,10 +59,15 @@ export function holdersOf(run: Run, index: number, term: number, seq: Seq): numb
     run.entry(node, index, seq)?.term === term);
 }
 
-// Returns true if a server has committed this entry by `seq`.
+// Returns true if a server has committed this entry by `seq`. A server forgets its commit index in
+// a crash, but the entry stays committed.
 export function isCommitted(run: Run, index: number, term: number, seq: Seq): boolean {
-  return run.servers.some((node) => run.value(node, 'committed', seq) >= index &&
-    run.entry(node, index, seq)?.term === term);
+  return run.servers.some((node) => {
+    const { seqs, values } = run.history(node, 'committed');
+    let i = countUpTo(seqs, seq) - 1;
+    while (i >= 0 && values[i] < index) --i;
+    return i >= 0 && run.entry(node, index, seqs[i])?.term === term;
+  });
 }
 
 // Returns the events at which a server became leader.

@@ -95,17 +95,19 @@ function attemptCaption(run: Run, seq: Seq): Caption {
   const name = nameOf(node);
   const [leader] = leadersAt(run, seq).filter((other) => other !== node &&
     reachesMajority(run, other, seq));
-  const { time } = run.trace.events;
+  const { a, time } = run.trace.events;
   const isFirst = !others.some((other) => isAskingNow(run, other, seq) &&
     time[seq] - time[run.writer(other, 'role', seq)] < 3 * messageTime(run));
   let words: [string, string];
   if (run.configurations.membership(node, seq) === 'not a member')
     words = [`${name} asks for votes, but is no longer a member.`,
-      'It doesn’t know that its removal is committed.'];
+      run.value(node, 'committed', seq) >= a[run.configurations.committed(seq).seq] ? ''
+        : 'It doesn’t know that its removal is committed.'];
   else if (isEnough([]) && !configuration.isPlain)
     words = [`${name} is the only voter.`, 'So its own vote is enough.'];
   else if (reaches.length === 0)
-    words = [`${name} hears nobody and reaches nobody.`, 'So it can’t win an election.'];
+    words = [`${name} ${hears.length === 0 ? 'hears nobody and' : 'asks for votes, but'} ` +
+      'reaches nobody.', 'So it can’t win an election.'];
   else if (!isEnough(reaches) || !isEnough(hears))
     words = hears.length === 0
       ? [`${name} hears nobody, so it asks for votes.`, leader === undefined ? ''

@@ -6,7 +6,8 @@ import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../facts.js';
 import {
-  effectsAtOnce, hasRunningMajority, isRunning, leadersAt, peersOf, reachableFrom, reachesMajority,
+  effectsAtOnce, hasRunningMajority, isRunning, leadersAt, passes, peersOf, reachableFrom,
+  reachesMajority,
 } from './cluster.js';
 import { rivalWords } from './election_captions.js';
 import { entryWords } from './entry_words.js';
@@ -71,17 +72,20 @@ function crashCaption(run: Run, group: Seq[]): Caption {
 
 // Returns what a crash lost: entries or a vote that were not on disk yet.
 export function lostWords(run: Run, crash: Seq): string {
-  const { a, b, node } = run.trace.events;
+  const { a, b, node, peer, term } = run.trace.events;
   const losesLog = effectsAtOnce(run, crash).some((seq) =>
     run.kindName(seq) === 'disk_lost' && run.label(seq) === 'log' && b[seq] < a[seq]);
   const before = run.server(node[crash], crash - 1);
-  if (losesLog && before.last > before.durable) {
-    const count = before.last - before.durable;
+  // Unsynced writes may survive. Only the restart shows that for certain.
+  const recovery = run.kinds.of('recovered').find((at) => at > crash && node[at] === node[crash]);
+  const count = before.last - (recovery ? a[recovery] : before.durable);
+  if (losesLog && before.last > before.durable && count > 0) {
     const effect = entryWords(run, run.entry(node[crash], before.last, crash - 1));
     if (count > 1) return `It loses ${countWord(count)} entries that weren’t on its disk yet.`;
     if (effect) return `It loses ${effect}, which wasn’t on its disk yet.`;
   }
-  const hard = run.disks.hard(node[crash], crash - 1);
+  const hard = recovery ? { term: term[recovery], vote: peer[recovery] }
+    : run.disks.hard(node[crash], crash - 1);
   if (before.vote !== 0 && (hard.term !== before.term || hard.vote !== before.vote))
     return `It loses its vote for ${before.vote === node[crash] ? 'itself' : nameOf(before.vote)}` +
       ', which wasn’t on its disk yet.';
@@ -149,9 +153,14 @@ function networkCaptions(run: Run): Caption[] {
   }
   for (const { kind, off, on } of run.faults.all)
     if (off !== 0 && cause[off] === on && kind === 'partition')
-      found.push(caption(run, off, 'fault', ['The partition ends.',
-        'All servers can reach each other again.']));
+      found.push(caption(run, off, 'fault', ['The partition ends.', reunionWords(run, off)]));
   return found;
+}
+
+// Returns '' if other faults still cut a link.
+function reunionWords(run: Run, seq: Seq): string {
+  return run.servers.every((a) => run.servers.every((b) => a === b || passes(run, a, b, seq)))
+    ? 'All servers can reach each other again.' : '';
 }
 
 // Returns the last event that a fault causes at once, such as the end of one that it replaces.
@@ -161,7 +170,7 @@ function settled(run: Run, on: Seq): Seq {
 
 // Returns "n1 and n5 can’t reach n2, n3, and n4." for a new partition.
 function groupWords(run: Run, { kind, nodes }: Fault, after: Seq): string {
-  if (kind === 'heal' && nodes.length === 0) return 'All servers can reach each other again.';
+  if (kind === 'heal' && nodes.length === 0) return reunionWords(run, after);
   if (kind !== 'partition') return '';
   const groups = run.faults.groups(after).map((group) =>
     group.filter((node) => run.servers.includes(node)));

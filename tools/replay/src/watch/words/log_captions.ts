@@ -16,7 +16,7 @@ export function logCaptions(run: Run): Caption[] {
 
 // A follower removes entries that conflict with those of the leader.
 function removalCaptions(run: Run): Caption[] {
-  const { a, node } = run.trace.events;
+  const { a, cause, node, peer } = run.trace.events;
   return [...run.kinds.of('truncate')].flatMap((seq) => {
     const removed: string[] = [];
     let isLoss = false;
@@ -26,7 +26,7 @@ function removalCaptions(run: Run): Caption[] {
       removed.push(entryWords(run, entry));
     }
     const effects = [...new Set(removed.filter(Boolean))];
-    const leader = run.value(node[seq], 'leader', seq);
+    const leader = run.label(cause[seq]) === 'append_entries' ? peer[cause[seq]] : 0;
     const what = effects.length === 1 ? effects[0]
       : removed.length === 1 ? 'an entry' : `${countWord(removed.length)} entries`;
     return caption(run, seq, 'commit', [

@@ -62,6 +62,7 @@ export function shown(text: string): string {
 
 // Returns what an operation does to its key, as a noun: "city = Pune".
 export function effectOf(operation: Operation): string {
+  if (operation.isFinal) return operation.words;
   const key = shown(operation.key);
   const [first, second] = operation.args.map(shown);
   switch (operation.verb) {
@@ -75,8 +76,10 @@ export function effectOf(operation: Operation): string {
 
 // Returns what an operation does as a verb for the third person or the infinitive:
 // "writes city = Pune" or "write city = Pune".
-export function deedOf({ verb, key, args }: Operation, person: 'writes' | 'write'): string {
+export function deedOf(operation: Operation, person: 'writes' | 'write'): string {
+  const { verb, key, args } = operation;
   const s = person === 'writes' ? 's' : '';
+  if (operation.isFinal) return `run${s} ${operation.words}`;
   const name = shown(key);
   const [first, second] = args.map(shown);
   switch (verb) {

@@ -28,33 +28,51 @@ export function writeCaptions(run: Run): Caption[] {
 
 // Says whom a client asks, and why if it isn’t the first server that it asks.
 function requestCaptions(run: Run): Caption[] {
-  const { node: nodes, op, peer, cause } = run.trace.events;
-  const asked = new Map<number, number>(); // by operation: the server that was asked last
+  const { node: nodes, op, peer } = run.trace.events;
+  const asked = new Map<number, Seq>(); // by operation: the last request
   const found: Caption[] = [];
   for (const seq of run.kinds.of('send')) {
     if (run.label(seq) !== 'request') continue;
     const operation = run.operations.of(op[seq]);
     if (!operation) continue;
     const [client, server] = [nameOf(nodes[seq]), nameOf(peer[seq])];
-    const before = asked.get(op[seq]);
-    asked.set(op[seq], peer[seq]);
-    if (before === undefined) {
+    const last = asked.get(op[seq]);
+    asked.set(op[seq], seq);
+    if (last === undefined) {
       found.push(caption(run, seq, 'replication',
         [`${client} asks ${server} to ${deedOf(operation, 'write')}.`]));
       continue;
     }
-    const wasAnswered = run.kindName(cause[seq]) === 'deliver';
-    const isLeader = leadersAt(run, seq).includes(before);
-    const again = before === peer[seq] ? `asks ${server} again` : `asks ${server} instead`;
-    const reason = !wasAnswered ? `No answer came from ${nameOf(before)}`
-      : isReplyTo(run, cause[seq], 'opened') ? 'The session is open'
-      : isReplyTo(run, cause[seq], 'expired') ? 'The session has expired'
-      : isLeader ? `${nameOf(before)} can’t answer yet` : `${nameOf(before)} doesn’t lead`;
-    found.push(caption(run, seq, wasAnswered ? 'reply' : 'replication', [
+    const answer = answerBetween(run, last, seq);
+    const again = peer[last] === peer[seq] ? `asks ${server} again` : `asks ${server} instead`;
+    const reason = answer ? reasonIn(run, answer, seq)
+      : `No answer came from ${nameOf(peer[last])}`;
+    found.push(caption(run, seq, answer ? 'reply' : 'replication', [
       `${reason}, so ${client} ${again}.`,
-      `It ${wasAnswered ? 'wants' : 'still wants'} to ${deedOf(operation, 'write')}.`]));
+      `It ${answer ? 'wants' : 'still wants'} to ${deedOf(operation, 'write')}.`]));
   }
   return found;
+}
+
+// Returns the answer that made a client send its request again, or 0. After a refusal, a client
+// may wait a while, so the answer need not be the cause.
+function answerBetween(run: Run, request: Seq, again: Seq): Seq {
+  const { cause, node, op, peer } = run.trace.events;
+  if (run.kindName(cause[again]) === 'deliver') return cause[again];
+  const own = run.eventsAt(node[again]);
+  return own.subarray(countUpTo(own, request), countUpTo(own, again)).filter((seq) =>
+    run.kindName(seq) === 'deliver' && op[seq] === op[again] && peer[seq] === peer[request])
+    .at(-1) ?? 0;
+}
+
+// Says why an answer doesn't end the operation. The server's role may have changed by `now`.
+function reasonIn(run: Run, answer: Seq, now: Seq): string {
+  const { msg, peer } = run.trace.events;
+  if (isReplyTo(run, answer, 'opened')) return 'The session is open';
+  if (isReplyTo(run, answer, 'expired')) return 'The session has expired';
+  const [led, leads] = [msg[answer], now].map((seq) => leadersAt(run, seq).includes(peer[answer]));
+  return `${nameOf(peer[answer])} ` +
+    (led !== leads ? 'has refused' : leads ? 'can’t answer yet' : 'doesn’t lead');
 }
 
 // Returns true if `seq` delivers a reply with this outcome. If the trace is too old to say, the
@@ -67,6 +85,12 @@ function isReplyTo(run: Run, seq: Seq, effect: string): boolean {
     run.kinds.of('proposed').some((at) =>
       op[at] === op[seq] && a[at] === a[apply] && term[at] === term[apply]));
 }
+
+// By the effect of the second entry. If the leader never applies it, there is nothing to say.
+const retryWords: Record<string, string | undefined> = {
+  executed: 'It doesn’t recognize the retry, so it will apply it twice.',
+  duplicate: 'It recognizes the retry, so the servers will apply it only once.',
+};
 
 function proposalCaption(run: Run, seq: Seq): Caption {
   const { a, node, op, term } = run.trace.events;
@@ -83,9 +107,7 @@ function proposalCaption(run: Run, seq: Seq): Caption {
       'The servers can’t tell whether it is a retry, so they won’t execute it.']);
   if (hasCopy(run, seq))
     return caption(run, seq, 'commit', [`${name} gets ${effect} for the second time.`,
-      run.label(appliedAt(run, seq)) === 'executed'
-        ? 'It doesn’t recognize the retry, so it will apply it twice.'
-        : 'It recognizes the retry, so the servers will apply it only once.']);
+      retryWords[run.label(appliedAt(run, seq))]]);
   return caption(run, seq, 'replication', [`${name} sends ${effect} to its followers.`]);
 }
 
@@ -96,13 +118,13 @@ function hasCopy(run: Run, seq: Seq): boolean {
     run.entry(node[seq], a[before], seq)?.term === term[before]);
 }
 
-// Returns the event at which the server later applies the proposed index, or 0.
+// Returns the event at which the server later applies the proposed entry, or 0.
 function appliedAt(run: Run, seq: Seq): Seq {
-  const { a, node } = run.trace.events;
+  const { a, node, term } = run.trace.events;
   const applies = run.kinds.of('apply');
   let i = countUpTo(applies, seq);
   while (i < applies.length && (node[applies[i]] !== node[seq] || a[applies[i]] < a[seq])) ++i;
-  return i < applies.length && a[applies[i]] === a[seq] ? applies[i] : 0;
+  return a[applies[i]] === a[seq] && term[applies[i]] === term[seq] ? applies[i] : 0;
 }
 
 // A leader without a majority accepts the operation but can’t commit it.
@@ -172,7 +194,7 @@ function missedWords(run: Run, seq: Seq): string {
 
 // Keys keep their case, but "the removal of city" starts a sentence.
 function capitalizedNoun(text: string): string {
-  return /^the (removal|read) of /.test(text) ? capitalized(text) : text;
+  return /^the (removal of|read of|final) /.test(text) ? capitalized(text) : text;
 }
 
 function resultCaption(run: Run, operation: Operation): Caption {
@@ -180,6 +202,8 @@ function resultCaption(run: Run, operation: Operation): Caption {
   const key = shown(operation.key);
   const [first, second] = operation.args.map(shown);
   const { outcome, result, verb } = operation;
+  if (operation.isFinal && ['ok', 'value', 'none'].includes(outcome))
+    return caption(run, result, 'reply', [`${client} gets the answer to ${operation.words}.`]);
   const done: Record<string, string> = {
     put: `${client} learns that ${key} is ${first} now.`,
     cas: `${client} learns that ${key} has changed from ${first} to ${second}.`,
@@ -208,6 +232,7 @@ function lossCaptions(run: Run): Caption[] {
     const operation = run.operations.of(op[seq]);
     const isDone = a[seq] !== 0 && (run.messages.outcome(msg[seq]) ?? 'done') === 'done';
     if (run.label(seq) !== 'reply' || !operation || !isDone) return [];
+    if (operation.result !== 0 && operation.result < seq) return []; // it has had another copy
     const client = nameOf(peer[seq]);
     const words: [string, string] = [`The reply to ${client} is lost.`, operation.verb === 'get'
       ? `So ${client} will ask again.` : `So ${client} doesn’t know that its write succeeded.`];

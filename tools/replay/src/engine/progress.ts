@@ -1,0 +1,75 @@
+// Finds a leader's match index and next index for each follower. The trace has the match index.
+// The next index follows from the messages that the leader sends, as in raft/progress.cpp.
+import { countUpTo } from './rows.js';
+import type { Run } from './run.js';
+import type { Seq } from './trace.js';
+
+export interface Progress {
+  node: number; // the follower
+  match: number;
+  next: number; // 0: unknown, or the follower gets a snapshot
+}
+
+// What a leader knows about a follower from the event `seq` on.
+interface Change extends Progress {
+  seq: Seq;
+  isProbing: boolean; // the leader looks for the entry up to which the logs match
+}
+
+type Histories = Map<number, { seqs: Seq[]; changes: Change[] }>; // by follower
+
+const known = new WeakMap<Run, Histories[]>(); // by leader
+
+// Returns [] if the server doesn't lead after `seq`, or if its Raft doesn't report match indexes.
+export function progressOf(run: Run, leader: number, seq: Seq): Progress[] {
+  if (!run.isUp(leader, seq) || run.role(leader, seq) !== 'leader') return [];
+  if (run.trace.header.raft && run.kinds.of('match').length === 0) return [];
+  const byLeader = known.get(run) ?? [];
+  known.set(run, byLeader);
+  byLeader[leader] ??= historiesOf(run, leader);
+  const { members } = run.configurations.of(leader, seq);
+  return [...byLeader[leader]].filter(([node]) => node !== leader && members.includes(node))
+    .flatMap(([, { changes, seqs }]) => changes[countUpTo(seqs, seq) - 1] ?? []);
+}
+
+// Returns the running leader with the latest term, or 0.
+export function latestLeader(run: Run, seq: Seq): number {
+  return run.servers.filter((node) => run.isUp(node, seq) && run.role(node, seq) === 'leader')
+    .sort((x, y) => run.value(y, 'term', seq) - run.value(x, 'term', seq))[0] ?? 0;
+}
+
+function historiesOf(run: Run, leader: number): Histories {
+  const { a, peer } = run.trace.events;
+  const histories: Histories = new Map(run.servers.map((at) => [at, { seqs: [], changes: [] }]));
+  const last = (node: number) => histories.get(node)?.changes.at(-1);
+  const add = (change: Change) => {
+    const old = last(change.node);
+    if (old?.match === change.match && old.next === change.next &&
+      old.isProbing === change.isProbing) return;
+    histories.get(change.node)!.seqs.push(change.seq);
+    histories.get(change.node)!.changes.push(change);
+  };
+  const begin = (node: number, seq: Seq) => add({ node, seq, match: 0, next: 0, isProbing: true });
+  for (const seq of run.eventsAt(leader)) {
+    const kind = run.kindName(seq);
+    const old = last(peer[seq]);
+    if (run.isElection(seq)) for (const node of run.servers) begin(node, seq);
+    else if (kind === 'configured') {
+      const { members } = run.configurations.of(leader, seq);
+      for (const node of run.servers) if (!members.includes(node)) begin(node, seq);
+    } else if (old && kind === 'match') {
+      const next = Math.max(a[seq] + 1, old.isProbing ? 0 : old.next);
+      add({ ...old, seq, match: a[seq], next, isProbing: false });
+    } else if (old && kind === 'send') add(afterSending(run, old, seq));
+  }
+  return histories;
+}
+
+function afterSending(run: Run, old: Change, seq: Seq): Change {
+  if (run.label(seq) === 'install_snapshot') return { ...old, seq, next: 0, isProbing: true };
+  const previous = run.details.number(seq, 'prev_index');
+  if (previous === undefined) return old;
+  // Only a rejection makes a leader go back.
+  const isProbing = old.isProbing || previous + 1 < old.next;
+  return { ...old, seq, isProbing, next: (isProbing ? previous : run.trace.events.a[seq]) + 1 };
+}

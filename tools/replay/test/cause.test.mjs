@@ -1,0 +1,81 @@
+// Tests that Investigate leads to the cause of a failure, and that nothing hides it.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { engine } from './engine.mjs';
+import { browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, reportOf, root, settled, whitewater } from './support.mjs';
+
+const { readTrace, Run, eventText } = await engine();
+let chrome;
+before(async () => (chrome = await browser()));
+after(() => chrome.close());
+
+const report = JSON.parse(reportOf(canonical('lost_write')));
+const seven = pageOf(join(root, 'tests/tools/replay/scenarios/seven_servers.scenario'), 1);
+const seqOf = (page) => page.evaluate(() => window.whitewater.app.model.view.seq);
+
+test('a failure opens at its cause, or else at the first violated check', async () => {
+  const [first, second] = report.explanation.map(({ events }) => events[0]);
+  const violated = report.explanation.find(({ title }) => title).events[0];
+  const explanation = report.explanation.map((step) => ({ ...step, log: ['<b>logged</b>'] }));
+  for (const [cause, wanted] of [[second, second], [undefined, violated], [1e9, violated]]) {
+    const { page, close } = await open(chrome, pageAround(converted('lost_write'), 'cause', JSON.stringify({ ...report, explanation, cause })));
+    assert.equal(await seqOf(page), wanted);
+    assert.match(await page.textContent('.tour-head'), /, the cause/);
+    assert.equal(await page.textContent('.tour li.here > samp'), '<b>logged</b>');
+    await page.keyboard.press('y');
+    assert.equal(await seqOf(page), first, 'the tour starts with its first step');
+    await close();
+  }
+});
+
+test('another Raft’s own words stand beside its events', async () => {
+  const [lines, trace] = ['guest.jsonl', 'guest.trace'].map((name) => join(out, name));
+  const [header, ...events] = execFileSync(whitewater, ['trace', canonical('healthy_election'), '--to', 'jsonl'], { encoding: 'utf8' })
+    .trim().split('\n').map((line) => line.replace(/^\{"format"/, '{"raft":"other","format"'));
+  const at = events.findIndex((line) => line.includes('"kind":"send"'));
+  events[at] = events[at].replace('{', '{"text":"MsgVote <i>\\nsecond line",');
+  writeFileSync(lines, `${[header.replace(/"texts":(\d+)/, (_, count) => `"texts":${Number(count) + 1}`), ...events].join('\n')}\n`);
+  execFileSync(whitewater, ['trace', lines, '--to', 'binary', '-o', trace], { stdio: 'pipe' });
+  const file = pageAround(readFileSync(trace), 'guest', '{"verdict":"passed"}');
+  const { page, close } = await open(chrome, file, { hash: `e=${JSON.parse(events[at]).seq}&tab=event&panel=table` });
+  await settled(page);
+  assert.equal(await page.textContent('#inspector-body > samp'), 'MsgVote <i>\nsecond line');
+  assert.deepEqual(await page.locator('#table-rows samp').allTextContents(), ['MsgVote <i> · second line']);
+  await close();
+});
+
+test('with seven servers, no label overlaps, no configuration is cut off, and heartbeats are gray', async () => {
+  const { page, close } = await open(chrome, seven, { width: 1366, height: 768 });
+  const { routine, loud } = await page.evaluate(() => {
+    const { app } = window.whitewater;
+    app.model.goTo(app.model.run.seqAt(1.1e6));
+    app.model.flush();
+    const counts = { routine: 0, loud: 0 };
+    const pen = CanvasRenderingContext2D.prototype;
+    const { stroke } = pen;
+    pen.stroke = function () {
+      if (this.canvas.id === 'spacetime' && this.strokeStyle === app.theme.faint) ++counts.routine;
+      if (this.canvas.id === 'spacetime' && this.strokeStyle === app.theme.violation) ++counts.loud;
+      return stroke.call(this);
+    };
+    app.renderAll();
+    pen.stroke = stroke;
+    return counts;
+  });
+  assert.ok(routine >= 24 && loud > 0, `${routine} gray and ${loud} red lines`);
+  assert.deepEqual(overprints(await drawnText(page, 'ring')), []);
+  const cells = (await drawnText(page, 'logs')).map(({ text }) => text);
+  assert.ok(cells.includes('t1 · n1..n5 → n1..n3 n6 n7'), cells.join('\n'));
+  assert.deepEqual(cells.filter((text) => text.includes('…')), []);
+  await close();
+});
+
+test('no event shows a token or the name of the final write', async () => {
+  const run = new Run(await readTrace(new Uint8Array(converted('power_cut'))));
+  const all = Array.from({ length: run.last }, (_, i) => eventText(run, i + 1)).join('\n');
+  assert.doesNotMatch(all, /token|closing|\d\^\d/);
+  assert.match(all, /has persisted term \d.*calls the final write/s);
+});
