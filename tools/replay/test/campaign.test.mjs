@@ -185,7 +185,8 @@ test('merge writes the page of the whole campaign', async () => {
   for (const part of ['header', 'summary', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
   assert.ok(existsSync(new URL(await merged.locator('a').first().evaluate((link) => link.href))));
   assert.equal(run('merge', 'shards/1', '--html', 'shards/1/results.jsonl').status, 2);
-  assert.equal(run('merge', 'calm', '--html', '/dev/full').status, 74);
+  run('explore', 'good', '--seeds', '1', '--out', 'passing');
+  assert.equal(run('merge', 'passing', '--html', '/dev/full').status, 74);
 });
 
 test('an old campaign gets a page that claims nothing unknown', async () => {

@@ -157,7 +157,7 @@ std::string Summary::conclusion(const Ending& ending) const {
     std::vector<std::vector<Problem>> groups;
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
     for (const Problem& problem : problems()) {
-        // Of a single run, the list would only repeat what stands right above it.
+        // After a single run, the list would only repeat what stands right above it.
         if (ending.has_printed_failures && total_.runs == 1 && problem.runs > 0) continue;
         const auto [position, is_new] = positions.emplace(problem.finding.id, groups.size());
         (is_new ? groups.emplace_back() : groups[position->second]).push_back(problem);
