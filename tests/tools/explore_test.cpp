@@ -286,9 +286,14 @@ TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
         write_bytes(folder + name,
                     as_bytes(without(contents(folder + name), "mutation   no_dedup")));
     };
+    const std::string shrunk = contents(folder + "/shrunk.scenario");
+    repair("/shrunk.scenario");
+    expect_result(result_of(replay_command, {folder}), 1, "but another form of it does");
     repair("/failure.scenario");
+    expect_result(result_of(replay_command, {folder}), 1, "/plain.scenario");
     repair("/plain.scenario");
-    expect_result(result_of(replay_command, {folder}), 1, "but a simpler one does");
+    write_bytes(folder + "/shrunk.scenario", as_bytes(shrunk));
+    expect_result(result_of(replay_command, {folder}), 1, "/shrunk.scenario");
     repair("/shrunk.scenario");
     expect_result(result_of(replay_command, {folder}), 0, "the failure is gone");
 }
