@@ -18,9 +18,10 @@ void adopts_higher_terms(const Step& step, const Message& message) {
         return;
     if (step.got<TimeoutNow>() != nullptr && step.has_heard_leader()) return;  // see transfers.cpp
     const Term term = std::visit([](const auto& m) { return m.term; }, message);
-    Rule{step, "adopts_higher_terms"}.require(step.after.term == std::max(step.before.term, term),
-                                              "wrong_term",
-                                              "did not end in the higher of the two terms");
+    Rule{step, "adopts_higher_terms"}.require(
+        step.after.term == std::max(step.before.term, term), "wrong_term",
+        "did not end in the higher of the two terms",
+        sides(std::max(step.before.term, term).value, step.after.term.value));
 }
 
 // §3.4 and §9.6.
@@ -66,9 +67,13 @@ void answers_candidates(const Step& step, const RequestVote& request) {
     if (reply == nullptr || reply->kind != request.kind) rule.fail("no_answer", "did not answer");
     const bool is_deserved = has_vote_for(step, request) &&
                              request.last >= std::max(step.before.last, step.settings.joins_after);
-    rule.require((reply->answer == VoteAnswer::granted) == is_deserved,
-                 is_deserved ? "refused" : "granted",
-                 is_deserved ? "refused a good candidate" : "granted a vote that it must refuse");
+    rule.require(
+        (reply->answer == VoteAnswer::granted) == is_deserved, is_deserved ? "refused" : "granted",
+        is_deserved ? "refused a good candidate" : "granted a vote that it must refuse", [&] {
+            return fmt::format("it had {} and the last entry {}, and the candidate's was {}",
+                               vote_for(step.before.vote), text(step.before.last),
+                               text(request.last));
+        });
     rule.require(!step.has_granted_vote() || step.after.follows(), "kept_running",
                  "granted its vote, but went on with its own election");
     rule.require(request.kind == VoteKind::vote || step.effects.messages.front().after == Token{},
@@ -145,16 +150,23 @@ void Elections::timer(const Step& step) {
                  needs_timer ? "had no timer" : "had a needless timer");
     if (!needs_timer) return;
     const Duration left = step.after.deadline - step.now;
+    const auto instead_of = [left](Duration expected) {
+        return [=] { return "it set " + to_text(left) + " instead of " + to_text(expected); };
+    };
     if (!restarts) {
-        rule.require(step.after.deadline == step.before.deadline, "moved", "moved its timer");
+        rule.require(step.after.deadline == step.before.deadline, "moved", "moved its timer",
+                     instead_of(step.before.deadline - step.now));
     } else if (step.after.leads()) {
         rule.require(left == step.settings.heartbeat, "heartbeat_interval",
-                     "did not wait for one heartbeat interval");
+                     "did not wait for one heartbeat interval",
+                     instead_of(step.settings.heartbeat));
         rule.require(step.has_asked_all_followers(), "missed_heartbeat",
                      "did not send everybody a heartbeat");
     } else {
-        rule.require(left >= step.settings.election_min && left <= step.settings.election_max,
-                     "election_timeout", "did not wait for one election timeout");
+        rule.require(
+            left >= step.settings.election_min && left <= step.settings.election_max,
+            "election_timeout", "did not wait for one election timeout",
+            instead_of(std::clamp(left, step.settings.election_min, step.settings.election_max)));
         randomized_timeouts(step, left);
     }
 }

@@ -42,8 +42,17 @@ void Reads::lease(const Step& step) {
     const Duration margin = settings.election_min * settings.drift_bound.ppm / Ratio::one;
     for (; !sent_.empty() && is_confirmed(step, sent_.begin()->first); sent_.erase(sent_.begin()))
         lease_end_ = sent_.begin()->second + settings.election_min - margin;
-    rule.require(step.effects.lease_end == (knows_commits ? lease_end_ : std::nullopt), "wrong_end",
-                 "was wrong about the end of its lease");
+    const std::optional<LocalTime> expected = knows_commits ? lease_end_ : std::nullopt;
+    const auto lease_with = [&step](std::optional<LocalTime> end) -> std::string {
+        if (!end) return "no lease";
+        return *end > step.now ? "one for " + to_text(*end - step.now)
+                               : "one that ended " + to_text(step.now - *end) + " ago";
+    };
+    rule.require(step.effects.lease_end == expected, "wrong_end",
+                 "was wrong about the end of its lease", [&] {
+                     return "it should have " + lease_with(expected) + ", but had " +
+                            lease_with(step.effects.lease_end);
+                 });
 }
 
 bool Reads::is_confirmed(const Step& step, std::uint64_t round) const {
@@ -66,7 +75,13 @@ void Reads::read_rounds(const Step& step) const {
     if (step.after.read_round == round)
         return rule.require(!is_due, "delayed", "let reads wait for a round");
     const bool is_retry = !waiting_.empty() && step.has_timed_out();
-    rule.require(is_due || is_retry, "needless", "started a needless round");
+    rule.require(
+        is_due || is_retry, "needless", "asked its followers to confirm its leadership", [&] {
+            const bool had_leases = step.settings.reads == ReadMode::lease && !wants_lease_;
+            return had_leases ? "no read needed that, and it had to give up its lease when "
+                                "it told a successor to take over"
+                              : "no read and no lease needed that";
+        });
     rule.require(is_free || step.has_asked_all_followers(), "not_broadcast",
                  "did not send the new round to everybody");
 }

@@ -69,11 +69,13 @@ void Replication::consistency_check(const Step& step, const AppendEntries& reque
     rule.require(reply->outcome == AppendOutcome::accepted, "refused",
                  "refused entries that fit its log");
     const Index last = index_of(request);
-    rule.require(step.after.commit == std::max(step.before.commit, std::min(request.commit, last)),
-                 "commit_index", "did not commit exactly what the message allows");
+    const Index commit = std::max(step.before.commit, std::min(request.commit, last));
+    rule.require(step.after.commit == commit, "commit_index",
+                 "set a commit index that the message doesn't call for",
+                 sides(commit.value, step.after.commit.value));
     if (request.entries.count > 0)
-        rule.require(reply->match == last, "match_index",
-                     "did not acknowledge exactly the entries that it got");
+        rule.require(reply->match == last, "match_index", "acknowledged the wrong index",
+                     sides(last.value, reply->match.value));
     else
         rule.require(step.effects.messages.front().after <= hard_state_written_, "waited_for_log",
                      "let the answer to a heartbeat wait for its log");
@@ -114,8 +116,10 @@ void Replication::flow_control(const Step& step) {
         if (m == nullptr) continue;
         Peer& peer = peers_[step.effects.messages[i].to];
         rule.require(next(m->prev.index) == peer.next, "wrong_entries",
-                     "skipped or repeated entries");
-        rule.require(m->entries.count <= step.settings.batch, "batch", "sent too large a batch");
+                     "began a message with the wrong index",
+                     sides(peer.next.value, next(m->prev.index).value));
+        rule.require(m->entries.count <= step.settings.batch, "batch", "sent too large a batch",
+                     sides(step.settings.batch, m->entries.count));
         if (m->entries.count == 0) continue;
         if (peer.is_probing) {
             rule.require(peer.needs_probe, "probe", "did not wait for the answer to its probe");

@@ -41,7 +41,8 @@ void Snapshots::compaction(const Step& step) const {
         if (!is_hopeless) base = std::min(base, has);
     }
     rule.require(step.after.base == std::max(base, step.before.base), "wrong_base",
-                 "kept more or less of its log than followers may need");
+                 "discarded its log up to the wrong index",
+                 sides(std::max(base, step.before.base).value, step.after.base.value));
 }
 
 // Figure 5.3.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "raft/audit/expectations.hpp"
 #include "raft/safety/checkers.hpp"
 #include "raft/safety/old_signatures.hpp"
 
@@ -126,10 +127,13 @@ bool Step::has_granted_vote() const {
 }
 
 void Rule::fail(std::string_view variant, std::string_view what) const {
+    const std::string expected = expectation_of(*this);
     throw ConsensusFailure{
         fmt::format("audit:{}", name),
-        fmt::format("{} was a {} in term {} when {}. It {}.", name_of(step.settings.self),
-                    name_of(step.before.role), step.before.term.value, occasion_of(step), what),
+        fmt::format("{} was a {} in term {} when {}. It {}. In that step, {}.{}",
+                    name_of(step.settings.self), name_of(step.before.role), step.before.term.value,
+                    occasion_of(step), what, outcome_of(step),
+                    expected.empty() ? "" : " Expected: " + expected + "."),
         old_relation(name, variant, what), std::string(variant), step.settings.self};
 }
 

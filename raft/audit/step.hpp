@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -97,6 +98,14 @@ struct Rule {
         if (!holds) [[unlikely]]
             fail(variant, otherwise);
     }
+    // The same, for a rule that knows more. Only a failure calls `details`, whose text says what
+    // was expected in this step, and what was found.
+    template <class Condition, class Details>
+    void require(const Condition& holds, std::string_view variant, std::string_view otherwise,
+                 const Details& details) const {
+        if (!holds) [[unlikely]]
+            fail(variant, std::string(otherwise) + ": " + details());
+    }
     [[noreturn]] void fail(std::string_view variant, std::string_view what) const;
 
     // These only keep old programs working.
@@ -106,5 +115,12 @@ struct Rule {
     }
     [[noreturn]] void fail(std::string_view what) const { fail("", what); }
 };
+
+// Returns details for Rule::require: "it should be 4, but was 3".
+inline auto sides(std::uint64_t expected, std::uint64_t actual) {
+    return [=] {
+        return "it should be " + std::to_string(expected) + ", but was " + std::to_string(actual);
+    };
+}
 
 }  // namespace whitewater::raft::audit

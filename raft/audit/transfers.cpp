@@ -14,7 +14,8 @@ void takes_over(const Step& step) {
                          "was wrong about why it stands");
     if (m == nullptr || !step.has_heard_leader()) return;
     rule.require(step.after.term == (step.may_stand() ? next(m->term) : m->term), "wrong_term",
-                 "did not start an election exactly if it may");
+                 "ended in the wrong term",
+                 sides(m->term.value + (step.may_stand() ? 1 : 0), step.after.term.value));
 }
 
 }  // namespace

@@ -8,7 +8,7 @@ namespace whitewater::raft {
 
 namespace {
 
-// Returns "entry 7^3", or "entries 7^3 to 9^4".
+// Returns "entry 7 (term 3)", or "entries 7 (term 3) to 9 (term 4)".
 std::string entries_from(const TermRuns& log, Index from) {
     const std::string first = text(entry_at(log, from));
     const EntryId last = log.last();

@@ -15,10 +15,12 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/audit_order.hpp"
 #include "scenarios/runner/judge/feature_watch.hpp"
 #include "scenarios/runner/judge/figures.hpp"
 #include "scenarios/runner/judge/history.hpp"
 #include "scenarios/runner/judge/known.hpp"
+#include "scenarios/runner/judge/state_differences.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
@@ -120,6 +122,7 @@ class Run {
     void advance_steps() {
         if (is_aborted()) return;
         cluster_.note_failures([this] { steps_.advance(); });
+        differences_.note(cluster_);
     }
 
     // After the steps, the cluster must recover. After a timeout, the phase ends once the step has
@@ -164,6 +167,7 @@ class Run {
             cluster_.step();
         else
             world.advance_to(wake);
+        differences_.note(cluster_);
         if (!cluster_.departed().is_empty()) steps_.administrator().restart_members();
         activity_.steps = world.steps();
         activity_.event = world.recorder().last();
@@ -230,6 +234,7 @@ class Run {
     void judge() {
         const raft::SafetyChecker& safety = cluster_.safety();
         add_violations(safety.findings(), result_);
+        differences_.add_to(result_.findings);
         if (is_aborted())  // a broken property came first, but a death is graver than a broken rule
             result_.findings.insert(
                 cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
@@ -320,13 +325,14 @@ class Run {
     FeatureWatch features_;
     kv::Cluster cluster_;
     StepRunner steps_;
+    StateDifferences differences_;
     RunResult result_;
     RunLimits limits_{options_.max_events};
 };
 
 }  // namespace
 
-RunResult run(const Scenario& scenario, const RunOptions& options) {
+RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options) {
     if (options.trace != nullptr) {
         options.trace->schema = kv::trace_schema();
         options.trace->raft = options.raft;

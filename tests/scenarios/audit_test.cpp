@@ -67,5 +67,28 @@ TEST(Audit, NoticesABugOfRecoveryThatTheRunNeverTriggers) {
                     .starts_with("audit:"));
 }
 
+TEST(Audit, SaysWhatHappenedAndWhatItExpected) {
+    RunOptions options;
+    options.seed = 3;
+    const char* text =
+        "nodes 3\nraft heartbeat 5500us audit on reads lease\nmutation lease_survives_transfer\n"
+        "transfer leadership to n3\n";
+    const Finding finding = run(parse(text, "test").value(), options).findings.at(0);
+    EXPECT_EQ(finding.id, "audit_read_rounds.needless");
+    for (const char* part :
+         {"give up its lease", "it sent append_entries to", "Expected: a leader"})
+        EXPECT_NE(finding.sentence.find(part), std::string::npos) << finding.sentence;
+}
+
+TEST(Audit, ComesAfterARealCheckThatTheRunBreaksLater) {
+    const char* text =
+        "nodes 3\nraft audit on reads lease\nmutation lease_survives_transfer\nwait 1s\n"
+        "let old = leader\nlet new = follower\ndrop any from new to old\n"
+        "transfer leadership to new\nwait 1s\n";
+    const RunResult result = run(parse(text, "test").value(), {});
+    EXPECT_EQ(first_finding(result), "exclusive_lease");
+    EXPECT_TRUE(result.findings.back().name.starts_with("audit:"));
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios

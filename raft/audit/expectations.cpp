@@ -1,0 +1,118 @@
+// Says what each rule asks for, and lists the changes and messages of a step.
+#include "raft/audit/expectations.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <vector>
+
+#include "raft/safety/checkers.hpp"
+
+namespace whitewater::raft::audit {
+
+namespace {
+
+struct Expectation {
+    std::string_view rule;
+    std::string_view text;
+};
+
+constexpr Expectation expectations[] = {
+    {"adopts_higher_terms", "a server ends in the higher of its own term and the message's"},
+    {"answers_candidates",
+     "a server answers each candidate, grants its vote exactly if that is free and the "
+     "candidate's log is at least as up to date, and then follows; pre-votes need no disk"},
+    {"changes_members",
+     "a leader takes the next step of a change as soon as the last one is committed and the new "
+     "voters have caught up, and counts only what they answer from then on"},
+    {"check_quorum",
+     "a leader steps down exactly if CheckQuorum is on and no majority has answered for an "
+     "election timeout"},
+    {"compaction",
+     "a server takes a snapshot when one is due, and then discards exactly the entries that it "
+     "needn't keep for its followers"},
+    {"consistency_check",
+     "a follower answers each AppendEntries: it rejects an old term, says where a conflict "
+     "begins, or else acknowledges and commits exactly what the message covers"},
+    {"dropped_messages", "a server reports each message that it drops, with the true reason"},
+    {"drops_forgeries", "a server drops an impossible message, even if its checksum is valid"},
+    {"effects", "the effects of a step name its own answers, bytes, and deadline, each once"},
+    {"flow_control",
+     "a leader sends one probe at a time, and after that each entry once, as soon as its batch "
+     "and its window allow"},
+    {"forged_records", "a server trusts no impossible record, even if its checksum is valid"},
+    {"ignores_disruptions", "a server that hears from a leader keeps its term and sends nothing"},
+    {"learners", "a server is a learner exactly if it is a member without a vote"},
+    {"lease",
+     "a lease lasts for the shortest election timeout, less the drift bound, from a heartbeat "
+     "that a majority answered; it serves reads at once, and ends with a transfer"},
+    {"leaves_joint", "a leader leaves a joint configuration at the heartbeat after its commit"},
+    {"lost_files", "a server refuses to start if it has lost a file or its vote"},
+    {"messages", "each message can be read, and has the kind, term, and index of its label"},
+    {"observations", "a server reports each change of its state once, and nothing else"},
+    {"randomized_timeouts", "each election has a new random timeout"},
+    {"read_index",
+     "a leader answers each read once and in order, as soon as a majority has confirmed it and it "
+     "has committed an entry of its term; other servers refuse"},
+    {"read_rounds",
+     "a leader asks all followers to confirm its leadership exactly if a read waits for that, a "
+     "member is new, or a heartbeat renews its lease"},
+    {"receives_chunks",
+     "a follower saves each new chunk once, says how much it has, and acknowledges the whole "
+     "snapshot"},
+    {"recovery", "the durable files hold the server's term, vote, snapshot, and log"},
+    {"retires", "a leader hands over and steps down once its removal is committed"},
+    {"rot",
+     "a server survives one rotten copy of its vote, and refuses to start with a rotten log"},
+    {"saves_chunks", "the disk holds the chunks that the server has received"},
+    {"sends_chunks", "a leader sends the next chunk after each answer or heartbeat, and only then"},
+    {"starts_elections", "a server whose timer fires asks every other voter"},
+    {"syncs", "a sync follows each write"},
+    {"takes_commands",
+     "a leader appends a command unless it is handing over, or reports that too much is "
+     "uncommitted"},
+    {"takes_over",
+     "a voter starts an election at once after timeout_now, and marks only that one as a transfer"},
+    {"timer",
+     "a leader sends heartbeats at each interval; a voter waits for an election timeout, and "
+     "starts over only when it hears from a leader, votes, or stands"},
+    {"torn_log", "a restart cuts off a torn write, and keeps everything before it"},
+    {"torn_vote", "a write leaves one good copy of the vote alone"},
+    {"transfer",
+     "a leader sends timeout_now when its successor has its whole log, and gives up after the "
+     "longest election timeout"},
+};
+
+void add_changes(const State& before, const State& after, std::vector<std::string>& parts) {
+    const auto add = [&parts](const char* what, const auto& from, const auto& to) {
+        if (from != to) parts.push_back(fmt::format("its {} went from {} to {}", what, from, to));
+    };
+    add("role", std::string_view(name_of(before.role)), std::string_view(name_of(after.role)));
+    add("term", before.term.value, after.term.value);
+    add("last entry", text(before.last), text(after.last));
+    add("commit index", before.commit.value, after.commit.value);
+    add("snapshot's index", before.snapshot.value, after.snapshot.value);
+    add("voters", voters_in(before.configuration), voters_in(after.configuration));
+    if (before.vote != after.vote && after.vote != nobody)
+        parts.push_back("it voted for " + name_of(after.vote));
+}
+
+}  // namespace
+
+std::string expectation_of(const Rule& rule) {
+    for (const Expectation& each : expectations)
+        if (each.rule == rule.name) return std::string(each.text);
+    return {};
+}
+
+std::string outcome_of(const Step& step) {
+    std::vector<std::string> parts;
+    add_changes(step.before, step.after, parts);
+    for (std::uint8_t i = 0; i < static_cast<std::uint8_t>(MessageKind::other); ++i)
+        if (const NodeSet to = step.receivers_of(MessageKind{i}); !to.is_empty())
+            parts.push_back(fmt::format("it sent {} to {}", name_of(MessageKind{i}), list_of(to)));
+    if (step.effects.messages.empty()) parts.emplace_back("it sent nothing");
+    return fmt::format("{}", fmt::join(parts, ", and "));
+}
+
+}  // namespace whitewater::raft::audit

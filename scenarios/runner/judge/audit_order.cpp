@@ -1,0 +1,49 @@
+// Repeats a run without the audit, which changes no event, to see whether harm follows.
+#include "scenarios/runner/judge/audit_order.hpp"
+
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+bool is_led_by_audit(const RunResult& result) {
+    return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
+}
+
+bool is_led_by_real_check(const RunResult& result) {
+    if (result.findings.empty()) return false;
+    const std::string& name = result.findings.front().name;
+    return raft::check_named(name) || name == "recovery";
+}
+
+}  // namespace
+
+// Only the run that counts may be recorded or watched.
+RunResult run(const Scenario& scenario, const RunOptions& options) {
+    if (!scenario.setup.raft.audit || !options.raft.empty() || options.until)
+        return run_to_first_stop(scenario, options);
+    RunOptions unseen = options;
+    unseen.trace = nullptr;
+    unseen.recording = nullptr;
+    unseen.watch = nullptr;
+    const bool is_seen = options.trace != nullptr || options.recording != nullptr || options.watch;
+    RunResult audited = run_to_first_stop(scenario, unseen);
+    if (is_led_by_audit(audited)) {
+        Scenario plain = scenario;
+        plain.setup.raft.audit = false;
+        RunResult real = run_to_first_stop(plain, unseen);
+        if (is_led_by_real_check(real)) {
+            if (is_seen) real = run_to_first_stop(plain, options);
+            real.findings.push_back(audited.findings.front());
+            if (options.trace == nullptr) return real;
+            options.trace->scenario = print(scenario);
+            set_findings(*options.trace, real.findings);
+            return real;
+        }
+    }
+    if (is_seen) return run_to_first_stop(scenario, options);
+    return audited;
+}
+
+}  // namespace whitewater::scenarios

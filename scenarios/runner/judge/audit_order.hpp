@@ -1,0 +1,11 @@
+// The audit ends a run at its first difference. run() looks behind that for a real failure.
+#pragma once
+
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// Does what run() does, except that a finding of the audit may hide a later one.
+RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options);
+
+}  // namespace whitewater::scenarios

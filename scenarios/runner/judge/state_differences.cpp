@@ -1,0 +1,79 @@
+// Finds two stores that should be equal, and the first thing in which they differ.
+#include "scenarios/runner/judge/state_differences.hpp"
+
+#include <fmt/format.h>
+
+#include <optional>
+
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+std::string shown(const std::optional<std::string>& value) {
+    return value ? '"' + printable(*value) + '"' : "missing";
+}
+
+// Returns an empty string if no running server has applied exactly as much as this one.
+std::string difference_at(NodeId id, const kv::Cluster& cluster) {
+    const kv::Store* store = cluster.store(id);
+    if (store == nullptr) return {};
+    const raft::Index applied = cluster.view(id).applied;
+    const auto sentence = [applied](const std::string& clause) {
+        return fmt::format(" After index {}, {}.", applied.value, clause);
+    };
+    for (const NodeId other : cluster.up()) {
+        const kv::Store* theirs = cluster.store(other);
+        if (theirs == nullptr || cluster.view(other).applied != applied) continue;
+        const std::string clause =
+            difference_of(*store, "at " + name_of(id), *theirs, "at " + name_of(other));
+        if (!clause.empty()) return sentence(clause);
+    }
+    const auto loaded = kv::Store::restore(store->snapshot(), cluster.settings().session_expiry);
+    if (!loaded || loaded->hash() == store->hash()) return {};
+    return sentence(difference_of(*loaded, "in the snapshot", *store, "in the store"));
+}
+
+}  // namespace
+
+std::string difference_of(const kv::Store& first, const std::string& here, const kv::Store& second,
+                          const std::string& there) {
+    if (first.hash() == second.hash()) return {};
+    auto keys = first.contents();
+    keys.merge(second.contents());
+    for (const auto& pair : keys) {
+        const std::string& key = pair.first;
+        if (first.read(key) != second.read(key))
+            return fmt::format("the key {} is {} {}, but {} {}", printable(key),
+                               shown(first.read(key)), here, shown(second.read(key)), there);
+    }
+    if (first.keys().revision() != second.keys().revision())
+        return fmt::format("the values are equal, but the revision is {} {} and {} {}",
+                           first.keys().revision(), here, second.keys().revision(), there);
+    return fmt::format(
+        "the values are equal, but the {} {} are not those {}",
+        first.keys().hash() == second.keys().hash() ? "clients' sessions" : "keys' versions", here,
+        there);
+}
+
+void StateDifferences::look(const kv::Cluster& cluster) {
+    const std::vector<raft::Violation>& all = cluster.safety().findings().all();
+    for (; seen_ < all.size(); ++seen_) {
+        const raft::Violation& each = all[seen_];
+        if (each.id == "state_machine_safety.different_states" ||
+            each.id == "state_machine_safety.snapshot_differs")
+            differences_.push_back(
+                {each.id, each.event, difference_at(each.involved.front(), cluster)});
+    }
+    seen_ = all.size();  // some may have been excused
+}
+
+void StateDifferences::add_to(std::vector<Finding>& findings) const {
+    for (Finding& finding : findings)
+        for (const Seen& each : differences_)
+            if (each.id == finding.id && each.event == finding.event)
+                finding.sentence += each.sentence;
+}
+
+}  // namespace whitewater::scenarios
