@@ -54,7 +54,7 @@ std::string address_of(std::string_view path) {
     for (const char c : path) {
         const auto byte = static_cast<unsigned char>(c);
         const bool is_plain =
-            std::isalnum(byte) != 0 || std::string_view("/._-").find(c) != path.npos;
+            std::isalnum(byte) != 0 || std::string_view("/._-").find(c) != std::string_view::npos;
         address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
     }
     return address;

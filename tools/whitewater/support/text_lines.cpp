@@ -43,7 +43,7 @@ std::vector<std::string> parts_of_command(std::string_view command, std::size_t 
     for (bool follows_option = false; !command.empty();) {
         const bool is_comment = command.starts_with('#');
         const std::string word(
-            command.substr(0, is_comment ? command.npos : size_of_shell_word(command)));
+            command.substr(0, is_comment ? std::string_view::npos : size_of_shell_word(command)));
         command.remove_prefix(word.size());
         command.remove_prefix(std::min(command.find_first_not_of(' '), command.size()));
         if (follows_option && !is_comment && !word.starts_with('-') &&
@@ -79,7 +79,7 @@ std::string wrapped_command(std::string_view line, std::size_t width, std::size_
 
 bool starts_with_carets(std::string_view text) {
     const std::string_view line = take_line(text);
-    return line.ends_with('^') && line.find_first_not_of(" \t^") == line.npos;
+    return line.ends_with('^') && line.find_first_not_of(" \t^") == std::string_view::npos;
 }
 
 }  // namespace
@@ -92,7 +92,7 @@ std::string wrapped(std::string_view text, std::size_t width, std::size_t indent
     if (count_characters(text) <= width) return std::string(text);
     std::string result;
     std::size_t used = 0;
-    for (std::size_t gap = 0; (gap = text.find_first_not_of(' ')) != text.npos;) {
+    for (std::size_t gap = 0; (gap = text.find_first_not_of(' ')) != std::string_view::npos;) {
         const std::string_view word = text.substr(gap, text.find(' ', gap) - gap);
         const std::size_t size = count_characters(word);
         text.remove_prefix(gap + word.size());

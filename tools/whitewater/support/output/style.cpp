@@ -88,8 +88,9 @@ bool is_numbered(std::string_view words) {
 }
 
 bool is_finding_id(std::string_view line) {
-    return line.find('.') != line.npos &&
-           line.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") == line.npos;
+    return line.find('.') != std::string_view::npos &&
+           line.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") ==
+               std::string_view::npos;
 }
 
 }  // namespace
@@ -115,14 +116,14 @@ std::string highlighted(std::string_view line) {
         if (opening.indent == indent && words.starts_with(opening.words))
             return with_opening(line, opening);
     if (is_numbered(words))
-        return with_part(line, indent, line.npos,
-                         words.find("<-") == words.npos ? Style::faint : Style::bad);
+        return with_part(line, indent, std::string_view::npos,
+                         words.find("<-") == std::string_view::npos ? Style::faint : Style::bad);
     if (is_finding_id(line)) return "\n" + painted(line, Style::bad);
-    if (words.find_first_not_of('^') == words.npos)
-        return with_part(line, indent, line.npos, Style::bad);
+    if (words.find_first_not_of('^') == std::string_view::npos)
+        return with_part(line, indent, std::string_view::npos, Style::bad);
     if (const std::size_t fails = line.rfind(" fails:");
-        line.starts_with("seed ") && fails != line.npos)
-        return with_part(line, fails + 1, line.npos, Style::bad);
+        line.starts_with("seed ") && fails != std::string_view::npos)
+        return with_part(line, fails + 1, std::string_view::npos, Style::bad);
     return std::string(line);
 }
 
