@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/codec.hpp"
+#include "raft/storage/refusal.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
 
@@ -67,8 +68,7 @@ void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     if (const auto* corruption = std::get_if<Corruption>(&found)) {
         corruption_ = *corruption;
         is_halted_ = true;
-        effects.halted = true;
-        return;
+        return refuse_to_start(*corruption, effects);
     }
     auto& recovered = std::get<Recovered>(found);
     storage_ = Storage(recovered);

@@ -5,6 +5,7 @@
 
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/explanation/guest_log.hpp"
 
 namespace whitewater::kv {
 
@@ -23,32 +24,49 @@ Sentence sentence_of(const Step& step) {
         add_new(sentence.events, events_of(claim));
         add_new(sentence.entries, entries_of(claim));
     }
-    if (const auto* violation = std::get_if<ViolationClaim>(&step.claims.front()))
-        sentence.check = violation->check;
-    for (const Claim& claim : step.claims)
+    for (const Claim& claim : step.claims) {
+        const auto* violation = std::get_if<ViolationClaim>(&claim);
+        if (violation != nullptr && sentence.check.empty()) sentence.check = violation->check;
         if (std::holds_alternative<ContradictionClaim>(claim))
             sentence.check = name_of(raft::Check::linearizability);
+    }
     return sentence;
 }
 
-sim::Seq cause_in(const std::vector<Sentence>& sentences) {
-    for (const Sentence& sentence : sentences)
-        if (!sentence.check.empty()) return sentence.events.front();
-    return sentences.empty() ? 0 : sentences.back().events.front();
+// Without a wrong decision, a server that doesn't start or keeps waiting shows the failure best.
+sim::Seq cause_in(const std::vector<Step>& steps) {
+    const auto is_stuck = [](const Claim& claim) {
+        return std::holds_alternative<RefusedStartClaim>(claim) ||
+               std::holds_alternative<TriggerClaim>(claim) ||
+               std::holds_alternative<WaitClaim>(claim);
+    };
+    const auto is_wrong_answer = [](const Claim& claim) {
+        return std::holds_alternative<ContradictionClaim>(claim);
+    };
+    for (const auto is_it : {+is_wrong_decision, +is_wrong_answer, +is_stuck})
+        for (const Step& step : steps)
+            if (std::any_of(step.claims.begin(), step.claims.end(), is_it)) return seq_of(step);
+    return steps.empty() ? 0 : seq_of(steps.back());
 }
 
 }  // namespace
 
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
     ClaimChecker check(trace);
+    GuestLog log(trace);
     Explanation explanation;
+    std::vector<Step> confirmed;
     for (const Step& step : steps) {
-        if (std::optional<std::string> wrong = check.problem(step))
+        if (std::optional<std::string> wrong = check.problem(step)) {
             explanation.refuted.push_back(std::move(*wrong));
-        else
-            explanation.sentences.push_back(sentence_of(step));
+            continue;
+        }
+        confirmed.push_back(step);
+        explanation.sentences.push_back(sentence_of(step));
+        if (!std::holds_alternative<RefusedStartClaim>(step.claims.front()))
+            explanation.sentences.back().log = log.take_lines_of(seq_of(step));
     }
-    explanation.cause = cause_in(explanation.sentences);
+    explanation.cause = cause_in(confirmed);
     return explanation;
 }
 

@@ -16,7 +16,8 @@ struct Sentence {
     std::vector<sim::Seq> events;          // the step's own event first, then those that support it
     std::vector<raft::EntryId> entries{};  // that the step is about
     std::vector<Remark> remarks{};
-    std::string check{};  // that the step reports as violated; empty: none
+    std::string check{};             // that the step reports as violated; empty: none
+    std::vector<std::string> log{};  // the lines that another Raft logged in the call of that event
 };
 
 struct Explanation {
@@ -29,7 +30,7 @@ struct Explanation {
     sim::Seq cause = 0;
 };
 
-// Explains the violations of a run in at most 12 steps, from their origin to what clients noticed.
+// Explains a failure, from the steps of its scenario over the first wrong decision to the harm.
 // For a run without violations, it explains what became of the operations whose clients never
 // learned the outcome. Every claim has been checked against the trace.
 // REQUIRES: judge_offline(trace) succeeds, and `detected` is what the checkers found in this trace.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/guest/sealed_state.hpp"
+#include "raft/storage/refusal.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
@@ -54,10 +55,8 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     effects_ = &effects;
     clock_offset_ = std::max<std::int64_t>(0, 1 - now.us);
     set_clock(now);
-    if (disk_.recover(disk, effects).has_value()) {
-        effects.halted = true;
-        return;
-    }
+    if (const auto corruption = disk_.recover(disk, effects))
+        return refuse_to_start(*corruption, effects);
     if (const auto first = adapter_.first_entry(members_)) {
         reporter_.set_bootstrapped({1});
         disk_.write_first_entry(*first, effects);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/circumstances.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/observe/trace_words.hpp"
 
@@ -147,6 +148,8 @@ void ExplanationBuilder::add_read(Seq served) {
         }
         if (!trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
             claims.emplace_back(alone);
+        else if (const auto replies = replies_to(trace_, served, RepliesClaim::Topic::time))
+            claims.emplace_back(*replies);
         add_election(*rival, Step::Importance::detail);
     }
     steps_.add(Step::Importance::essential, std::move(claims));

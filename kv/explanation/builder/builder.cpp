@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "kv/explanation/builder/story.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
@@ -14,7 +15,7 @@ using sim::Seq;
 
 namespace {
 
-constexpr std::size_t max_steps = 12;
+constexpr std::size_t max_steps = 14;
 constexpr std::size_t min_steps = 5;
 
 // Some fault events end a fault, and others cause a crash or a pause, which has an event of its
@@ -36,8 +37,10 @@ std::vector<Step> ExplanationBuilder::build() {
     }
     const bool failed = !steps_.is_empty();
     if (!is_explained_by_load_) add_unknown_outcomes();
-    if (failed && !is_explained_by_load_) add_context();
-    return steps_.most_important(max_steps);
+    if (!failed || is_explained_by_load_) return steps_.most_important(max_steps);
+    add_context();
+    return without_repetition(
+        with_scenario(trace_, steps_.most_important(max_steps), first_violation()));
 }
 
 void ExplanationBuilder::add_client_view() {

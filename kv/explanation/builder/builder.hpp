@@ -31,9 +31,9 @@ class ExplanationBuilder {
     ExplanationBuilder(TraceIndex& trace, const DetectedViolations& detected)
         : trace_(trace), detected_(detected) {}
 
-    // Returns 5 to 12 steps in the order of time, or fewer if there is less to say. For a run
-    // without violations, they explain the failure of the scenario and what became of the writes
-    // whose clients never learned the outcome. Call it once.
+    // Returns the steps in the order of time: at most 14 about the failure itself, and those that
+    // with_scenario() adds. For a run without violations, they explain the failure of the scenario
+    // and what became of the writes whose clients never learned the outcome. Call it once.
     std::vector<Step> build();
 
   private:
@@ -49,10 +49,10 @@ class ExplanationBuilder {
     void add_later_violations(const raft::Violation& first);
     void add_violation(const raft::Violation& found, ViolationClaim::Place place);
     void add_evidence(const raft::Violation& found);
-    std::optional<Claim> trigger_of(sim::Seq action) const;
     void add_unsafe_commit(sim::Seq committed);
     sim::Seq add_last(TraceKind kind, NodeId server, sim::Seq event);
     void add_lease(NodeId server, sim::Seq event);
+    void add_later_lease_holder(const raft::Violation& found);
     void add_configurations(sim::Seq event);
     void add_last_snapshot(sim::Seq event);
     void add_commit_before(sim::Seq regress);
@@ -70,10 +70,12 @@ class ExplanationBuilder {
     void add_premature_change(sim::Seq election);
     void add_rival_election(sim::Seq election);
     void add_votes_in_term(NodeId voter, raft::Term term);
+    void add_forgotten_vote(sim::Seq vote, sim::Seq before);
     void add_restarts(NodeId server, sim::Seq after, sim::Seq before);
     std::vector<Claim> restart_claims(sim::Seq recovered) const;
     std::optional<TornRecordClaim> torn_record(sim::Seq recovered) const;
-    bool is_before_all_findings(sim::Seq seq) const;
+    void add_votes(sim::Seq election);
+    sim::Seq first_violation() const;
 
     // losses.cpp: where an entry was stored, and how its copies were lost
     void find_missing_write();
@@ -121,7 +123,7 @@ class ExplanationBuilder {
     sim::Seq last_copy_lost_at(const Call& call);
 
     // states.cpp: the state of servers and disks at an event
-    EventClaim event_claim(sim::Seq seq) const;
+    EventClaim event_claim(sim::Seq seq) const { return trace_.claim_about(seq); }
     BeliefClaim belief(NodeId server, sim::Seq seq);
     CopiesClaim copies(raft::EntryId entry, sim::Seq seq);
     std::optional<OldTermCommitClaim> old_term_commit(raft::EntryId entry, sim::Seq committed);

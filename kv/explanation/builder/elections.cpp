@@ -3,6 +3,7 @@
 #include <map>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/circumstances.hpp"
 
 namespace whitewater::kv {
 
@@ -13,9 +14,8 @@ using sim::Seq;
 void ExplanationBuilder::add_election(Seq election, Step::Importance importance) {
     const Record& record = trace_.event(election);
     const Ballots ballots = trace_.ballots(election);
-    steps_.add(importance,
-               {ElectedClaim{election, record.node, Term{record.term}, ballots,
-                             trace_.members(election), is_before_all_findings(election)}});
+    steps_.add(importance, {ElectedClaim{election, record.node, Term{record.term}, ballots,
+                                         trace_.members(election), election < first_violation()}});
     if (importance == Step::Importance::context) return;
     add_last(TraceKind::configured, record.node, election);
     if (const Seq step = elect_step_of(election); step != 0)
@@ -31,10 +31,24 @@ Seq ExplanationBuilder::elect_step_of(Seq election) const {
     return step > 0 && trace_.is(step, StepKind::elect) ? step : 0;
 }
 
-bool ExplanationBuilder::is_before_all_findings(Seq seq) const {
+// Returns an event after the last one if no check found a violation.
+Seq ExplanationBuilder::first_violation() const {
+    Seq first = trace_.last() + 1;
     for (const raft::Violation& each : detected_.findings.all())
-        if (each.event <= seq) return false;
-    return true;
+        first = std::min<Seq>(first, each.event);
+    return first;
+}
+
+// Adds the votes for a leader that lacks an entry, with both logs. If any vote was wrong, the right
+// ones don't matter.
+void ExplanationBuilder::add_votes(Seq election) {
+    const std::vector<VoteClaim> votes = votes_for(trace_, election);
+    const bool has_wrong_one = std::any_of(votes.begin(), votes.end(),
+                                           [](const VoteClaim& vote) { return vote.is_wrong(); });
+    for (const VoteClaim& vote : votes)
+        if (vote.is_wrong() == has_wrong_one)
+            steps_.add(has_wrong_one ? Step::Importance::essential : Step::Importance::context,
+                       {vote});
 }
 
 // Adds the vote that the miscounted message carried, which belongs to another term.
@@ -103,8 +117,23 @@ void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {
         });
         const Seq vote = sent != 0 && sent < end ? sent : votes[i];
         steps_.add(Step::Importance::detail, {event_claim(vote), disk_state(voter, vote)});
-        if (i + 1 < votes.size()) add_restarts(voter, votes[i], end);
+        if (i + 1 == votes.size()) return;
+        add_restarts(voter, votes[i], end);
+        add_forgotten_vote(votes[i], end);
     }
+}
+
+// Adds the event with which a running server cleared its vote before the event `before`, if any.
+void ExplanationBuilder::add_forgotten_vote(Seq vote, Seq before) {
+    const Record& cast = trace_.event(vote);
+    const Seq cleared = trace_.next(cast.node, vote, [&](const Record& each) {
+        return each.kind == cast.kind || each.kind == sim::Kind::crash;
+    });
+    if (cleared >= before || cleared == 0 || !trace_.is(cleared, TraceKind::voted)) return;
+    if (trace_.event(cleared).peer != nobody || trace_.event(cleared).term != cast.term) return;
+    std::vector<Claim> claims = circumstances_of(trace_, cleared);
+    claims.insert(claims.begin(), event_claim(cleared));
+    steps_.add(Step::Importance::essential, std::move(claims));
 }
 
 // Adds each crash of the server between the two events, and the restart after it.

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/circumstances.hpp"
+#include "kv/explanation/builder/waits.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
@@ -36,9 +38,17 @@ void ExplanationBuilder::add_scenario_failure() {
         constexpr Duration recently = seconds(1);
         is_explained_by_load_ = load->last_answer != 0 && load->before < recently;
     }
+    if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
+    // A crash or the audit names the call in which it happened.
+    const bool is_in_call =
+        finding->verdict == "safety" && finding->event != 0 && finding->event <= trace_.last();
+    const std::vector<Claim> known =
+        is_in_call ? circumstances_of(trace_, finding->event) : std::vector<Claim>{};
+    claims.insert(claims.end(), known.begin(), known.end());
     // A step that fails lists the states itself, and they can't explain why a planned fault never
     // happened.
-    if (finding->verdict != "liveness" && finding->verdict != "expectation" && !is_vacuous()) {
+    if (known.empty() && finding->verdict != "liveness" && finding->verdict != "expectation" &&
+        !is_vacuous()) {
         std::size_t added = 0;
         for (const NodeId server : trace_.servers())
             if (trace_.server(server, trace_.last()).is_up && ++added <= max_servers)

@@ -52,10 +52,13 @@ void ExplanationBuilder::find_missing_write() {
 void ExplanationBuilder::add_missing_write() {
     if (missing_write_acked_ == 0) return;
     add_entry_history(missing_write_, missing_write_acked_);
-    for (const Seq election : trace_.elections())
-        if (election > missing_write_acked_ &&
-            !trace_.has_entry(trace_.event(election).node, missing_write_, election))
-            return add_election(election, Step::Importance::essential);
+    for (const Seq election : trace_.elections()) {
+        if (election < missing_write_acked_ ||
+            trace_.has_entry(trace_.event(election).node, missing_write_, election))
+            continue;
+        add_votes(election);
+        return add_election(election, Step::Importance::essential);
+    }
 }
 
 // Adds the history of an entry that is lost after the event: the last acknowledged one or, if there

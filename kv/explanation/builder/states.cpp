@@ -10,13 +10,6 @@ using raft::Term;
 using sim::Record;
 using sim::Seq;
 
-EventClaim ExplanationBuilder::event_claim(Seq seq) const {
-    const Record& record = trace_.event(seq);
-    const bool is_application = trace_.is(seq, TraceKind::applied);
-    const OperationId op = is_application ? trace_.operation_in(entry_of(record)) : record.op;
-    return {record, std::string(trace_.text(seq)), trace_.request(op)};
-}
-
 BeliefClaim ExplanationBuilder::belief(NodeId server, Seq seq) {
     const ServerView& view = trace_.server(server, seq);
     raft::Term led;

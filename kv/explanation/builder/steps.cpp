@@ -44,10 +44,67 @@ bool say_the_same(const Claim& a, const Claim& b) {
     return events_of(a) == events_of(b) && entries_of(a) == entries_of(b);
 }
 
+// An operation takes effect when its entry is applied.
+bool is_implied(const Claim& claim, const Claim& earlier) {
+    const auto* fate = std::get_if<FateClaim>(&claim);
+    const auto* event = std::get_if<EventClaim>(&earlier);
+    return say_the_same(claim, earlier) ||
+           (fate != nullptr && fate->fate == FateClaim::Fate::took_effect && event != nullptr &&
+            event->record.seq == fate->seq);
+}
+
+bool is_about(const Step& step, const Step& violation) {
+    return !step.claims.empty() && seq_of(step) == seq_of(violation);
+}
+
+// Moves the claims to the front of the violation's, except those that its sentence repeats.
+void take_over(Step& step, Step& violation) {
+    std::erase_if(step.claims, [&](const Claim& claim) {
+        const auto* event = std::get_if<EventClaim>(&claim);
+        if (event == nullptr || event->record.seq != seq_of(violation)) return false;
+        const auto kind = static_cast<TraceKind>(event->record.kind);
+        return kind == TraceKind::configured || kind == TraceKind::snapshot_taken ||
+               kind == TraceKind::committed || kind == TraceKind::voted;
+    });
+    // The first claim must be about the step's event.
+    const auto end = std::stable_partition(
+        step.claims.begin(), step.claims.end(),
+        [&](const Claim& claim) { return events_of(claim).front() == seq_of(violation); });
+    violation.claims.insert(violation.claims.end(), end, step.claims.end());
+    violation.claims.insert(violation.claims.begin(), step.claims.begin(), end);
+    step.claims.clear();
+}
+
+// The verdict comes last.
+std::size_t rank_of(const Step& step) {
+    const Claim& first = step.claims.front();
+    return std::holds_alternative<VerdictClaim>(first) ? std::variant_size_v<Claim> : first.index();
+}
+
 }  // namespace
 
 sim::Seq seq_of(const Step& step) {
     return events_of(step.claims.front()).front();
+}
+
+std::vector<Step> without_repetition(std::vector<Step> steps) {
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+        const bool is_violation = std::holds_alternative<ViolationClaim>(steps[i].claims.front());
+        for (std::size_t j = i; is_violation && j > 0 && is_about(steps[j - 1], steps[i]); --j)
+            take_over(steps[j - 1], steps[i]);
+    }
+    std::vector<Claim> made;
+    for (Step& step : steps) {
+        std::erase_if(step.claims, [&](const Claim& claim) {
+            const bool is_made = std::any_of(made.begin(), made.end(), [&](const Claim& earlier) {
+                return is_implied(claim, earlier);
+            });
+            made.push_back(claim);
+            return is_made;
+        });
+    }
+    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+    return steps;
 }
 
 void Steps::add(Step::Importance importance, std::vector<Claim> claims) {
@@ -69,8 +126,7 @@ void Steps::add(Step::Importance importance, std::vector<Claim> claims) {
 std::vector<Step> Steps::in_order() const {
     std::vector<Step> sorted = steps_;
     std::stable_sort(sorted.begin(), sorted.end(), [](const Step& a, const Step& b) {
-        return std::pair(seq_of(a), a.claims.front().index()) <
-               std::pair(seq_of(b), b.claims.front().index());
+        return std::pair(seq_of(a), rank_of(a)) < std::pair(seq_of(b), rank_of(b));
     });
     std::vector<Step> merged;
     for (Step& step : sorted) {

@@ -11,6 +11,10 @@ namespace whitewater::kv {
 // Returns the event that the step is about.
 sim::Seq seq_of(const Step& step);
 
+// Returns the steps without the claims that an earlier claim about the same event has made. All
+// steps about the event of a violation become one.
+std::vector<Step> without_repetition(std::vector<Step> steps);
+
 class Steps {
   public:
     bool is_empty() const { return steps_.empty(); }

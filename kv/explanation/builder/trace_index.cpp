@@ -89,6 +89,22 @@ Seq TraceIndex::crash_before(Seq recovered) const {
     return 0;
 }
 
+Seq TraceIndex::step_behind(Seq seq) const {
+    if (is(seq, TraceKind::step)) return 0;
+    Seq cause = event(seq).cause;
+    while (cause != 0 && event(cause).time == event(seq).time) {
+        if (is(cause, TraceKind::step)) return cause;
+        cause = event(cause).cause;
+    }
+    return 0;
+}
+
+EventClaim TraceIndex::claim_about(Seq seq) const {
+    const Record& record = event(seq);
+    const OperationId op = is(seq, TraceKind::applied) ? operation_in(entry_of(record)) : record.op;
+    return {record, std::string(text(seq)), request(op)};
+}
+
 bool TraceIndex::is_election(Seq seq) const {
     return is(seq, TraceKind::role_changed) &&
            event(seq).label == static_cast<std::uint8_t>(raft::Role::leader);

@@ -98,6 +98,18 @@ class TraceIndex {
         return 0;
     }
 
+    // Returns the server's last event up to `seq` for which `condition` holds; 0 if there is none.
+    template <class Condition>
+    sim::Seq previous(NodeId node, sim::Seq seq, Condition condition) const {
+        while (seq > 0 && !(event(seq).node == node && condition(event(seq)))) --seq;
+        return seq;
+    }
+
+    // Returns the step of the scenario that caused the event without any delay; 0 if none did.
+    sim::Seq step_behind(sim::Seq seq) const;
+    // Returns the claim that the event happened.
+    EventClaim claim_about(sim::Seq seq) const;
+
   private:
     // The time from a crash until the restarted server has read back its log.
     struct Downtime {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/circumstances.hpp"
 
 namespace whitewater::kv {
 
@@ -17,6 +18,14 @@ namespace {
 constexpr std::size_t max_later_violations = 2;  // properties violated after the first one
 constexpr std::uint32_t max_beliefs = 2;
 
+// Returns the first rule or the first property, whichever was violated earlier.
+const Violation& earliest_of(const raft::Findings& findings) {
+    const Violation* rule = findings.first_rule();
+    const Violation* property = findings.first_property();
+    return property == nullptr || (rule != nullptr && rule->event <= property->event) ? *rule
+                                                                                      : *property;
+}
+
 }  // namespace
 
 bool ExplanationBuilder::is_about(const Violation& found, raft::EntryId entry) {
@@ -25,10 +34,10 @@ bool ExplanationBuilder::is_about(const Violation& found, raft::EntryId entry) {
 
 // A violated rule that follows the first violated property explains nothing, so it is left out.
 void ExplanationBuilder::add_violations() {
-    const Violation* rule = detected_.findings.first_rule();
+    if (detected_.findings.is_empty()) return;
+    const Violation& earliest = earliest_of(detected_.findings);
     const Violation* property = detected_.findings.first_property();
-    const bool rule_came_first = property == nullptr || (rule && rule->event <= property->event);
-    if (rule != nullptr && rule_came_first) add_violation(*rule, ViolationClaim::Place::first_rule);
+    if (&earliest != property) add_violation(earliest, ViolationClaim::Place::first_rule);
     if (property == nullptr) return;
     add_violation(*property, ViolationClaim::Place::first_property);
     add_later_violations(*property);
@@ -42,7 +51,8 @@ void ExplanationBuilder::add_later_violations(const Violation& first) {
         const bool is_unrelated = missing_write_acked_ != 0 && found.event < missing_write_acked_ &&
                                   found.event > first.event;
         if (found.severity != Violation::property_broken || is_unrelated) continue;
-        if (properties.insert(found.property).second &&
+        // Another name for the same event says nothing new.
+        if (properties.insert(found.property).second && found.event != first.event &&
             properties.size() <= max_later_violations + 1)
             add_violation(found, ViolationClaim::Place::further);
     }
@@ -62,16 +72,23 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
         if (const auto unsafe = old_term_commit({term, index}, found.event))
             claims.emplace_back(*unsafe);
     }
-    if (const std::optional<Claim> trigger = trigger_of(found.event); trigger && is_first)
-        claims.push_back(*trigger);
+    // What an election or a lease rests on is part of its evidence.
+    const std::optional<raft::Check> check = raft::check_named(found.property);
+    const bool is_decision =
+        is_first && !trace_.is_election(found.event) && check != raft::Check::exclusive_lease;
+    if (is_decision) {
+        const std::vector<Claim> known = &found == &earliest_of(detected_.findings)
+                                             ? circumstances_of(trace_, found.event)
+                                             : trigger_of(trace_, found.event);
+        claims.insert(claims.end(), known.begin(), known.end());
+    }
     // The roles of the other servers matter only if the violation is about leaders. The election
     // itself already says enough about the server that was elected.
-    const std::optional<raft::Check> check = raft::check_named(found.property);
     const bool is_about_leaders =
         check == raft::Check::election_safety || check == raft::Check::leader_append_only;
     const NodeId elected =
         trace_.is_election(found.event) ? trace_.event(found.event).node : nobody;
-    NodeSet described = NodeSet::of(elected);
+    NodeSet described = NodeSet::of(trace_.event(found.event).node);
     if (place == ViolationClaim::Place::first_property && is_about_leaders) {
         for (const NodeId server : found.involved) {
             const bool is_described = described.contains(server) || described.size() > max_beliefs;
@@ -88,40 +105,6 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
         claims.emplace_back(MissingEntryClaim{found.event, elected, missing_write_});
     steps_.add(Step::Importance::essential, std::move(claims));
     if (is_first) add_evidence(found);
-}
-
-// Returns the message from a server that caused the action. Returns nullopt if there was none, or
-// if the kind of event needs no such explanation.
-std::optional<Claim> ExplanationBuilder::trigger_of(Seq action) const {
-    const Record& done = trace_.event(action);
-    bool is_reaction = false;
-    for (const auto kind : {TraceKind::appended, TraceKind::truncated, TraceKind::committed,
-                            TraceKind::match_advanced, TraceKind::vote_received})
-        is_reaction = is_reaction || trace_.is(action, kind);
-    if (!is_reaction || done.cause == 0) return std::nullopt;
-    const Record& message = trace_.event(done.cause);
-    const bool is_from_server =
-        message.kind == sim::Kind::deliver && trace_.servers().contains(message.peer);
-    if (!is_from_server) return std::nullopt;
-    TriggerClaim claim{action,
-                       message.seq,
-                       done.node,
-                       message.peer,
-                       static_cast<raft::MessageKind>(message.label),
-                       raft::Term{message.term},
-                       message.time - trace_.event(message.msg).time,
-                       0,
-                       0};
-    for (Seq seq = message.seq - 1; seq > message.msg; --seq) {
-        const Record& each = trace_.event(seq);
-        const bool is_arrival = each.kind == sim::Kind::deliver && each.node == message.node;
-        if (is_arrival && each.msg == message.msg) claim.first_arrival = seq;
-        if (claim.overtaken_by != 0) continue;
-        const bool is_later = is_arrival && each.peer == message.peer &&
-                              each.label == message.label && each.msg > message.msg;
-        if (is_later) claim.overtaken_by = seq;
-    }
-    return claim;
 }
 
 // Shows which disks held the entry that the leader committed, and the last truncation that replaced
@@ -171,12 +154,28 @@ Seq ExplanationBuilder::add_last(TraceKind kind, NodeId server, Seq event) {
 
 // Adds the server's lease, if it had one, and the two things that can make it unsafe.
 void ExplanationBuilder::add_lease(NodeId server, Seq event) {
-    if (add_last(TraceKind::leased, server, event) == 0) return;
+    const Seq leased = add_last(TraceKind::leased, server, event);
+    if (leased == 0) return;
+    if (const auto replies = replies_to(trace_, leased, RepliesClaim::Topic::time))
+        steps_.add(Step::Importance::essential, {event_claim(leased), *replies});
     add_last(TraceKind::transferring, server, event);
     for (Seq seq = event; seq >= 1; --seq)
         if (const sim::Record& each = trace_.event(seq);
             each.kind == sim::Kind::fault_on && sim::row_of(each).verb == "clock")
             return steps_.add(Step::Importance::detail, {event_claim(seq)});
+}
+
+// Adds the election of the later of two leaders, and when its voters had heard from the earlier
+// one.
+void ExplanationBuilder::add_later_lease_holder(const Violation& found) {
+    const std::vector<Seq>& elections = trace_.elections();
+    const auto next = std::upper_bound(elections.begin(), elections.end(), found.event);
+    if (next == elections.begin()) return;
+    add_election(*std::prev(next), Step::Importance::essential);
+    for (VoteClaim vote : votes_for(trace_, *std::prev(next))) {
+        add_last_contact(trace_, vote);
+        steps_.add(Step::Importance::detail, {vote});
+    }
 }
 
 // Adds the configurations of the server, and the committed one.
@@ -224,8 +223,13 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     const std::optional<raft::Check> check = raft::check_named(found.property);
     if (check == raft::Check::latest_configuration)
         add_last(TraceKind::truncated, seen.node, found.event);
-    if (check == raft::Check::exclusive_lease)
+    if (check == raft::Check::exclusive_lease) {
         for (const NodeId holder : found.involved) add_lease(holder, found.event);
+        add_later_lease_holder(found);
+    }
+    const bool lacks_entry =
+        check == raft::Check::durability || check == raft::Check::leader_completeness;
+    if (lacks_entry && trace_.is_election(found.event)) add_votes(found.event);
     if (check == raft::Check::exactly_once) add_all_executions(found.event);
     if (check == raft::Check::quorum_recount && trace_.is(found.event, TraceKind::committed))
         add_unsafe_commit(found.event);

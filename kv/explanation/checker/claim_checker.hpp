@@ -62,6 +62,15 @@ class ClaimChecker {
     bool holds(const VerdictClaim& claim) const;
     bool holds(const ServerStatesClaim& claim) const;
     bool holds(const UnfinishedLoadClaim& claim) const;
+    bool holds(const ScenarioStepClaim& claim) const;
+    bool holds(const TrafficClaim& claim) const;
+    bool holds(const KnowledgeClaim& claim) const;
+    bool holds(const MessageClaim& claim) const;
+    bool holds(const VoteClaim& claim) const;
+    bool holds(const RepliesClaim& claim) const;
+    bool holds(const FailedSyncClaim& claim) const;
+    bool holds(const RefusedStartClaim& claim) const;
+    bool holds(const WaitClaim& claim) const;
 
     // Returns null if there is no such event.
     const sim::Record* event(sim::Seq seq) const;
@@ -84,6 +93,10 @@ class ClaimChecker {
     std::optional<std::uint64_t> hash_before(NodeId node, std::uint64_t index, sim::Seq seq) const;
     // Returns the terms of the server's log entries after the event.
     std::vector<std::uint64_t> log(NodeId node, sim::Seq seq) const;
+    // Returns the server's last event of either kind since it started; null if there is none.
+    const sim::Record* last_of(NodeId node, sim::Seq seq, TraceKind one, TraceKind other) const;
+    // Returns the end of the last snapshot that the server took or loaded since it started.
+    raft::Index snapshot_of(NodeId node, sim::Seq seq) const;
     // Returns the last entry of the server's log after the event.
     raft::EntryId last_entry(NodeId node, sim::Seq seq) const;
     bool is_written(NodeId node, raft::EntryId entry, sim::Seq seq) const;

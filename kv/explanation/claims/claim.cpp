@@ -1,4 +1,4 @@
-// Which events and entries each kind of claim names.
+// Which events and entries each kind of claim names, and which kinds blame a server.
 #include "kv/explanation/claims/claim.hpp"
 
 #include "kv/trace_schema.hpp"
@@ -20,6 +20,9 @@ struct EventsOf {
     Events operator()(const TriggerClaim& c) const {
         return {c.seq, c.message, c.overtaken_by, c.first_arrival};
     }
+    Events operator()(const MessageClaim& c) const { return {c.seq, c.sent.seq, c.sender_crashed}; }
+    Events operator()(const VoteClaim& c) const { return {c.seq, c.request, c.heard}; }
+    Events operator()(const TrafficClaim& c) const { return {c.seq, c.example.seq}; }
     Events operator()(const UnnoticedClaim& c) const { return {c.seq, c.acknowledged}; }
     Events operator()(const DeposedClaim& c) const { return {c.seq, c.elected}; }
     Events operator()(const UnconfirmedLeaderClaim& c) const { return {c.seq, c.invoke}; }
@@ -52,6 +55,7 @@ struct EntriesOf {
                 return {{raft::Term{c.record.term}, raft::Index{c.record.a}}};
         return {};
     }
+    Entries operator()(const VoteClaim& c) const { return {c.voter_last, c.candidate_last}; }
     Entries operator()(const NoCommitInTermClaim& c) const { return {c.committed}; }
     Entries operator()(const OldTermCommitClaim& c) const { return {c.entry, c.rival_last}; }
     Entries operator()(const ViolationClaim& c) const { return c.entries; }
@@ -60,7 +64,26 @@ struct EntriesOf {
     }
 };
 
+template <class... Kinds>
+bool is_any_of(const Claim& claim) {
+    return (std::holds_alternative<Kinds>(claim) || ...);
+}
+
 }  // namespace
+
+bool is_wrong_decision(const Claim& claim) {
+    if (const auto* vote = std::get_if<VoteClaim>(&claim)) return vote->is_wrong();
+    if (const auto* sync = std::get_if<FailedSyncClaim>(&claim)) return sync->went_on;
+    // An explanation names these two events only if they are wrong, or may be.
+    if (const auto* event = std::get_if<EventClaim>(&claim)) {
+        const auto kind = static_cast<TraceKind>(event->record.kind);
+        return kind == TraceKind::leased ||
+               (kind == TraceKind::voted && event->record.peer == nobody);
+    }
+    return is_any_of<ViolationClaim, DeposedClaim, UnsyncedAckClaim, ForgottenStateClaim,
+                     TornRecordClaim, OldTermCommitClaim, NoCommitInTermClaim,
+                     UnconfirmedLeaderClaim, RepeatedExecutionClaim>(claim);
+}
 
 std::vector<sim::Seq> events_of(const Claim& claim) {
     return std::visit(EventsOf{}, claim);

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "kv/explanation/claims/circumstances.hpp"
 #include "raft/configuration.hpp"
 #include "raft/consensus.hpp"
 #include "raft/types.hpp"
@@ -326,12 +327,17 @@ using Claim = std::variant<
     CopiesClaim, UnsyncedAckClaim, TriggerClaim, MissingEntryClaim, LostEntryClaim, BeliefClaim,
     DeposedClaim, UnconfirmedLeaderClaim, PrecedesClaim, FateClaim, ViolationClaim,
     ContradictionClaim, RemainingCopiesClaim, UnnoticedClaim, VerdictClaim, UnfinishedLoadClaim,
-    ServerStatesClaim, RepeatedExecutionClaim, NoCommitInTermClaim, OldTermCommitClaim, RetryClaim>;
+    ServerStatesClaim, RepeatedExecutionClaim, NoCommitInTermClaim, OldTermCommitClaim, RetryClaim,
+    ScenarioStepClaim, TrafficClaim, KnowledgeClaim, MessageClaim, VoteClaim, RepliesClaim,
+    FailedSyncClaim, RefusedStartClaim, WaitClaim>;
 
 // Returns the event that the claim is about, followed by the other events that it names.
 std::vector<sim::Seq> events_of(const Claim& claim);
 // Returns the log entries that the claim is about.
 std::vector<raft::EntryId> entries_of(const Claim& claim);
+
+// Returns true if the claim says that a server did something that Raft forbids.
+bool is_wrong_decision(const Claim& claim);
 
 // One step of an explanation: everything it says about one event, that of its first claim.
 struct Step {

@@ -1,6 +1,8 @@
 // A sentence for each kind of event that an explanation can mention.
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
 #include "kv/observe/trace_words.hpp"
@@ -118,6 +120,8 @@ std::string administration_sentence(const EventClaim& claim) {
     if (kind == TraceKind::configured)
         return fmt::format("{} began to use the configuration \"{}\", {}.", node, claim.text,
                            source);
+    if (kind == TraceKind::members && record.a == 0)
+        return fmt::format("The first configuration was \"{}\".", claim.text);
     if (kind == TraceKind::members)
         return fmt::format("The committed configuration was now \"{}\", {}.", claim.text, source);
     if (kind == TraceKind::transferring && record.peer == nobody)
@@ -127,8 +131,12 @@ std::string administration_sentence(const EventClaim& claim) {
                            name_of(record.peer));
     if (kind != TraceKind::leased) return {};
     if (record.b == 0) return node + " gave up its lease.";
-    return fmt::format("{}'s lease in term {} now lasted until {}.", node, record.term,
-                       to_text(Time{static_cast<std::int64_t>(record.b)}));
+    const Time end{static_cast<std::int64_t>(record.b)};
+    if (end == Time::never())
+        return fmt::format("{}'s lease in term {} now had no end.", node, record.term);
+    return fmt::format("{}'s lease in term {} now lasted until {}{}.", node, record.term,
+                       to_text(end),
+                       end > record.time ? ", for another " + span_text(end - record.time) : "");
 }
 
 std::string program_event_sentence(const EventClaim& claim) {
@@ -136,6 +144,7 @@ std::string program_event_sentence(const EventClaim& claim) {
     const std::string node = name_of(record.node);
     const std::string peer = record.peer == record.node ? "itself" : name_of(record.peer);
     const std::string request = shortened(claim.request);
+    const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
     const auto is = [&](TraceKind kind) { return record.kind == static_cast<Kind>(kind); };
     if (std::string text = administration_sentence(claim); !text.empty()) return text;
     if (is(TraceKind::recovered)) return restart_sentence(NodeSet::of(record.node), record);
@@ -145,6 +154,8 @@ std::string program_event_sentence(const EventClaim& claim) {
         return fmt::format("{} became a {} in term {}.", node,
                            spaced(raft::name_of(static_cast<raft::Role>(record.label))),
                            record.term);
+    if (is(TraceKind::voted) && record.peer == nobody)
+        return fmt::format("{} forgot its vote, although it stayed in term {}.", node, record.term);
     if (is(TraceKind::voted))
         return fmt::format("{} voted for {} in term {}.", node, peer, record.term);
     if (is(TraceKind::vote_sent))
@@ -152,13 +163,13 @@ std::string program_event_sentence(const EventClaim& claim) {
     if (is(TraceKind::invoke)) return fmt::format("{} called \"{}\".", node, request);
     if (is(TraceKind::proposed))
         return fmt::format("{}, as leader, appended \"{}\" to its log as {}.", node, request,
-                           name({raft::Term{record.term}, raft::Index{record.a}}));
+                           entry);
     if (is(TraceKind::truncated))
         return fmt::format("{} truncated its log from entry {} on.", node, record.a);
     if (is(TraceKind::snapshot_taken))
-        return fmt::format("{} took a snapshot up to entry {}.", node, record.a);
+        return fmt::format("{} took a snapshot up to {}.", node, entry);
     if (is(TraceKind::snapshot_loaded))
-        return fmt::format("{} loaded a snapshot up to entry {} from {}.", node, record.a,
+        return fmt::format("{} loaded a snapshot up to {} from {}.", node, entry,
                            record.peer == nobody ? "its disk" : peer);
     if (is(TraceKind::committed))
         return fmt::format("{} advanced its commit index to {}.", node, record.a);
@@ -167,14 +178,58 @@ std::string program_event_sentence(const EventClaim& claim) {
             "{} served \"{}\" from its own store, which had applied the log up to entry {}.", node,
             request, record.a);
     if (is(TraceKind::converged)) return "All running servers had the same log and state.";
+    if (is(TraceKind::match_advanced))
+        return fmt::format("{} noted that {} has its log up to entry {}.", node, peer, record.a);
+    if (is(TraceKind::requested))
+        return fmt::format("The administrator asked for \"{}\".", claim.text);
+    if (step_kind(record) == StepKind::closing)
+        return "After the last step, Whitewater ended all faults, and let each client write and "
+               "read.";
     if (is(TraceKind::step)) return fmt::format("Scenario step: {}.", shortened(claim.text));
     return fmt::format("Event {} happened on {}.", record.seq, node);
 }
 
+// Returns what a fault means if it has no event that shows it.
+const char* meaning_of(const FaultRow& fault) {
+    constexpr std::pair<std::string_view, const char*> meanings[] = {
+        {"partition", "No message was lost"},
+        {"crash_at", "The crash had to wait for that action"},
+        {"wipe", "The disk lost everything"},
+        {"damage", "Such messages now arrived with wrong bits"},
+        {"disk_slow", "Each sync now took that much longer"},
+        {"disk_full", "No file could grow any more"},
+        {"meta_rots", "A bit flipped in one stored copy of the term and vote"},
+        {"log_rots", "A bit flipped in a durable record of the log"},
+        {"snapshot_rots", "A bit flipped in the stored snapshot"},
+        {"clock_step", "The clock jumped"},
+        {"clock_drift", "The clock now ran at another rate than the others"},
+        {"clock_freezes", "The clock stopped, so no timer fired"},
+    };
+    for (const auto& [label, meaning] : meanings)
+        if (label == fault.label) return meaning;
+    return fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
+}
+
 }  // namespace
+
+std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim) {
+    const Record& record = claim.record;
+    const bool is_said = step.text.starts_with(claim.text);
+    if (record.kind == static_cast<Kind>(TraceKind::invoke))
+        return fmt::format("{} began to send it to the servers.", name_of(record.node));
+    if (record.kind == static_cast<Kind>(TraceKind::requested) && is_said)
+        return "The administrator began to ask the leader for it.";
+    if (record.kind != Kind::fault_on) return sentence(claim);
+    return fmt::format("{}{}.", meaning_of(sim::row_of(record)),
+                       is_said ? "" : " (" + claim.text + ")");
+}
 
 std::string sentence(const EventClaim& claim) {
     const Record& record = claim.record;
+    if (record.kind == Kind::disk_lost)
+        return fmt::format("Of the {} bytes of its {} that {} had not synced, {} survived.",
+                           record.a, file_phrase(static_cast<raft::FileId>(record.label)),
+                           name_of(record.node), record.b == 0 ? "none" : std::to_string(record.b));
     if (record.kind == Kind::crash) return crash_sentence(NodeSet::of(record.node), record);
     if (record.kind == Kind::pause) return fmt::format("{} paused.", name_of(record.node));
     if (record.kind == Kind::resume) return fmt::format("{} resumed.", name_of(record.node));

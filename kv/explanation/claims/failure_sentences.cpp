@@ -46,18 +46,17 @@ std::string sentence(const ContradictionClaim& claim) {
 }
 
 std::string sentence(const UnnoticedClaim& claim) {
-    const std::string after = span_text(claim.after);
+    const std::string after =
+        claim.after == Duration{} ? "" : ", " + span_text(claim.after) + " after the violation";
     if (claim.lost_writes == 0)
-        return fmt::format(
-            "No client received a wrong answer before the run ended, {} after the violation.",
-            after);
+        return fmt::format("No client received a wrong answer before the run ended{}.", after);
     const std::uint64_t others = claim.lost_writes - 1;
     const std::string more =
         others == 0 ? ""
                     : fmt::format(" The same is true of {} {} that had been acknowledged earlier.",
                                   others, plural("write", others));
     return fmt::format(
-        "All answers were still linearizable when the run ended, {} after the violation. But {} "
+        "All answers were still linearizable when the run ended{}. But {} "
         "had acknowledged {}'s \"{}\", and no server had that write at the end.{}",
         after, name_of(claim.server), name_of(claim.client), shortened(claim.request), more);
 }

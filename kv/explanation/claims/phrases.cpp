@@ -33,6 +33,22 @@ std::string span_text(Duration span) {
     return fmt::format("{}.{:02} s", span.us / 1'000'000, span.us / 10'000 % 100);
 }
 
+std::string earlier(Duration span) {
+    return span == Duration{} ? "at that instant" : span_text(span) + " earlier";
+}
+
+std::string joined(const std::vector<std::string>& parts) {
+    std::string text;
+    for (std::size_t i = 0; i < parts.size(); ++i)
+        text += (i == 0 ? "" : i + 1 == parts.size() ? " and " : ", ") + parts[i];
+    return text;
+}
+
+const char* file_phrase(raft::FileId file) {
+    if (file == raft::FileId::meta) return "term and vote";
+    return file == raft::FileId::log ? "log" : "snapshot";
+}
+
 std::string plural(std::string_view noun, std::uint64_t count) {
     return fmt::format("{}{}", noun, count == 1 ? "" : "s");
 }

@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "raft/configuration.hpp"
+#include "raft/consensus.hpp"
 #include "raft/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
@@ -24,6 +26,12 @@ std::string spaced(std::string_view name);
 
 // Returns "3.2 ms".
 std::string span_text(Duration span);
+// Returns "3.2 ms earlier", or "at that instant".
+std::string earlier(Duration span);
+// Returns "a, b and c".
+std::string joined(const std::vector<std::string>& parts);
+// Returns what the file holds: "log".
+const char* file_phrase(raft::FileId file);
 // Returns "vote", or its plural "votes" unless `count` is 1.
 std::string plural(std::string_view noun, std::uint64_t count);
 

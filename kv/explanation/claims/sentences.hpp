@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
 
@@ -12,6 +13,23 @@ std::string sentence(const EventClaim& claim);
 // These speak of several servers to which the same happened.
 std::string crash_sentence(NodeSet nodes, const sim::Record& crash);
 std::string restart_sentence(NodeSet nodes, const sim::Record& recovered);
+// Returns the sentence for an event that directly follows the words of the step that caused it.
+std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim);
+
+// circumstance_sentences.cpp
+std::string sentence(const ScenarioStepClaim& claim);
+// Returns 'Steps "wait 1s" and "crash n1"'.
+std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps);
+std::string sentence(const KnowledgeClaim& claim);
+std::string sentence(const VoteClaim& claim);
+std::string sentence(const RepliesClaim& claim);
+std::string sentence(const FailedSyncClaim& claim);
+std::string sentence(const RefusedStartClaim& claim);
+
+// message_sentences.cpp
+std::string sentence(const MessageClaim& claim);
+std::string sentence(const TrafficClaim& claim);
+std::string sentence(const WaitClaim& claim);
 
 // election_sentences.cpp
 std::string sentence(const ElectedClaim& claim);

@@ -53,10 +53,14 @@ std::string words_of(const Claim& claim) {
 }
 
 std::string words_of(const Step& step) {
+    std::vector<ScenarioStepClaim> scenario;
+    for (const Claim& claim : step.claims)
+        if (const auto* taken = std::get_if<ScenarioStepClaim>(&claim)) scenario.push_back(*taken);
     std::string text;
     std::vector<bool> is_written(step.claims.size());
     for (std::size_t i = 0; i < step.claims.size(); ++i) {
-        if (is_written[i]) continue;
+        if (is_written[i] || std::holds_alternative<ScenarioStepClaim>(step.claims[i])) continue;
+        const auto* event = std::get_if<EventClaim>(&step.claims[i]);
         NodeSet nodes;
         for (std::size_t j = i; j < step.claims.size(); ++j) {
             const std::optional<NodeId> node = node_if_alike(step.claims[i], step.claims[j]);
@@ -64,10 +68,17 @@ std::string words_of(const Step& step) {
             nodes.insert(*node);
             is_written[j] = true;
         }
-        if (!text.empty()) text += " ";
-        text += words_for_all(nodes, step.claims[i]);
+        const bool is_direct =
+            event != nullptr && !scenario.empty() && event->record.cause == scenario.back().seq;
+        const std::string words = is_direct ? sentence_after(scenario.back(), *event)
+                                            : words_for_all(nodes, step.claims[i]);
+        if (!text.empty() && !words.empty()) text += " ";
+        text += words;
     }
-    return text;
+    if (scenario.empty()) return text;
+    if (text.empty() && scenario.back().kind == StepKind::operation)
+        text = "The client had to finish an earlier operation first.";
+    return steps_phrase(scenario) + (text.empty() ? "." : ": " + text);
 }
 
 std::vector<Remark> remarks_of(const Step& step) {
@@ -79,6 +90,8 @@ std::vector<Remark> remarks_of(const Step& step) {
         if (const auto* c = std::get_if<ElectedClaim>(&claim))
             if (!c->members.is_met_by(c->ballots.votes))
                 remarks.push_back({c->leader, "won with too few votes"});
+        if (const auto* c = std::get_if<VoteClaim>(&claim); c != nullptr && c->is_wrong())
+            remarks.push_back({c->voter, "voted for a worse log"});
         if (const auto* c = std::get_if<LostEntryClaim>(&claim))
             remarks.push_back({c->node, fmt::format("lost entry {}", c->entry.index.value)});
         if (const auto* c = std::get_if<UnconfirmedLeaderClaim>(&claim))

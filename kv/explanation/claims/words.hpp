@@ -12,7 +12,8 @@ namespace whitewater::kv {
 // fields. Keys and values of clients appear as they are, but long ones are shortened.
 std::string words_of(const Claim& claim);
 
-// Returns the sentences of the step's claims. Equal claims about several servers share a sentence.
+// Returns the sentences of the step's claims, after the steps of the scenario that it names. Equal
+// claims about several servers share a sentence.
 std::string words_of(const Step& step);
 
 // A few words that a picture can show beside a server, such as "voted twice".

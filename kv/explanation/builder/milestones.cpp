@@ -1,0 +1,164 @@
+// Sorts events into kinds of milestones, and keeps the last few of each kind.
+#include "kv/explanation/builder/milestones.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace whitewater::kv {
+
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+
+namespace {
+
+enum class Milestone : std::uint8_t {
+    of_step,  // all of these are kept
+    election,
+    life,  // a crash or a restart
+    failed_sync,
+    members,
+    log,  // a truncation or a snapshot
+    transfer,
+};
+constexpr std::size_t kept_per_kind = 5;
+
+class Milestones {
+  public:
+    Milestones(TraceIndex& trace, Seq first_violation, Steps& steps)
+        : trace_(trace), first_violation_(first_violation), steps_(steps) {
+        for (const Step& step : steps.all()) {
+            told_.insert(seq_of(step));
+            for (const Claim& claim : step.claims)
+                if (const auto* event = std::get_if<EventClaim>(&claim))
+                    told_.insert(event->record.seq);
+        }
+    }
+
+    void add_until(Seq horizon) {
+        std::map<Milestone, std::vector<Seq>> found;
+        for (Seq seq = 1; seq <= horizon; ++seq)
+            if (const auto kind = kind_of(trace_.event(seq))) found[*kind].push_back(seq);
+        for (const auto& [kind, events] : found) {
+            const std::size_t count = kind == Milestone::of_step ? events.size() : kept_per_kind;
+            for (std::size_t i = events.size() - std::min(count, events.size()); i < events.size();)
+                add(trace_.event(events[i++]));
+        }
+    }
+
+  private:
+    // REQUIRES: it is called for each event in turn.
+    std::optional<Milestone> kind_of(const Record& event) {
+        const auto is = [&](TraceKind kind) { return trace_.is(event.seq, kind); };
+        if (is_progress_of_a_step(event)) return Milestone::of_step;
+        if (trace_.begins<Wipe>(event.seq)) return Milestone::of_step;
+        if (event.kind == Kind::crash && !is_refused_start(event.cause))
+            crashed_.insert(event.node);
+        if (is_change_of_life(event))
+            return trace_.step_behind(event.seq) != 0 ? Milestone::of_step : Milestone::life;
+        if (trace_.is_election(event.seq)) return Milestone::election;
+        if (event.kind == Kind::sync_failed && failed_.insert(event.node).second)
+            return Milestone::failed_sync;
+        if (is(TraceKind::snapshot_taken) && trace_.step_behind(event.seq) != 0)
+            return Milestone::of_step;
+        if (is(TraceKind::truncated) || is(TraceKind::snapshot_loaded)) return Milestone::log;
+        if (is(TraceKind::transferring)) return Milestone::transfer;
+        if (is_change_of_members(event)) return Milestone::members;
+        return std::nullopt;
+    }
+
+    // An operation that waited for an earlier one has the result of that one as its cause.
+    bool is_progress_of_a_step(const Record& event) {
+        if (trace_.is(event.seq, StepKind::load) || trace_.is(event.seq, StepKind::closing))
+            has_load_ = true;
+        const bool has_step = event.cause != 0 && trace_.is(event.cause, StepKind::operation);
+        if (trace_.is(event.seq, TraceKind::invoke) && (has_step || !has_load_))
+            operations_.insert(event.op);
+        if (!operations_.contains(event.op)) return false;
+        const Call& call = *trace_.call(event.op);
+        return event.seq == call.result ||
+               (!call.reads.empty() && event.seq == call.reads.back()) ||
+               (!call.proposals.empty() &&
+                (event.seq == call.proposals.front() || event.seq == call.proposals.back()));
+    }
+
+    bool is_change_of_life(const Record& event) const {
+        if (event.kind == Kind::crash) return !is_refused_start(event.cause);
+        if (event.kind == Kind::pause || event.kind == Kind::resume) return true;
+        return is_refused_start(event.seq) ||
+               (trace_.is(event.seq, TraceKind::recovered) && crashed_.contains(event.node));
+    }
+
+    // A leader begins the change, or it is committed.
+    bool is_change_of_members(const Record& event) {
+        if (trace_.is(event.seq, TraceKind::members)) return event.a != 0;
+        if (!trace_.is(event.seq, TraceKind::configured)) return false;
+        const ServerView& view = trace_.server(event.node, event.seq);
+        return view.role == raft::Role::leader && view.term.value == event.term;
+    }
+
+    bool is_refused_start(Seq boot) const {
+        return boot != 0 && boot < trace_.last() && trace_.event(boot).kind == Kind::boot &&
+               trace_.event(boot + 1).kind == Kind::crash && trace_.event(boot + 1).cause == boot;
+    }
+
+    void add(const Record& event) {
+        if (event.kind == Kind::crash) add_lost_bytes(event);
+        if (told_.contains(event.seq)) return;
+        steps_.add(Step::Importance::context, {claim_of(event)});
+        if (trace_.is(event.seq, TraceKind::snapshot_loaded)) add_origin_of(event);
+    }
+
+    Claim claim_of(const Record& event) {
+        if (trace_.is_election(event.seq))
+            return ElectedClaim{event.seq,
+                                event.node,
+                                raft::Term{event.term},
+                                trace_.ballots(event.seq),
+                                trace_.members(event.seq),
+                                event.seq < first_violation_};
+        if (event.kind == Kind::boot)
+            return RefusedStartClaim{event.seq, event.node, std::string(trace_.text(event.seq))};
+        if (event.kind != Kind::sync_failed) return trace_.claim_about(event.seq);
+        const Seq next = trace_.next(event.node, event.seq, [](const Record&) { return true; });
+        return FailedSyncClaim{event.seq, event.node, static_cast<raft::FileId>(event.label),
+                               next != 0 && trace_.event(next).kind != Kind::crash};
+    }
+
+    void add_lost_bytes(const Record& crash) {
+        for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
+            const Record& each = trace_.event(seq);
+            if (each.kind != Kind::disk_lost || each.cause != crash.seq) return;
+            steps_.add(Step::Importance::context,
+                       {trace_.claim_about(crash.seq), trace_.claim_about(seq)});
+        }
+    }
+
+    // Adds the event with which a server made the snapshot.
+    void add_origin_of(const Record& loaded) {
+        const NodeId source = loaded.peer == nobody ? loaded.node : loaded.peer;
+        const Seq taken = trace_.previous(source, loaded.seq, [&](const Record& each) {
+            return trace_.is(each.seq, TraceKind::snapshot_taken) && each.a == loaded.a;
+        });
+        if (taken != 0) add(trace_.event(taken));
+    }
+
+    TraceIndex& trace_;
+    Seq first_violation_;
+    Steps& steps_;
+    std::set<Seq> told_;
+    std::set<OperationId> operations_;  // of steps
+    bool has_load_ = false;             // operations may have come from elsewhere
+    NodeSet crashed_;
+    std::set<NodeId> failed_;  // servers whose sync has failed
+};
+
+}  // namespace
+
+void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps) {
+    Milestones(trace, first_violation, steps).add_until(horizon);
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,186 @@
+// A step of the scenario joins the sentence about its effect. One that only waits or watches joins
+// the next sentence, whatever that is about.
+#include "kv/explanation/builder/story.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "kv/explanation/builder/milestones.hpp"
+#include "kv/explanation/builder/steps.hpp"
+#include "kv/explanation/builder/traffic.hpp"
+
+namespace whitewater::kv {
+
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+
+namespace {
+
+constexpr std::size_t max_scenario_steps = 60;
+
+// Returns the last event that is part of the failure.
+Seq horizon_of(const TraceIndex& trace, const std::vector<Step>& explanation) {
+    const sim::TraceFinding* finding = trace.finding();
+    if (finding == nullptr || finding->event == 0) return trace.last();
+    Seq horizon = std::min(finding->event, trace.last());
+    for (const Step& step : explanation)
+        for (const Claim& claim : step.claims)
+            if (std::holds_alternative<ContradictionClaim>(claim))
+                horizon = std::max(horizon, seq_of(step));
+    return horizon;
+}
+
+bool is_plain(const Step& step) {
+    return std::all_of(step.claims.begin(), step.claims.end(), [](const Claim& claim) {
+        return std::holds_alternative<EventClaim>(claim) ||
+               std::holds_alternative<ScenarioStepClaim>(claim);
+    });
+}
+
+class Story {
+  public:
+    Story(TraceIndex& trace, Seq horizon, std::vector<Step> events)
+        : trace_(trace), horizon_(horizon), events_(std::move(events)) {}
+
+    std::vector<Step> with(const std::vector<Seq>& scenario) {
+        for (const Seq step : scenario) {
+            tell_events_before(step);
+            untold_.push_back(
+                {step, StepKind{trace_.event(step).label}, std::string(trace_.text(step))});
+            if (!acts(step)) continue;
+            tell_open_action();
+            action_ = step;
+        }
+        tell_events_before(trace_.last() + 1);
+        tell_open_action();
+        if (!untold_.empty()) tell({}, trace_.last() + 1);
+        return std::move(told_);
+    }
+
+  private:
+    bool acts(Seq step) const {
+        using enum StepKind;
+        return trace_.is(step, fault) || trace_.is(step, request) || trace_.is(step, operation) ||
+               trace_.is(step, closing);
+    }
+
+    void tell_events_before(Seq end) {
+        for (; next_ < events_.size() && seq_of(events_[next_]) < end; ++next_) {
+            Step& event = events_[next_];
+            const bool is_effect = action_ != 0 && is_effect_of(action_, event);
+            if (!is_effect || trace_.is(action_, StepKind::closing)) tell_open_action();
+            if (is_effect && is_told(action_) && is_plain(event) && is_plain(told_.back())) {
+                std::vector<Claim>& claims = told_.back().claims;
+                std::move(event.claims.begin(), event.claims.end(), std::back_inserter(claims));
+            } else {
+                // The steps after the action wait for the next sentence.
+                const Seq last = is_effect ? action_ : end;
+                tell(std::move(event), last);
+                if (!is_effect) action_ = 0;
+            }
+        }
+    }
+
+    bool is_told(Seq step) const { return untold_.empty() || untold_.front().seq > step; }
+
+    bool is_effect_of(Seq step, const Step& told) const {
+        const Record& event = trace_.event(seq_of(told));
+        if (trace_.step_behind(event.seq) == step) return true;
+        if (trace_.is(step, StepKind::request))
+            return event.time == trace_.event(step).time &&
+                   (trace_.is(event.seq, TraceKind::configured) ||
+                    trace_.is(event.seq, TraceKind::transferring));
+        const Call* call = trace_.call(event.op);
+        return call != nullptr && trace_.event(call->invoke).cause == step;
+    }
+
+    bool has_effect_of(Seq step, const Step& told) const {
+        return !trace_.is(step, StepKind::closing) &&
+               std::any_of(told.claims.begin(), told.claims.end(), [&](const Claim& claim) {
+                   return trace_.step_behind(events_of(claim).front()) == step;
+               });
+    }
+
+    // Tells the last action by itself, if no sentence about its effect has followed it.
+    void tell_open_action() {
+        if (action_ == 0 || is_told(action_)) return;
+        // Crashes or restarts at one instant share a sentence.
+        if (!told_.empty() && has_effect_of(action_, told_.back())) {
+            Step shared = std::move(told_.back());
+            told_.pop_back();
+            return tell(std::move(shared), action_);
+        }
+        tell({beginning_of(action_), Step::Importance::context}, action_);
+    }
+
+    // Returns what the step began or ended.
+    std::vector<Claim> beginning_of(Seq step) const {
+        if (trace_.is(step, StepKind::closing)) return {trace_.claim_about(step)};
+        std::vector<Claim> claims;
+        for (Seq seq = step + 1; seq <= trace_.last() && trace_.step_behind(seq) == step; ++seq) {
+            const Record& event = trace_.event(seq);
+            const bool begins = event.kind == Kind::fault_on &&
+                                sim::row_of(event).course != FaultRow::Course::repairs;
+            if (const auto traffic = begins ? traffic_of(trace_, seq, horizon_) : std::nullopt)
+                return {*traffic};
+            const bool is_told = event.kind == Kind::fault_off || (begins && claims.empty()) ||
+                                 trace_.is(seq, TraceKind::invoke) ||
+                                 trace_.is(seq, TraceKind::requested);
+            if (is_told) claims.emplace_back(trace_.claim_about(seq));
+        }
+        return claims;
+    }
+
+    // Adds the sentence, together with the untold steps up to `last`.
+    void tell(Step sentence, Seq last) {
+        const auto end = std::find_if(untold_.begin(), untold_.end(),
+                                      [&](const ScenarioStepClaim& s) { return s.seq > last; });
+        for (auto step = untold_.begin(); step != end; ++step)
+            if (step->kind != StepKind::closing) sentence.claims.emplace_back(*step);
+        untold_.erase(untold_.begin(), end);
+        if (!sentence.claims.empty()) told_.push_back(std::move(sentence));
+    }
+
+    TraceIndex& trace_;
+    Seq horizon_;
+    std::vector<Step> events_;  // in the order of time
+    std::size_t next_ = 0;      // the first of them that isn't told
+    std::vector<Step> told_;
+    std::vector<ScenarioStepClaim> untold_;
+    Seq action_ = 0;  // the last step that acts, while only its effects have followed it
+};
+
+// Returns true if the step only says that a step of the scenario was taken, or began a fault.
+bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon) {
+    const Record& event = trace.event(seq_of(step));
+    if (!is_plain(step) || event.seq > horizon) return false;
+    return trace.is(event.seq, TraceKind::step) ||
+           (event.kind == Kind::fault_on && event.cause != 0 &&
+            trace.is(event.cause, StepKind::fault));
+}
+
+}  // namespace
+
+std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
+                                Seq first_violation) {
+    const Seq horizon = horizon_of(trace, explanation);
+    std::vector<Seq> scenario;
+    bool has_chaos = false;
+    for (Seq seq = 1; seq <= horizon; ++seq) {
+        if (!trace.is(seq, TraceKind::step) || trace.is(seq, StepKind::round)) continue;
+        scenario.push_back(seq);
+        has_chaos = has_chaos || trace.is(seq, StepKind::chaos);
+    }
+    if (scenario.size() > max_scenario_steps) return explanation;
+    Steps events;
+    for (Step& step : explanation)
+        if (!repeats_the_scenario(trace, step, horizon))
+            events.add(step.importance, std::move(step.claims));
+    // Most of what chaos does is irrelevant.
+    if (!has_chaos) add_milestones(trace, horizon, first_violation, events);
+    return Story(trace, horizon, events.in_order()).with(scenario);
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,166 @@
+// Sums up the requests of the last part of a run.
+#include "kv/explanation/builder/waits.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "kv/explanation/builder/circumstances.hpp"
+#include "kv/explanation/claims/requests.hpp"
+
+namespace whitewater::kv {
+
+using raft::MessageKind;
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+
+namespace {
+
+using Answer = WaitClaim::Answer;
+
+constexpr std::size_t max_waiting = 7;
+
+// Returns the event in the middle of the last step. Before it, the cluster may still be catching
+// up.
+Seq middle_of_last_step(const TraceIndex& trace) {
+    Seq seq = trace.last();
+    while (seq > 1 && !trace.is(seq, TraceKind::step)) --seq;
+    const Time begin = trace.event(seq).time;
+    const Time middle = begin + (trace.event(trace.last()).time - begin) / 2;
+    while (seq < trace.last() && trace.event(seq + 1).time < middle) ++seq;
+    return seq;
+}
+
+// Follows the requests of one sender.
+class Requests {
+  public:
+    Requests(const TraceIndex& trace, NodeId sender) : trace_(trace), sender_(sender) {}
+
+    void follow(const Record& event) {
+        const auto kind = static_cast<MessageKind>(event.label);
+        if (event.kind == Kind::send && event.node == sender_ && is_request(kind)) {
+            Answer& answer = answers_[{kind, event.peer}];
+            answer.peer = event.peer;
+            ++answer.sent;
+        }
+        if (event.kind == Kind::drop && event.node == sender_)
+            note(kind, event.peer, Answer::Fate::lost, event.b);
+        if (event.kind == Kind::deliver && event.node == sender_) follow_reply(event);
+        if (trace_.is(event.seq, TraceKind::ignored) && event.peer == sender_ && event.cause != 0)
+            note(static_cast<MessageKind>(trace_.event(event.cause).label), event.node,
+                 Answer::Fate::ignored, event.label);
+    }
+
+    std::vector<WaitClaim::Requests> all() const {
+        std::vector<WaitClaim::Requests> made;
+        for (const auto& each : answers_) {
+            const MessageKind kind = each.first.first;
+            if (made.empty() || made.back().kind != kind) made.push_back({kind, {}});
+            made.back().answers.push_back(each.second);
+        }
+        return made;
+    }
+
+  private:
+    void follow_reply(const Record& arrival) {
+        const auto request = request_of(static_cast<MessageKind>(arrival.label));
+        if (!request) return;
+        const sim::Details details = trace_.details(arrival.msg);
+        note(*request, arrival.peer, fate_in(details),
+             details.find(TraceDetail::reason).value_or(0));
+    }
+
+    // A reply says more than anything that happens to a later request.
+    void note(MessageKind kind, NodeId peer, Answer::Fate fate, std::uint64_t reason) {
+        const auto known = answers_.find({kind, peer});
+        if (known == answers_.end()) return;
+        if (known->second.fate >= Answer::Fate::refused && fate < Answer::Fate::refused) return;
+        known->second.fate = fate;
+        known->second.reason = static_cast<std::uint8_t>(reason);
+    }
+
+    const TraceIndex& trace_;
+    NodeId sender_;
+    std::map<std::pair<MessageKind, NodeId>, Answer> answers_;
+};
+
+WaitClaim wait_of(TraceIndex& trace, NodeId node, Seq since) {
+    Requests requests(trace, node);
+    for (Seq seq = since + 1; seq <= trace.last(); ++seq) requests.follow(trace.event(seq));
+    const raft::Term first_term = trace.server(node, since).term;
+    return {trace.previous(node, trace.last(), [](const Record&) { return true; }),
+            since,
+            trace.event(trace.last()).time - trace.event(since).time,
+            node,
+            first_term,
+            trace.server(node, trace.last()).term,
+            requests.all()};
+}
+
+// Returns the last message of this kind between the two; 0 if there is none.
+Seq last_message(const TraceIndex& trace, NodeId from, NodeId to, MessageKind kind) {
+    return trace.previous(from, trace.last(), [&](const Record& each) {
+        return each.kind == Kind::send && each.peer == to &&
+               each.label == static_cast<std::uint8_t>(kind);
+    });
+}
+
+// Adds the last round trip with the first follower that answers but doesn't catch up. If the leader
+// believes that it has more than it has, adds where that belief comes from.
+void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) {
+    const raft::Index end = trace.server(wait.node, trace.last()).last;
+    for (const WaitClaim::Requests& requests : wait.requests) {
+        for (const Answer& answer : requests.answers) {
+            const raft::Index has = trace.server(answer.peer, trace.last()).last;
+            const bool is_stuck = answer.fate == Answer::Fate::refused ||
+                                  (answer.fate > Answer::Fate::refused && has < end);
+            if (!is_replication(requests.kind) || !is_stuck) continue;
+            std::vector<Claim> claims{wait};
+            for (const Seq sent :
+                 {last_message(trace, wait.node, answer.peer, requests.kind),
+                  last_message(trace, answer.peer, wait.node, reply_to(requests.kind))})
+                claims.emplace_back(message_of(trace, sent, wait.seq, MessageClaim::Use::sent));
+            steps.add(Step::Importance::essential, std::move(claims));
+            const Seq match = trace.previous(wait.node, trace.last(), [&](const Record& each) {
+                return trace.is(each.seq, TraceKind::match_advanced) && each.peer == answer.peer;
+            });
+            if (match == 0 || trace.event(match).a <= has.value) return;
+            claims = trigger_of(trace, match);
+            claims.insert(claims.begin(), trace.claim_about(match));
+            return steps.add(Step::Importance::essential, std::move(claims));
+        }
+    }
+}
+
+}  // namespace
+
+void add_waits(TraceIndex& trace, Steps& steps) {
+    const Seq since = middle_of_last_step(trace);
+    const bool has_leader =
+        std::any_of(trace.elections().begin(), trace.elections().end(), [&](Seq won) {
+            return trace.server(trace.event(won).node, trace.last()).role == raft::Role::leader;
+        });
+    std::size_t added = 0;
+    for (const NodeId server : trace.servers()) {
+        if (!trace.server(server, trace.last()).is_up) continue;
+        const WaitClaim wait = wait_of(trace, server, since);
+        // A follower of a leader waits for nothing.
+        if ((has_leader && wait.requests.empty()) || ++added > max_waiting) continue;
+        steps.add(Step::Importance::essential, {wait, knowledge_of(trace, wait.seq, wait.seq)});
+        if (trace.server(server, wait.seq).role != raft::Role::leader) continue;
+        add_stuck_follower(trace, wait, steps);
+        const auto replies = replies_to(trace, wait.seq, RepliesClaim::Topic::entries);
+        const ServerView& view = trace.server(server, wait.seq);
+        if (replies && view.committed < view.last)
+            steps.add(Step::Importance::essential, {wait, *replies});
+    }
+    const auto open =
+        std::find_if(trace.calls().begin(), trace.calls().end(),
+                     [&](const Call& call) { return call.result == 0 && call.invoke <= since; });
+    if (!has_leader || open == trace.calls().end()) return;
+    if (const WaitClaim wait = wait_of(trace, open->client, since); !wait.requests.empty())
+        steps.add(Step::Importance::essential, {wait});
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,174 @@
+// Checks claims about what a server knew.
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "kv/explanation/checker/claim_checker.hpp"
+
+namespace whitewater::kv {
+
+using raft::MessageKind;
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+
+namespace {
+
+bool brings(const Record& event, MessageKind kind) {
+    return event.kind == Kind::deliver && static_cast<MessageKind>(event.label) == kind;
+}
+
+bool brings_log(const Record& event) {
+    return brings(event, MessageKind::append_entries) ||
+           brings(event, MessageKind::install_snapshot);
+}
+
+// Returns the runs that end the log.
+std::vector<KnowledgeClaim::Run> runs_in(const std::vector<std::uint64_t>& terms) {
+    std::vector<KnowledgeClaim::Run> runs;
+    for (std::size_t i = 0; i < terms.size(); ++i) {
+        const raft::Index index{i + 1};
+        if (i == 0 || terms[i] != terms[i - 1]) runs.push_back({index, {}});
+        runs.back().last = {raft::Term{terms[i]}, index};
+        if (runs.size() > KnowledgeClaim::max_runs) runs.erase(runs.begin());
+    }
+    return runs;
+}
+
+}  // namespace
+
+const Record* ClaimChecker::last_of(NodeId node, Seq seq, TraceKind one, TraceKind other) const {
+    const Record* found = nullptr;
+    for (const Record& each : trace_.records) {
+        if (each.seq > seq || each.node != node) continue;
+        if (is(each.seq, TraceKind::recovered)) found = nullptr;
+        if (is(each.seq, one) || is(each.seq, other)) found = &each;
+    }
+    return found;
+}
+
+raft::Index ClaimChecker::snapshot_of(NodeId node, Seq seq) const {
+    const Record* last = last_of(node, seq, TraceKind::snapshot_taken, TraceKind::snapshot_loaded);
+    return raft::Index{last == nullptr ? 0 : last->a};
+}
+
+bool ClaimChecker::holds(const ScenarioStepClaim& claim) const {
+    return event(claim.seq) != nullptr && step_kind(*event(claim.seq)) == claim.kind &&
+           text_of(claim.seq) == claim.text;
+}
+
+bool ClaimChecker::holds(const KnowledgeClaim& claim) const {
+    const Record* action = event(claim.seq);
+    if (action == nullptr || action->node != claim.node || claim.at > claim.seq) return false;
+    const auto says = [&](Field field, std::uint64_t value) {
+        return fact(claim.node, field, claim.at) == value;
+    };
+    const Record* configured =
+        last_of(claim.node, claim.at, TraceKind::configured, TraceKind::configured);
+    const std::string members =
+        configured == nullptr ? "" : describe(configuration_of(trace_, configured->seq));
+    return says(Field::role, static_cast<std::uint64_t>(claim.role)) &&
+           says(Field::term, claim.term.value) && says(Field::vote, claim.vote.value) &&
+           says(Field::durable, claim.durable.value) &&
+           says(Field::committed, claim.committed.value) &&
+           runs_in(log(claim.node, claim.at)) == claim.log &&
+           snapshot_of(claim.node, claim.at) == claim.snapshot && members == claim.members;
+}
+
+bool ClaimChecker::holds(const MessageClaim& claim) const {
+    const Record& sent = claim.sent;
+    const sim::Details details = trace_.details_of(sent.seq);
+    const bool is_there =
+        event(claim.seq) != nullptr && sent.kind == Kind::send &&
+        holds(EventClaim{sent, claim.text, request_of(sent.op)}) &&
+        std::equal(details.begin(), details.end(), claim.details.begin(), claim.details.end());
+    Seq crash = 0;
+    Seq latest = 0;  // message that the claim's use could mean
+    for (const Record& each : trace_.records) {
+        const bool is_before = each.seq <= claim.seq;
+        if (each.kind == Kind::crash && each.node == sent.node && each.seq > sent.seq && is_before)
+            crash = crash == 0 ? each.seq : crash;
+        const bool is_on_link =
+            claim.use == MessageClaim::Use::sent
+                ? each.kind == Kind::send && each.node == sent.node && each.peer == sent.peer
+                : each.kind == Kind::deliver && each.node == sent.peer && each.peer == sent.node &&
+                      is_before;
+        if (!is_on_link || each.label != sent.label) continue;
+        if (claim.use != MessageClaim::Use::trigger ||
+            (is_there && event(claim.seq)->cause == each.seq))
+            latest = each.msg;
+    }
+    return is_there && latest == sent.seq && crash == claim.sender_crashed;
+}
+
+bool ClaimChecker::holds(const VoteClaim& claim) const {
+    const Record* vote = event(claim.seq);
+    const Record* request = event(claim.request);
+    if (vote == nullptr || request == nullptr || claim.request >= claim.seq) return false;
+    const auto parties = std::tuple(claim.voter, claim.candidate, claim.term.value);
+    const bool is_vote = is(claim.seq, TraceKind::voted) || is(claim.seq, TraceKind::vote_sent);
+    if (!is_vote || !brings(*request, MessageKind::request_vote)) return false;
+    if (std::tuple(vote->node, vote->peer, vote->term) != parties) return false;
+    if (std::tuple(request->node, request->peer, request->term) != parties) return false;
+    const Record* heard = nullptr;
+    for (const Record& each : trace_.records)
+        if (each.seq < claim.request && each.node == claim.voter && brings_log(each) &&
+            each.peer != claim.candidate)
+            heard = &each;
+    const bool has_heard = heard != nullptr && heard->seq == claim.heard &&
+                           heard->peer == claim.heard_from &&
+                           request->time - heard->time == claim.since_heard;
+    return (claim.heard == 0 || has_heard) &&
+           last_entry(claim.voter, claim.request) == claim.voter_last &&
+           last_entry(claim.candidate, request->msg) == claim.candidate_last &&
+           snapshot_of(claim.voter, claim.request) == claim.snapshot;
+}
+
+bool ClaimChecker::holds(const RepliesClaim& claim) const {
+    const Record* action = event(claim.seq);
+    if (action == nullptr || action->node != claim.leader) return false;
+    std::vector<RepliesClaim::Reply> replies;
+    NodeSet silent;
+    std::optional<Duration> read_age;
+    for (const NodeId peer : servers() - NodeSet::of(claim.leader)) {
+        std::optional<RepliesClaim::Reply> reply;
+        for (const Record& each : trace_.records) {
+            if (each.seq >= claim.seq || each.node != claim.leader) continue;
+            if (brings(each, MessageKind::request) && each.op == action->op)
+                read_age = action->time - each.time;
+            const bool is_acceptance = brings(each, MessageKind::append_entries_reply) &&
+                                       trace_.details_of(each.msg).find(TraceDetail::outcome) ==
+                                           static_cast<std::uint64_t>(MessageOutcome::accepted);
+            if (!is_acceptance || each.peer != peer || each.term != claim.term.value) continue;
+            const raft::Index highest{std::max(each.a, reply ? reply->acknowledged.value : 0)};
+            reply = {peer, highest, action->time - each.time, std::nullopt};
+            const Record* request = event(event(each.msg)->cause);
+            if (request != nullptr && brings_log(*request))
+                reply->asked = action->time - event(request->msg)->time;
+        }
+        if (reply) replies.push_back(*reply);
+        if (!reply) silent.insert(peer);
+    }
+    return fact(claim.leader, Field::term, claim.seq) == claim.term.value &&
+           replies == claim.replies && silent == claim.silent && read_age == claim.read_age;
+}
+
+bool ClaimChecker::holds(const FailedSyncClaim& claim) const {
+    const Record* failed = event(claim.seq);
+    if (failed == nullptr || failed->kind != Kind::sync_failed) return false;
+    const auto next = std::find_if(
+        trace_.records.begin(), trace_.records.end(),
+        [&](const Record& each) { return each.seq > claim.seq && each.node == claim.node; });
+    return failed->node == claim.node && static_cast<raft::FileId>(failed->label) == claim.file &&
+           claim.went_on == (next != trace_.records.end() && next->kind != Kind::crash);
+}
+
+bool ClaimChecker::holds(const RefusedStartClaim& claim) const {
+    const Record* boot = event(claim.seq);
+    const Record* next = event(claim.seq + 1);
+    return boot != nullptr && next != nullptr && boot->kind == Kind::boot &&
+           boot->node == claim.node && next->kind == Kind::crash && next->cause == claim.seq &&
+           text_of(claim.seq) == claim.reason;
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,144 @@
+// Sentences about what a server knew: its state, the logs of a vote, and the replies that it had.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <functional>
+#include <map>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/claims/sentences.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+std::string end_of_log(raft::EntryId last) {
+    return last.index == raft::Index{} ? "was empty" : "ended with " + name(last);
+}
+
+// Returns "held entries 1 to 3 (term 1) and 4 (term 2)".
+std::string contents_of(const std::vector<KnowledgeClaim::Run>& log) {
+    if (log.empty()) return "was empty";
+    std::vector<std::string> runs;
+    for (const auto& [first, last] : log) {
+        const std::string from = first == last.index ? "" : fmt::format("{} to ", first.value);
+        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term.value));
+    }
+    return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
+                       log.front().first == log.back().last.index ? "entry" : "entries",
+                       joined(runs));
+}
+
+std::string acknowledgments(const RepliesClaim& claim) {
+    std::vector<std::string> parts;
+    std::map<raft::Index, NodeSet, std::greater<>> peers;
+    for (const RepliesClaim::Reply& reply : claim.replies)
+        peers[reply.acknowledged].insert(reply.peer);
+    for (const auto& [index, nodes] : peers)
+        parts.push_back(fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
+    if (!claim.silent.is_empty()) parts.push_back("none from " + list_of(claim.silent));
+    if (claim.replies.empty())
+        return fmt::format("{} had received no acknowledgment in term {}.", name_of(claim.leader),
+                           claim.term.value);
+    return fmt::format("In term {}, {} had received acknowledgments {}.", claim.term.value,
+                       name_of(claim.leader), fmt::join(parts, "; "));
+}
+
+std::string confirmations(const RepliesClaim& claim) {
+    const std::string leader = name_of(claim.leader);
+    std::string text;
+    if (claim.read_age)
+        text = fmt::format("The read had reached {} {}. ", leader, earlier(*claim.read_age));
+    for (const RepliesClaim::Reply& reply : claim.replies) {
+        text += fmt::format("{}'s last acknowledgment had arrived {}", name_of(reply.peer),
+                            earlier(reply.received));
+        if (reply.asked)
+            text +=
+                fmt::format(", and answered what {} had sent {}", leader, earlier(*reply.asked));
+        text += ". ";
+    }
+    if (!claim.silent.is_empty())
+        text += fmt::format("{} had received none from {} in term {}. ", leader,
+                            list_of(claim.silent), claim.term.value);
+    if (!text.empty()) text.pop_back();
+    return text;
+}
+
+}  // namespace
+
+std::string sentence(const ScenarioStepClaim& claim) {
+    return steps_phrase({claim}) + ".";
+}
+
+std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps) {
+    constexpr std::size_t longest = 200;
+    std::vector<std::string> texts;
+    texts.reserve(steps.size());
+    for (const ScenarioStepClaim& step : steps)
+        texts.push_back("\"" + (step.text.size() > longest ? shortened(step.text) : step.text) +
+                        "\"");
+    return fmt::format("{} {}", plural("Step", steps.size()), joined(texts));
+}
+
+std::string sentence(const KnowledgeClaim& claim) {
+    const std::string node = name_of(claim.node);
+    const std::string role = claim.role == raft::Role::leader
+                                 ? "the leader of"
+                                 : fmt::format("a {} in", spaced(raft::name_of(claim.role)));
+    const std::string vote = claim.role == raft::Role::leader ? ""
+                             : claim.vote == nobody           ? ", with no vote"
+                             : claim.vote == claim.node
+                                 ? ", with a vote for itself"
+                                 : ", with a vote for " + name_of(claim.vote);
+    std::string text =
+        fmt::format("{} {} term {}{}. Its log {}",
+                    claim.at == claim.seq ? node + " was" : "Until then, " + node + " had been",
+                    role, claim.term.value, vote, contents_of(claim.log));
+    if (!claim.log.empty()) {
+        const bool is_durable = claim.durable == claim.log.back().last.index;
+        text +=
+            is_durable ? ", all durable" : fmt::format(", durable up to {}", claim.durable.value);
+    }
+    text += fmt::format(", and its commit index was {}.", claim.committed.value);
+    if (claim.snapshot != raft::Index{})
+        text += fmt::format(" Its snapshot reached up to entry {}.", claim.snapshot.value);
+    if (!claim.members.empty()) text += fmt::format(" Its members were \"{}\".", claim.members);
+    return text;
+}
+
+std::string sentence(const VoteClaim& claim) {
+    const std::string voter = name_of(claim.voter);
+    const std::string candidate = name_of(claim.candidate);
+    std::string text =
+        fmt::format("{} voted for {} in term {}. {}'s log {}, and {}'s own {}", voter, candidate,
+                    claim.term.value, candidate, end_of_log(claim.candidate_last), voter,
+                    end_of_log(claim.voter_last));
+    const bool is_compacted =
+        claim.snapshot != raft::Index{} && claim.snapshot >= claim.voter_last.index;
+    text += is_compacted ? ", which was also the end of its snapshot." : ".";
+    if (claim.is_wrong())
+        text += " A voter must refuse a candidate whose log is less up to date than its own.";
+    if (claim.heard != 0)
+        text += fmt::format(" {} had last heard from the leader {} {}.", voter,
+                            name_of(claim.heard_from), earlier(claim.since_heard));
+    return text;
+}
+
+std::string sentence(const RepliesClaim& claim) {
+    return claim.topic == RepliesClaim::Topic::entries ? acknowledgments(claim)
+                                                       : confirmations(claim);
+}
+
+std::string sentence(const FailedSyncClaim& claim) {
+    return fmt::format(
+        "The sync of {}'s {} failed, so what it had written may be lost. {}", name_of(claim.node),
+        file_phrase(claim.file),
+        claim.went_on ? "But it went on without reading its disk again." : "It stopped.");
+}
+
+std::string sentence(const RefusedStartClaim& claim) {
+    return fmt::format("{} refused to start{}.", name_of(claim.node),
+                       claim.reason.empty() ? "" : ": " + claim.reason);
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,188 @@
+// Sentences about messages: what one says, what a fault did to many, and who refuses whom.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/claims/requests.hpp"
+#include "kv/explanation/claims/sentences.hpp"
+
+namespace whitewater::kv {
+
+using raft::EntryId;
+using raft::Index;
+using raft::MessageKind;
+using raft::Term;
+using sim::Record;
+
+namespace {
+
+// A damaged trace may have any number.
+template <std::size_t size>
+const char* word_at(const std::array<const char*, size>& words, std::uint64_t number) {
+    return number < size ? words[static_cast<std::size_t>(number)] : "";
+}
+
+// Returns ", because ...", or an empty string.
+const char* reason_of_refusal(std::uint64_t refusal) {
+    return word_at(std::array{"", ", because the request was from an earlier term",
+                              ", because the vote of that term was given",
+                              ", because the candidate's log was behind",
+                              ", because the candidate's log ended before the voter had joined",
+                              ", because the log ended before the previous entry",
+                              ", because the log had another term at the previous entry"},
+                   refusal);
+}
+
+const char* reason_to_ignore(std::uint64_t reason) {
+    return word_at(
+        std::array{" as malformed", " as outdated", " as outdated",
+                   ", because the sender was no member", ", because a leader had just been heard",
+                   ", because the term had another leader",
+                   ", because they would replace committed entries"},
+        reason);
+}
+
+std::string kind_of(const Record& sent) {
+    return spaced(raft::name_of(static_cast<MessageKind>(sent.label)));
+}
+
+std::string entries_in(const Record& sent, sim::Details details) {
+    const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
+    const std::uint64_t previous = number(TraceDetail::prev_index);
+    const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
+    const std::string entries = sent.a <= previous       ? "no entries"
+                                : sent.a == previous + 1 ? name(last)
+                                                         : "the entries up to " + name(last);
+    const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
+    return fmt::format("carried {}, {}, and commit index {}", entries,
+                       previous == 0 ? "from the start of the log" : "to follow " + name(before),
+                       number(TraceDetail::commit));
+}
+
+std::string answer_in(const Record& sent, sim::Details details) {
+    const bool is_ack = static_cast<MessageKind>(sent.label) == MessageKind::append_entries_reply;
+    if (!is_refusal(details))
+        return is_ack ? fmt::format("accepted the log up to entry {}", sent.a) : "said yes";
+    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
+    return fmt::format("{}{}{}", is_ack ? "was a rejection" : "said no",
+                       reason_of_refusal(details.find(TraceDetail::reason).value_or(0)),
+                       next == 0 ? "" : fmt::format(", with the hint to go on at entry {}", next));
+}
+
+// Returns a predicate such as "said yes"; empty if the trace has no contents.
+std::string contents_of(const Record& sent, sim::Details details) {
+    const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
+    const auto kind = static_cast<MessageKind>(sent.label);
+    const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
+    if (details.is_empty()) return sent.a == 0 ? "" : fmt::format("named entry {}", sent.a);
+    if (details.find(TraceDetail::outcome)) return answer_in(sent, details);
+    if (kind == MessageKind::append_entries) return entries_in(sent, details);
+    if (kind == MessageKind::install_snapshot)
+        return fmt::format("carried bytes {} to {} of {} of a snapshot up to {}",
+                           number(TraceDetail::offset), number(TraceDetail::end),
+                           number(TraceDetail::size), name(last));
+    if (kind == MessageKind::install_snapshot_reply)
+        return fmt::format("confirmed {} bytes", number(TraceDetail::end));
+    return sent.a == 0 ? "offered an empty log" : "offered a log that ended with " + name(last);
+}
+
+std::string subject_of(const MessageClaim& claim) {
+    const Record& sent = claim.sent;
+    if (claim.use == MessageClaim::Use::trigger) return "That message";
+    const std::string message = fmt::format("({}, term {})", kind_of(sent), sent.term);
+    if (claim.use == MessageClaim::Use::sent)
+        return fmt::format("{}'s last message to {} {}", name_of(sent.node), name_of(sent.peer),
+                           message);
+    return fmt::format("The last message that {} had from {} {}", name_of(sent.peer),
+                       name_of(sent.node), message);
+}
+
+std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet peers) {
+    const std::string who = list_of(peers);
+    switch (answer.fate) {
+        case WaitClaim::Answer::Fate::lost:
+            return answer.reason == static_cast<std::uint8_t>(sim::DropCause::down)
+                       ? fmt::format("{} {} down", who, peers.size() == 1 ? "was" : "were")
+                       : "those to " + who + " were lost";
+        case WaitClaim::Answer::Fate::ignored:
+            return fmt::format("{} ignored them{}", who, reason_to_ignore(answer.reason));
+        case WaitClaim::Answer::Fate::refused:
+            return fmt::format("{} refused{}", who, reason_of_refusal(answer.reason));
+        case WaitClaim::Answer::Fate::granted:
+            if (kind == MessageKind::request) return who + " answered";
+            return who + (is_replication(kind) ? " accepted" : " said yes");
+        case WaitClaim::Answer::Fate::answered:
+            return who + " answered";
+        case WaitClaim::Answer::Fate::silent:
+            break;
+    }
+    return "no answer came from " + who;
+}
+
+// Returns "asked for votes 12 times: n2 refused; n3 was down".
+std::string requests_phrase(const WaitClaim::Requests& requests) {
+    std::uint64_t count = 0;
+    std::string fates;
+    NodeSet told;
+    for (const WaitClaim::Answer& answer : requests.answers) {
+        count = requests.kind == MessageKind::request ? count + answer.sent
+                                                      : std::max(count, answer.sent);
+        NodeSet alike;
+        for (const WaitClaim::Answer& other : requests.answers)
+            if (other.fate == answer.fate && other.reason == answer.reason)
+                alike.insert(other.peer);
+        if (told.contains(answer.peer)) continue;
+        fates += (fates.empty() ? "" : "; ") + fate_of(requests.kind, answer, alike);
+        told = told | alike;
+    }
+    const char* deed = word_at(
+        std::array{"asked for votes", "", "asked for pre-votes", "", "sent entries or heartbeats",
+                   "", "sent a snapshot", "", "", "sent its request"},
+        static_cast<std::uint64_t>(requests.kind));
+    return fmt::format("{} {}: {}", deed, count == 1 ? "once" : fmt::format("{} times", count),
+                       fates);
+}
+
+}  // namespace
+
+std::string sentence(const MessageClaim& claim) {
+    std::string said = contents_of(claim.sent, sim::Details(std::span(claim.details)));
+    if (!claim.text.empty())
+        said +=
+            fmt::format("{} \"{}\"", said.empty() ? "read" : ", or in its own words,", claim.text);
+    if (said.empty() && claim.use != MessageClaim::Use::trigger) said = "is known only by its kind";
+    std::string text = said.empty() ? "" : fmt::format("{} {}.", subject_of(claim), said);
+    if (claim.sender_crashed != 0)
+        text += fmt::format("{}{} had crashed since it sent it.", text.empty() ? "" : " ",
+                            name_of(claim.sent.node));
+    return text;
+}
+
+std::string sentence(const TrafficClaim& claim) {
+    const std::string example =
+        fmt::format("{} from {} to {}", kind_of(claim.example), name_of(claim.example.node),
+                    name_of(claim.example.peer));
+    if (claim.fate == TrafficClaim::Fate::late)
+        return fmt::format("The slowest message on these links took {} ({}).",
+                           span_text(claim.took), example);
+    const char* fate = claim.fate == TrafficClaim::Fate::lost ? "lost" : "duplicated";
+    if (claim.count == 1) return fmt::format("One message was {} ({}).", fate, example);
+    return fmt::format("{} messages were {} (the first: {}).", claim.count, fate, example);
+}
+
+std::string sentence(const WaitClaim& claim) {
+    std::string text =
+        fmt::format("In the last {}, {} ", span_text(claim.span), name_of(claim.node));
+    if (claim.requests.empty()) text += "never asked for votes";
+    for (const WaitClaim::Requests& requests : claim.requests)
+        text += (&requests == &claim.requests.front() ? "" : ". It ") + requests_phrase(requests);
+    if (claim.first_term != claim.term)
+        text +=
+            fmt::format(". Its term went from {} to {}", claim.first_term.value, claim.term.value);
+    return text + ".";
+}
+
+}  // namespace whitewater::kv

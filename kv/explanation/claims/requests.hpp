@@ -1,0 +1,47 @@
+// Which messages are requests, and which answer them.
+#pragma once
+
+#include <optional>
+
+#include "kv/explanation/claims/circumstances.hpp"
+#include "kv/trace_schema.hpp"
+#include "raft/consensus.hpp"
+
+namespace whitewater::kv {
+
+constexpr bool is_replication(raft::MessageKind kind) {
+    return kind == raft::MessageKind::append_entries || kind == raft::MessageKind::install_snapshot;
+}
+
+// Returns true if messages of this kind ask for a reply.
+constexpr bool is_request(raft::MessageKind kind) {
+    using enum raft::MessageKind;
+    return is_replication(kind) || kind == request_vote || kind == pre_vote || kind == request;
+}
+
+// REQUIRES: is_request(kind).
+constexpr raft::MessageKind reply_to(raft::MessageKind kind) {
+    return static_cast<raft::MessageKind>(static_cast<int>(kind) + 1);
+}
+static_assert(reply_to(raft::MessageKind::request) == raft::MessageKind::reply);
+
+// Returns nullopt if `reply` is no reply.
+constexpr std::optional<raft::MessageKind> request_of(raft::MessageKind reply) {
+    const auto request = static_cast<raft::MessageKind>(static_cast<int>(reply) - 1);
+    return is_request(request) ? std::optional(request) : std::nullopt;
+}
+
+// Returns true if the reply with these details is known to say no.
+inline bool is_refusal(sim::Details reply) {
+    using enum MessageOutcome;
+    const auto outcome = static_cast<MessageOutcome>(reply.find(TraceDetail::outcome).value_or(0));
+    return outcome == refused || outcome == rejected || outcome == busy || outcome == expired;
+}
+
+inline WaitClaim::Answer::Fate fate_in(sim::Details reply) {
+    using enum WaitClaim::Answer::Fate;
+    if (!reply.find(TraceDetail::outcome)) return answered;
+    return is_refusal(reply) ? refused : granted;
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,20 @@
+// Stops a server that can't trust its files.
+#pragma once
+
+#include <string_view>
+
+#include "raft/consensus.hpp"
+#include "raft/storage/meta_file.hpp"
+
+namespace whitewater::raft {
+
+// Halts the server, and leaves the reason in its log.
+inline void refuse_to_start(const Corruption& corruption, Effects& effects) {
+    const std::string_view reason = corruption.what;
+    const auto begin = static_cast<std::uint32_t>(effects.bytes.size());
+    effects.bytes.insert(effects.bytes.end(), reason.begin(), reason.end());
+    effects.notes.push_back({begin, static_cast<std::uint32_t>(effects.bytes.size())});
+    effects.halted = true;
+}
+
+}  // namespace whitewater::raft
