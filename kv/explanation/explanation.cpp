@@ -33,20 +33,30 @@ Sentence sentence_of(const Step& step) {
     return sentence;
 }
 
-// Without a wrong decision, a server that doesn't start or keeps waiting shows the failure best.
-sim::Seq cause_in(const std::vector<Step>& steps) {
-    const auto is_stuck = [](const Claim& claim) {
-        return std::holds_alternative<RefusedStartClaim>(claim) ||
-               std::holds_alternative<TriggerClaim>(claim) ||
-               std::holds_alternative<WaitClaim>(claim);
+// Either a lease was too long or a voter didn't respect it, and the trace can't tell which.
+bool is_lease(const Claim& claim) {
+    const auto* event = std::get_if<EventClaim>(&claim);
+    return event != nullptr && event->record.kind == static_cast<sim::Kind>(TraceKind::leased);
+}
+
+bool shows_the_failure(const Claim& claim) {
+    return std::holds_alternative<ContradictionClaim>(claim) ||
+           std::holds_alternative<RefusedStartClaim>(claim) ||
+           std::holds_alternative<TriggerClaim>(claim) || std::holds_alternative<WaitClaim>(claim);
+}
+
+void find_cause(const std::vector<Step>& steps, Explanation& explanation) {
+    const auto has = [](const Step& step, bool (*is_it)(const Claim&)) {
+        return std::any_of(step.claims.begin(), step.claims.end(), is_it);
     };
-    const auto is_wrong_answer = [](const Claim& claim) {
-        return std::holds_alternative<ContradictionClaim>(claim);
-    };
-    for (const auto is_it : {+is_wrong_decision, +is_wrong_answer, +is_stuck})
-        for (const Step& step : steps)
-            if (std::any_of(step.claims.begin(), step.claims.end(), is_it)) return seq_of(step);
-    return steps.empty() ? 0 : seq_of(steps.back());
+    auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
+        return has(step, is_wrong_decision) || has(step, is_lease);
+    });
+    explanation.is_decision = cause != steps.end() && has(*cause, is_wrong_decision);
+    if (cause == steps.end())
+        cause = std::find_if(steps.begin(), steps.end(),
+                             [&](const Step& step) { return has(step, shows_the_failure); });
+    if (!steps.empty()) explanation.cause = seq_of(cause == steps.end() ? steps.back() : *cause);
 }
 
 }  // namespace
@@ -66,7 +76,7 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
         if (!std::holds_alternative<RefusedStartClaim>(step.claims.front()))
             explanation.sentences.back().log = log.take_lines_of(seq_of(step));
     }
-    explanation.cause = cause_in(confirmed);
+    find_cause(confirmed, explanation);
     return explanation;
 }
 

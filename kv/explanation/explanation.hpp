@@ -28,7 +28,13 @@ struct Explanation {
     // The first wrong decision or, if no check saw one, the event that shows the failure best. A
     // debugger stops here, and the page opens here. 0: there are no sentences.
     sim::Seq cause = 0;
+    bool is_decision = false;  // the trace shows that a server decided wrongly at `cause`
 };
+
+// Returns the words that mark the sentence about the cause.
+inline const char* mark_of(const Explanation& explanation) {
+    return explanation.is_decision ? "the first wrong decision" : "start here";
+}
 
 // Explains a failure, from the steps of its scenario over the first wrong decision to the harm.
 // For a run without violations, it explains what became of the operations whose clients never

@@ -56,10 +56,7 @@ std::string fenced(std::string_view language, std::string_view text, std::size_t
 
 std::string mark_of(const RecordedRun& run) {
     if (has_stopped_itself(run)) return "the server fails here";
-    const auto& sentences = run.explanation.sentences;
-    const bool is_decision = std::any_of(sentences.begin(), sentences.end(),
-                                         [](const kv::Sentence& s) { return !s.check.empty(); });
-    return is_decision ? "the first wrong decision" : "the failure shows here";
+    return kv::mark_of(run.explanation);
 }
 
 std::string opening(const RecordedRun& run, const ReportContext& context) {
@@ -135,9 +132,10 @@ std::string story(const RecordedRun& run) {
     std::size_t left_out = 0;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
-        const std::string line = fmt::format(
+        std::string line = fmt::format(
             "{}. At {}, event {}{}: {}\n", ++number, to_text(run.trace.records[event - 1].time),
             event, &sentence == cause ? ", **" + mark_of(run) + "**" : "", prose(sentence.text));
+        for (const std::string& logged : sentence.log) line += "    - log: " + prose(logged) + "\n";
         if (text.size() + line.size() < largest_story || &sentence == cause)
             text += line;
         else

@@ -267,8 +267,10 @@ nlohmann::ordered_json checks_json(const raft::CheckSet& checks) {
 
 nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences) {
     auto list = nlohmann::ordered_json::array();
-    for (const kv::Sentence& sentence : sentences)
+    for (const kv::Sentence& sentence : sentences) {
         list.push_back({{"text", sentence.text}, {"events", sentence.events}});
+        if (!sentence.log.empty()) list.back()["log"] = sentence.log;
+    }
     return list;
 }
 

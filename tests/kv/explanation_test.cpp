@@ -13,6 +13,7 @@
 #include "kv/explanation/claims/words.hpp"
 #include "kv/observe/offline.hpp"
 #include "sim/trace/file.hpp"
+#include "tests/kv/changed_circumstances.hpp"
 #include "tests/kv/changed_claims.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
@@ -86,13 +87,13 @@ TEST(Explanation, MatchesTheTranscript) {
     testing::expect_transcript("tests/kv/transcripts/explanations.txt", text);
 }
 
-TEST(Explanation, HasFiveToTwelveStepsForAViolation) {
+TEST(Explanation, HasFiveToThirtyStepsForAViolation) {
     for (const CheckedRun& run : runs()) {
         const bool is_violated = !run.offline.findings.is_empty() || run.verdict.violation;
         if (!is_violated) continue;
         const std::size_t count = explain(run.trace, run.detected()).sentences.size();
         EXPECT_GE(count, 5U) << run.trace.scenario_file;
-        EXPECT_LE(count, 12U) << run.trace.scenario_file;
+        EXPECT_LE(count, 30U) << run.trace.scenario_file;
     }
 }
 

@@ -77,7 +77,7 @@ std::optional<RepliesClaim::Topic> topic_of(const TraceIndex& trace, Seq action)
 
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
     const Record& done = trace.event(action);
-    if (!trace.servers().contains(done.node)) return {};
+    if (!trace.servers().contains(done.node) || action == 0) return {};
     const bool has_input = done.cause != 0 && done.kind != Kind::timer_fired &&
                            trace.event(done.cause).node == done.node;
     Seq before = has_input ? done.cause : action;
@@ -99,7 +99,7 @@ std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
     const Record& message = trace.event(done.cause == 0 ? action : done.cause);
     const bool is_from_server = message.kind == Kind::deliver && message.node == done.node &&
                                 trace.servers().contains(message.peer);
-    if (done.cause == 0 || !is_from_server) return {};
+    if (done.cause == 0 || !is_from_server || message.msg == 0) return {};
     TriggerClaim claim{action,
                        message.seq,
                        done.node,
@@ -124,7 +124,8 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
     const NodeId server = trace.event(action).node;
     const ServerView& view = trace.server(server, at);
     KnowledgeClaim known{action, at, server, view.role, view.term, view.vote, {}, {}, {}, {}, {}};
-    for (Index index = view.last; index > Index{}; index = previous(index)) {
+    // Each entry has an event, unless the trace is damaged.
+    for (Index index = std::min(view.last, Index{at}); index > Index{}; index = previous(index)) {
         const Term term = view.term_at(index);
         if (known.log.empty() || known.log.back().last.term != term) {
             if (known.log.size() == KnowledgeClaim::max_runs) break;

@@ -44,8 +44,11 @@ class TraceIndex {
         return trace_.findings.empty() ? nullptr : &trace_.findings.front();
     }
     sim::Seq last() const { return trace_.records.size(); }
-    // REQUIRES: 1 <= seq <= last().
-    const sim::Record& event(sim::Seq seq) const { return trace_.records[seq - 1]; }
+    // Returns an empty event for 0, which a damaged trace may have in place of a message's number.
+    // REQUIRES: seq <= last().
+    const sim::Record& event(sim::Seq seq) const {
+        return seq == 0 ? none : trace_.records[seq - 1];
+    }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
     sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
     raft::Configuration members(sim::Seq seq) const { return configuration_at(trace_, seq); }
@@ -111,6 +114,8 @@ class TraceIndex {
     EventClaim claim_about(sim::Seq seq) const;
 
   private:
+    static constexpr sim::Record none{};
+
     // The time from a crash until the restarted server has read back its log.
     struct Downtime {
         NodeId node;

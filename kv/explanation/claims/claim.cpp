@@ -74,12 +74,10 @@ bool is_any_of(const Claim& claim) {
 bool is_wrong_decision(const Claim& claim) {
     if (const auto* vote = std::get_if<VoteClaim>(&claim)) return vote->is_wrong();
     if (const auto* sync = std::get_if<FailedSyncClaim>(&claim)) return sync->went_on;
-    // An explanation names these two events only if they are wrong, or may be.
-    if (const auto* event = std::get_if<EventClaim>(&claim)) {
-        const auto kind = static_cast<TraceKind>(event->record.kind);
-        return kind == TraceKind::leased ||
-               (kind == TraceKind::voted && event->record.peer == nobody);
-    }
+    // An explanation names a cleared vote only if the term stayed the same.
+    if (const auto* event = std::get_if<EventClaim>(&claim))
+        return event->record.kind == static_cast<sim::Kind>(TraceKind::voted) &&
+               event->record.peer == nobody;
     return is_any_of<ViolationClaim, DeposedClaim, UnsyncedAckClaim, ForgottenStateClaim,
                      TornRecordClaim, OldTermCommitClaim, NoCommitInTermClaim,
                      UnconfirmedLeaderClaim, RepeatedExecutionClaim>(claim);

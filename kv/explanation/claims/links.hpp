@@ -19,6 +19,7 @@ constexpr std::optional<TrafficClaim::Fate> fate_under(const FaultRow& fault) {
 
 // Returns true if the event shows that its message had this fate.
 constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
+    if (event.msg == 0) return false;
     if (fate == TrafficClaim::Fate::lost)
         return event.kind == sim::Kind::drop &&
                (event.b == static_cast<std::uint64_t>(sim::DropCause::cut) ||

@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <set>
 
+#include "kv/explanation/explanation.hpp"
+#include "kv/observe/offline.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/scenarios/play.hpp"
@@ -70,6 +72,21 @@ void expect_only_necessary_steps(const Story& story) {
             << print(draft.steps[i].action);
 }
 
+void expect_explanation_of_each_step(const Story& story) {
+    const sim::Trace trace = TracedRun(story.scenario, story.scenario.setup.seed).trace;
+    const kv::OfflineJudgement offline = kv::judge_offline(trace);
+    const linearizability::Verdict history = linearizability::check(offline.history);
+    const kv::Explanation explanation = kv::explain(trace, {offline.findings, history});
+    EXPECT_EQ(explanation.refuted, std::vector<std::string>{});
+    std::string text;
+    for (const kv::Sentence& sentence : explanation.sentences) text += sentence.text + "\n";
+    std::size_t at = 0;
+    for (const Step& step : story.scenario.steps) {
+        at = text.find('"' + step.text + '"', at);
+        ASSERT_NE(at++, std::string::npos) << step.text << " is missing in\n" << text;
+    }
+}
+
 class StoryOfABug : public ::testing::TestWithParam<std::string> {};
 
 // Shrinking is expensive, so this one test has all demands on its result.
@@ -81,6 +98,7 @@ TEST_P(StoryOfABug, IsComplete) {
     SCOPED_TRACE(story.text);
     expect_no_hidden_phase(story);
     expect_only_necessary_steps(story);
+    expect_explanation_of_each_step(story);
 }
 
 INSTANTIATE_TEST_SUITE_P(Shrinker, StoryOfABug, ::testing::ValuesIn(planted_bugs()),

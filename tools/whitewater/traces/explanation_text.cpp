@@ -39,8 +39,10 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
         has_marked = has_marked || is_cause;
         text += fmt::format("  {:2}  at {}, event {}{}\n", ++number,
                             to_text(trace.records[seq - 1].time), seq,
-                            is_cause ? "  <- the first wrong decision" : "");
+                            is_cause ? std::string("  <- ") + mark_of(explanation) : "");
         text += wrapped("      " + printable(sentence.text), columns, 6) + '\n';
+        for (const std::string& line : sentence.log)
+            text += wrapped("      log: " + printable(line), columns, 11) + '\n';
     }
     return text;
 }

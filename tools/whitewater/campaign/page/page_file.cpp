@@ -43,7 +43,7 @@ std::vector<FailureStory::Step> steps_in(const std::string& trace_file) {
     if (!judged) return {};
     const kv::Explanation& explanation = judged.value().explanation;
     std::vector<FailureStory::Step> steps;
-    sim::Seq cause = explanation.cause;
+    sim::Seq cause = explanation.is_decision ? explanation.cause : 0;
     for (const kv::Sentence& sentence : explanation.sentences) {
         steps.push_back({sentence.text, sentence.events.front() == cause});
         if (steps.back().is_cause) cause = 0;

@@ -1,0 +1,114 @@
+// An explanation names the first wrong decision with what the server knew, or what each one awaits.
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/explanation/guest_log.hpp"
+#include "tests/kv/changed_circumstances.hpp"
+#include "tests/scenarios/explained_run.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+using ::testing::IsSubstring;
+
+ExplainedRun explained_text(const std::string& text) {
+    const Scenario scenario = scenario_of(text);
+    ExplainedRun run = explained(scenario, scenario.setup.seed);
+    EXPECT_EQ(run.explanation.refuted, std::vector<std::string>{});
+    return run;
+}
+
+std::string cause_of(const ExplainedRun& run) {
+    for (const kv::Sentence& sentence : run.explanation.sentences)
+        if (sentence.events.front() == run.explanation.cause) return sentence.text;
+    return {};
+}
+
+ExplainedRun ignored_sync() {
+    return explained_text(
+        "nodes 3\nseed 18\nraft election 330ms..590ms\nmutation failed_sync_ignored\n"
+        "wait 300ms\ndisk n3 fails sync for 100ms\nwait 1s\ncrash n3\n");
+}
+
+TEST(ExplainedCause, IsAVoteForAWorseLogWithBothLogs) {
+    const ExplainedRun run = explained_text(
+        "nodes 3\nseed 8\nraft snapshot-every 1\nmutation last_term_zero_after_snapshot\n"
+        "remove n1\nc1 put x 1\nwait 1s\ncrash n2\n");
+    EXPECT_TRUE(run.explanation.is_decision);
+    EXPECT_PRED_FORMAT2(IsSubstring,
+                        "n2 voted for n1 in term 2. n1's log ended with entry 1 (term 1), and n2's "
+                        "own ended with entry 3 (term 1), which was also the end of its snapshot.",
+                        cause_of(run));
+}
+
+TEST(ExplainedCause, IsAFailedSyncLongBeforeTheServerRefusesToStart) {
+    const ExplainedRun run = ignored_sync();
+    EXPECT_PRED_FORMAT2(IsSubstring, "The sync of n3's term and vote failed", cause_of(run));
+    EXPECT_PRED_FORMAT2(IsSubstring, "n3 refused to start: ", run.text());
+}
+
+TEST(ExplainedCause, IsACommitWithTheAcknowledgmentsThatTheLeaderHad) {
+    const ExplainedRun& run = run_of("progress_sort_broken");
+    EXPECT_PRED_FORMAT2(IsSubstring, "had received acknowledgments up to entry", cause_of(run));
+}
+
+TEST(ExplainedCause, IsNoDecisionIfEitherOfTwoServersMayHaveBrokenALease) {
+    const ExplainedRun run = explained_text(
+        "nodes 3\nraft reads lease\nawait leader as old within 5s\nwait 200ms\nclock old freezes\n"
+        "isolate old\nwait 2s\n");
+    EXPECT_FALSE(run.explanation.is_decision);
+    EXPECT_PRED_FORMAT2(IsSubstring, "now had no end", cause_of(run));
+}
+
+TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
+    const std::string text = run_of("learner_never_stands").text();
+    EXPECT_PRED_FORMAT2(IsSubstring, "refused, because the candidate's log was behind", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes. n4 was a learner", text);
+}
+
+TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
+    const ExplainedRun& run = run_of("ack_of_earlier_life");
+    EXPECT_PRED_FORMAT2(IsSubstring, "n3 refused, because the log ended before", run.text());
+    EXPECT_PRED_FORMAT2(IsSubstring, "n3 had crashed since it sent it", cause_of(run));
+}
+
+TEST(ExplainedCircumstances, AreRefutedIfOneFieldChanges) {
+    const std::size_t first = kv::Claim{kv::ScenarioStepClaim{}}.index();
+    std::set<std::size_t> kinds;
+    for (const ExplainedRun& run : {ignored_sync(), run_of("ack_of_earlier_life"),
+                                    run_of("lease_from_answer"), run_of("learner_never_stands")}) {
+        kv::ClaimChecker checker(run.trace);
+        for (const kv::Step& step : run.steps) {
+            for (const kv::Claim& claim : step.claims) {
+                if (claim.index() < first) continue;
+                kinds.insert(claim.index());
+                const auto altered = std::visit([](const auto& c) { return changed(c); }, claim);
+                for (const kv::Claim& each : altered)
+                    EXPECT_TRUE(checker.problem(each).has_value()) << kv::words_of(each);
+            }
+        }
+    }
+    EXPECT_EQ(first + kinds.size(), std::variant_size_v<kv::Claim>);
+}
+
+TEST(GuestLog, HasTheLinesOfOneCallOnce) {
+    sim::Trace trace;
+    const auto add = [&](sim::Kind kind, NodeId server, sim::Seq cause, std::string_view text) {
+        const sim::Seq seq = trace.records.size() + 1;
+        trace.records.push_back({.seq = seq, .cause = cause, .kind = kind, .node = server});
+        trace.add_text(seq, text);
+    };
+    add(sim::Kind::timer_fired, node(1), 0, "timeout\nstanding");
+    add(sim::Kind::send, node(1), 1, "the words of a message");
+    add(sim::Kind::disk_write, node(1), 1, "saved");
+    add(sim::Kind::timer_fired, node(2), 0, "another server");
+    kv::GuestLog log(trace);
+    EXPECT_EQ(log.take_lines_of(2), (std::vector<std::string>{"timeout", "standing", "saved"}));
+    EXPECT_EQ(log.take_lines_of(3), std::vector<std::string>{});
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
