@@ -31,6 +31,7 @@ Ordered step_json(const kv::Sentence& step) {
         json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
     for (const kv::Remark& remark : step.remarks)
         json["remarks"].push_back({{"server", name_of(remark.server)}, {"words", remark.words}});
+    if (!step.log.empty()) json["log"] = step.log;
     return json;
 }
 

@@ -26,7 +26,7 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,
 // its check's `title` and `severity` ("property" or "rule"); `explanation`, each step with `title`,
-// `text`, `events`, `entries`, and `remarks`; `cause`; `reproduction`.
+// `text`, `events`, `entries`, `remarks`, and any `log`; `cause`; `reproduction`.
 std::string report_json(const ReplayReport& report);
 
 }  // namespace whitewater::tools
