@@ -11,10 +11,9 @@ bool is_led_by_audit(const RunResult& result) {
     return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
 }
 
+// Another verdict would change the exit code of the run, on which users' scripts rely.
 bool is_led_by_real_check(const RunResult& result) {
-    if (result.findings.empty()) return false;
-    const std::string& name = result.findings.front().name;
-    return raft::check_named(name) || name == "recovery";
+    return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
 }
 
 }  // namespace
