@@ -67,6 +67,8 @@ CallTap::CallTap(RunOptions& options, Listener listener)
 CallTap::~CallTap() = default;
 
 void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
+    // An audited scenario first runs without a trace. Any other call follows an event.
+    if (last_ == 0) return;
     listener_({kind, node, last_, activity().now, std::move(text), std::move(words)});
 }
 

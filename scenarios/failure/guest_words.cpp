@@ -142,7 +142,11 @@ std::string sent_words(const ww_message& message) {
     std::string text =
         guest_message_names[message.kind < guest_message_names.size() ? message.kind : 0];
     if (message.term != 0) text += fmt::format(" term {}", message.term);
-    if (message.accepted != WW_NOT_TOLD) return text + reply_words(message);
+    // The checks ignore this field of a request, so an adapter may leave anything there.
+    const bool is_reply =
+        message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_PRE_VOTE_REPLY ||
+        message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY;
+    if (is_reply && message.accepted != WW_NOT_TOLD) return text + reply_words(message);
     if (message.prev_index != 0)
         text += ", after " + entry_name(message.prev_index, message.prev_term);
     const bool asks_for_vote = message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
@@ -179,9 +183,10 @@ std::string status_words(const ww_status& status, const std::vector<ww_member>& 
             text += fmt::format("{} n{}={}", i == 0 ? ", match" : "", members[i].id,
                                 status.match_index[i]);
     if (status.role == WW_CANDIDATE && status.votes_received != nullptr) {
-        text += ", has the votes of";
+        std::string voters;
         for (std::size_t i = 0; i < members.size(); ++i)
-            if (status.votes_received[i] != 0) text += fmt::format(" n{}", members[i].id);
+            if (status.votes_received[i] != 0) voters += fmt::format(" n{}", members[i].id);
+        text += voters.empty() ? ", has no votes" : ", has the votes of" + voters;
     }
     if (member_words(members) != member_words(first_members))
         text += ", members" + member_words(members);

@@ -59,9 +59,16 @@ std::string mark_of(const RecordedRun& run) {
     return kv::mark_of(run.explanation);
 }
 
+std::string title_of(const Finding& finding) {
+    constexpr std::size_t longest = 120;
+    if (const auto check = raft::check_named(finding.name))
+        return std::string(raft::check_row(*check).title);
+    const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
+    return words.size() <= longest ? words : "A run fails with " + cut_to(finding.id, longest);
+}
+
 std::string opening(const RecordedRun& run, const ReportContext& context) {
     const Finding& finding = run.result.findings.front();
-    const auto check = raft::check_named(finding.name);
     const std::string raft = run.result.raft.empty() ? "Whitewater's own Raft" : run.result.raft;
     const std::string_view gravity = gravity_of(finding);
     std::string options;
@@ -74,11 +81,7 @@ std::string opening(const RecordedRun& run, const ReportContext& context) {
         "Raft on simulated servers (n1, n2, ...), with clients (c1, c2, ...) that use them as a "
         "key-value store. The same scenario always gives the same run.\n\n"
         "- Tested: {}\n",
-        prose(cut_to(check                     ? raft::check_row(*check).title
-                     : finding.summary.empty() ? finding.sentence
-                                               : finding.summary,
-                     120)),
-        prose(raft));
+        prose(title_of(finding)), prose(raft));
     if (!options.empty()) text += fmt::format("- Options:{}\n", prose(options));
     return text + fmt::format("- Whitewater: {}\n- Finding: {} ({}{}{})\n", WHITEWATER_VERSION,
                               prose(finding.id), name_of(finding.verdict),
