@@ -176,7 +176,9 @@ bool Checkers::commit_within_log(const ObservedServer& s, EntryId entry) {
     report(Check::commit_within_log, [&]() -> ViolationDetails {
         return {fmt::format("{} advanced its commit index to entry {} without having it. Its log "
                             "{}.",
-                            name_of(s.self), text(entry), end_of(s.log)),
+                            name_of(s.self),
+                            entry.term == Term{} ? std::to_string(entry.index.value) : text(entry),
+                            end_of(s.log)),
                 "missing_entry",
                 {s.self},
                 {entry}};

@@ -195,8 +195,8 @@ TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
             }
         }
     }
-    // tests/scenarios/explanation_test.cpp checks the kinds that only runs with planted bugs have.
-    constexpr std::size_t only_with_bugs = 9;
+    // tests/scenarios checks the kinds that only runs with planted bugs have.
+    constexpr std::size_t only_with_bugs = 11;
     constexpr std::size_t only_of_old_programs = 1;
     EXPECT_EQ(kinds.size() + only_with_bugs + only_of_old_programs, std::variant_size_v<Claim>)
         << "a kind of claim was never made";

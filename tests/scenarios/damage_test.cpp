@@ -153,7 +153,7 @@ TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
 TEST(LostEntries, AreExplainedByTheFaultOfTheDisk) {
     for (const char* bug : {"failed_sync_ignored", "rotten_log_truncated"}) {
         const std::string text = explained(in_library(std::string("bug_demos/") + bug), 1).text();
-        EXPECT_NE(text.find("A fault began: disk n"), std::string::npos) << text;
+        EXPECT_NE(text.find("\"disk "), std::string::npos) << text;
     }
 }
 

@@ -63,10 +63,18 @@ TEST(ExplainedCause, IsNoDecisionIfEitherOfTwoServersMayHaveBrokenALease) {
     EXPECT_PRED_FORMAT2(IsSubstring, "now had no end", cause_of(run));
 }
 
+TEST(ExplainedStep, HasItsOwnCrashIfAnotherFollowsAtOnce) {
+    const ExplainedRun run =
+        explained_text("nodes 3\nwait 1s\ncrash n2\nrestart n2\ncrash n1\nexpect n1 is leader\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "\"crash n2\": n2 crashed", run.text());
+    EXPECT_PRED_FORMAT2(IsSubstring, "\"crash n1\": n1 crashed", run.text());
+}
+
 TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
     const std::string text = run_of("learner_never_stands").text();
     EXPECT_PRED_FORMAT2(IsSubstring, "refused, because the candidate's log was behind", text);
-    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes. n4 was a learner", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes. At that point, n4 was a learner",
+                        text);
 }
 
 TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {

@@ -28,6 +28,7 @@ bool is_shown_by_other_events(const TraceIndex& trace, Seq fault) {
 }  // namespace
 
 std::vector<Step> ExplanationBuilder::build() {
+    steps_.separate_at(scenario_steps(trace_, trace_.last()));
     if (!detected_.findings.is_empty() || detected_.contradiction() != nullptr) {
         find_missing_write();
         add_violations();

@@ -25,6 +25,19 @@ std::optional<Duration> lasting_of(sim::Details step) {
     return Duration{static_cast<std::int64_t>(*lasting)};
 }
 
+// Returns what a server knew when it crashed, or failed the audit. If its process died, the trace
+// may end before that call.
+std::vector<Claim> circumstances_of_stop(TraceIndex& trace, const sim::TraceFinding& finding) {
+    if (finding.verdict != "safety" || finding.event > trace.last()) return {};
+    const Record& event = trace.event(finding.event);
+    const NodeId server = finding.servers.empty() ? event.node : finding.servers.front();
+    if (event.node == server && event.time == finding.at) return circumstances_of(trace, event.seq);
+    const Seq last = trace.previous(server, trace.last(), [](const Record&) { return true; });
+    if (last == 0 || !trace.servers().contains(server) || !trace.server(server, last).is_up)
+        return {};
+    return {knowledge_of(trace, last, last)};
+}
+
 }  // namespace
 
 // Adds the verdict in the trace's header, its reason if that is known, and the states of the
@@ -39,11 +52,7 @@ void ExplanationBuilder::add_scenario_failure() {
         is_explained_by_load_ = load->last_answer != 0 && load->before < recently;
     }
     if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
-    // A crash or the audit names the call in which it happened.
-    const bool is_in_call =
-        finding->verdict == "safety" && finding->event != 0 && finding->event <= trace_.last();
-    const std::vector<Claim> known =
-        is_in_call ? circumstances_of(trace_, finding->event) : std::vector<Claim>{};
+    const std::vector<Claim> known = circumstances_of_stop(trace_, *finding);
     claims.insert(claims.end(), known.begin(), known.end());
     // A step that fails lists the states itself, and they can't explain why a planned fault never
     // happened.

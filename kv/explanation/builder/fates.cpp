@@ -75,8 +75,9 @@ void ExplanationBuilder::add_stranded_write(const FateClaim& fate) {
 bool ExplanationBuilder::is_related(const Call& call) const {
     const raft::Violation* violation = detected_.findings.verdict();
     if (violation != nullptr && call.invoke > violation->event) return false;
-    // What the servers wait for says more than an operation that timed out.
-    const bool is_stalled = trace_.finding() != nullptr && trace_.finding()->verdict == "liveness";
+    // A server that has crashed or waits says more than an operation that timed out.
+    const std::string verdict = trace_.finding() == nullptr ? "" : trace_.finding()->verdict;
+    const bool is_stalled = verdict == "liveness" || verdict == "safety";
     // A client's write can't explain a violation between servers that no client noticed.
     if (detected_.contradiction() == nullptr)
         return violation == nullptr && !is_vacuous() && !is_stalled;

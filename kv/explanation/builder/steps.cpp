@@ -130,7 +130,11 @@ std::vector<Step> Steps::in_order() const {
     });
     std::vector<Step> merged;
     for (Step& step : sorted) {
-        if (merged.empty() || !belong_together(merged.back(), step)) {
+        const auto part_of = [this](const Step& each) {
+            return std::lower_bound(borders_.begin(), borders_.end(), seq_of(each));
+        };
+        if (merged.empty() || !belong_together(merged.back(), step) ||
+            part_of(merged.back()) != part_of(step)) {
             merged.push_back(std::move(step));
             continue;
         }

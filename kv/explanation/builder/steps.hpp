@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <utility>
 #include <vector>
 
 #include "kv/explanation/claims/claim.hpp"
@@ -24,6 +25,9 @@ class Steps {
     // adds to it what it doesn't say yet. REQUIRES: `claims` is not empty.
     void add(Step::Importance importance, std::vector<Claim> claims);
 
+    // Keeps steps from being merged if one of these events, in increasing order, is between them.
+    void separate_at(std::vector<sim::Seq> events) { borders_ = std::move(events); }
+
     // Returns the steps in the order of time. Steps that belong together are merged: crashes at one
     // instant, restarts at one instant, or an event and what it meant for an operation.
     std::vector<Step> in_order() const;
@@ -33,6 +37,7 @@ class Steps {
 
   private:
     std::vector<Step> steps_;
+    std::vector<sim::Seq> borders_;
 };
 
 }  // namespace whitewater::kv

@@ -71,7 +71,7 @@ class Story {
             Step& event = events_[next_];
             const bool is_effect = action_ != 0 && is_effect_of(action_, event);
             if (!is_effect || trace_.is(action_, StepKind::closing)) tell_open_action();
-            if (is_effect && is_told(action_) && is_plain(event) && is_plain(told_.back())) {
+            if (is_effect && is_told(action_) && continues_last_sentence(event)) {
                 std::vector<Claim>& claims = told_.back().claims;
                 std::move(event.claims.begin(), event.claims.end(), std::back_inserter(claims));
             } else {
@@ -81,6 +81,13 @@ class Story {
                 if (!is_effect) action_ = 0;
             }
         }
+    }
+
+    // A sentence has one time, so it can't go on with something much later.
+    bool continues_last_sentence(const Step& event) const {
+        constexpr Duration moment = milliseconds(50);
+        return !told_.empty() && is_plain(event) && is_plain(told_.back()) &&
+               trace_.event(seq_of(event)).time - trace_.event(seq_of(told_.back())).time < moment;
     }
 
     bool is_told(Seq step) const { return untold_.empty() || untold_.front().seq > step; }
@@ -96,22 +103,9 @@ class Story {
         return call != nullptr && trace_.event(call->invoke).cause == step;
     }
 
-    bool has_effect_of(Seq step, const Step& told) const {
-        return !trace_.is(step, StepKind::closing) &&
-               std::any_of(told.claims.begin(), told.claims.end(), [&](const Claim& claim) {
-                   return trace_.step_behind(events_of(claim).front()) == step;
-               });
-    }
-
     // Tells the last action by itself, if no sentence about its effect has followed it.
     void tell_open_action() {
         if (action_ == 0 || is_told(action_)) return;
-        // Crashes or restarts at one instant share a sentence.
-        if (!told_.empty() && has_effect_of(action_, told_.back())) {
-            Step shared = std::move(told_.back());
-            told_.pop_back();
-            return tell(std::move(shared), action_);
-        }
         tell({beginning_of(action_), Step::Importance::context}, action_);
     }
 
@@ -163,18 +157,22 @@ bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon
 
 }  // namespace
 
+std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon) {
+    std::vector<Seq> steps;
+    for (Seq seq = 1; seq <= horizon; ++seq)
+        if (trace.is(seq, TraceKind::step) && !trace.is(seq, StepKind::round)) steps.push_back(seq);
+    return steps;
+}
+
 std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
                                 Seq first_violation) {
     const Seq horizon = horizon_of(trace, explanation);
-    std::vector<Seq> scenario;
-    bool has_chaos = false;
-    for (Seq seq = 1; seq <= horizon; ++seq) {
-        if (!trace.is(seq, TraceKind::step) || trace.is(seq, StepKind::round)) continue;
-        scenario.push_back(seq);
-        has_chaos = has_chaos || trace.is(seq, StepKind::chaos);
-    }
+    const std::vector<Seq> scenario = scenario_steps(trace, horizon);
+    const bool has_chaos = std::any_of(scenario.begin(), scenario.end(),
+                                       [&](Seq step) { return trace.is(step, StepKind::chaos); });
     if (scenario.size() > max_scenario_steps) return explanation;
     Steps events;
+    events.separate_at(scenario);
     for (Step& step : explanation)
         if (!repeats_the_scenario(trace, step, horizon))
             events.add(step.importance, std::move(step.claims));

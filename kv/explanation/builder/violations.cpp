@@ -77,9 +77,12 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
     const bool is_decision =
         is_first && !trace_.is_election(found.event) && check != raft::Check::exclusive_lease;
     if (is_decision) {
-        const std::vector<Claim> known = &found == &earliest_of(detected_.findings)
-                                             ? circumstances_of(trace_, found.event)
-                                             : trigger_of(trace_, found.event);
+        const Violation& earliest = earliest_of(detected_.findings);
+        std::vector<Claim> known;
+        if (&found == &earliest)
+            known = circumstances_of(trace_, found.event);
+        else if (trace_.event(found.event).cause != trace_.event(earliest.event).cause)
+            known = trigger_of(trace_, found.event);
         claims.insert(claims.end(), known.begin(), known.end());
     }
     // The roles of the other servers matter only if the violation is about leaders. The election
@@ -88,13 +91,15 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
         check == raft::Check::election_safety || check == raft::Check::leader_append_only;
     const NodeId elected =
         trace_.is_election(found.event) ? trace_.event(found.event).node : nobody;
-    NodeSet described = NodeSet::of(trace_.event(found.event).node);
+    NodeSet described = NodeSet::of(elected);
     if (place == ViolationClaim::Place::first_property && is_about_leaders) {
         for (const NodeId server : found.involved) {
             const bool is_described = described.contains(server) || described.size() > max_beliefs;
             if (!is_node(server) || is_described) continue;
             described.insert(server);
-            claims.emplace_back(belief(server, found.event));
+            const BeliefClaim believed = belief(server, found.event);
+            if (server != trace_.event(found.event).node || believed.led != raft::Term{})
+                claims.emplace_back(believed);
         }
     }
     // The explanation follows the write that the clients missed, so say if this leader lacked it.

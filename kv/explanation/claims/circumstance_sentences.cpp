@@ -90,10 +90,10 @@ std::string sentence(const KnowledgeClaim& claim) {
                              : claim.vote == claim.node
                                  ? ", with a vote for itself"
                                  : ", with a vote for " + name_of(claim.vote);
-    std::string text =
-        fmt::format("{} {} term {}{}. Its log {}",
-                    claim.at == claim.seq ? node + " was" : "Until then, " + node + " had been",
-                    role, claim.term.value, vote, contents_of(claim.log));
+    std::string text = fmt::format("{} {} term {}{}. Its log {}",
+                                   claim.at == claim.seq ? "At that point, " + node + " was"
+                                                         : "Until then, " + node + " had been",
+                                   role, claim.term.value, vote, contents_of(claim.log));
     if (!claim.log.empty()) {
         const bool is_durable = claim.durable == claim.log.back().last.index;
         text +=

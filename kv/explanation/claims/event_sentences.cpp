@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "kv/explanation/claims/links.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
 #include "kv/observe/trace_words.hpp"
@@ -192,7 +193,6 @@ std::string program_event_sentence(const EventClaim& claim) {
 // Returns what a fault means if it has no event that shows it.
 const char* meaning_of(const FaultRow& fault) {
     constexpr std::pair<std::string_view, const char*> meanings[] = {
-        {"partition", "No message was lost"},
         {"crash_at", "The crash had to wait for that action"},
         {"wipe", "The disk lost everything"},
         {"damage", "Such messages now arrived with wrong bits"},
@@ -207,6 +207,7 @@ const char* meaning_of(const FaultRow& fault) {
     };
     for (const auto& [label, meaning] : meanings)
         if (label == fault.label) return meaning;
+    if (fate_under(fault)) return "It met no message";
     return fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
 }
 

@@ -159,10 +159,14 @@ class Runner {
         flush_output();  // before the next messages on standard error
     }
 
-    // Two scenarios may fail in the same way, and the first one gets the folder.
+    // Two scenarios may fail in the same way, and the first one gets the folder. The folder of an
+    // earlier command stays as it is.
     void leave_folder(const RunResult& result) {
-        const FailureFolder folder = failure_in(options_.out_folder, result.findings.front().id);
-        if (result.verdict == Verdict::vacuous || !folders_.insert(folder.path()).second) return;
+        const std::string path = failure_in(options_.out_folder, result.findings.front().id).path();
+        if (result.verdict == Verdict::vacuous || !folders_.insert(path).second) return;
+        FailureFolder folder(path);
+        for (int number = 2; folder.has("."); ++number)
+            folder = FailureFolder(fmt::format("{}-{}", path, number));
         Scenario failed = scenario();
         failed.setup.seed = result.seed;
         if (!folder.save(failed, result, options_)) return;
