@@ -97,7 +97,8 @@ std::string other_lines(const RunResult& result, const kv::Explanation& explanat
 bool is_told(const Finding& finding, const kv::Explanation& explanation) {
     const auto tells = [&](const kv::Sentence& step) {
         return step.text.find(finding.sentence) != std::string::npos ||
-               (step.check == finding.name && step.events.front() == finding.event);
+               (finding.verdict == Verdict::not_linearizable && step.check == finding.name &&
+                step.events.front() == finding.event);
     };
     return std::any_of(explanation.sentences.begin(), explanation.sentences.end(), tells);
 }

@@ -143,8 +143,20 @@ void Shrinker::write_plainly(Loads loads) {
     if (executor_.is_interrupted()) return;
     const sim::Trace trace = executor_.record(best_.scenario);
     const Finding failure = at_its_last_event(best_.finding, trace);
-    if (const auto plain = plain_steps(best_.scenario, trace, failure, loads))
-        adopt_first({with_cautious_repairs(draft_of(*plain)), draft_of(*plain)}, many_seeds);
+    // Operations that are written out meet other random losses than those of a load.
+    const std::uint64_t affordable = events_for_other_seeds / (best_.events + 1);
+    const std::uint64_t seeds = loads == Loads::kept
+                                    ? many_seeds
+                                    : std::clamp(affordable / 8, many_seeds, most_earlier_seeds);
+    const auto plain = plain_steps(best_.scenario, trace, failure, loads);
+    if (!plain) return;
+    std::vector<Draft> drafts{with_cautious_repairs(draft_of(*plain)), draft_of(*plain)};
+    // The steps end with the failure, which may come later with another seed.
+    if (loads == Loads::written_out) {
+        drafts.push_back(draft_of(*plain));
+        drafts.back().rest = drafts.back().rest + seconds(1);
+    }
+    adopt_first(drafts, seeds);
 }
 
 // Replaces the liveness phase by steps. Returns whether that has worked.

@@ -36,7 +36,11 @@ chaos for 5s
         EXPECT_EQ(live.empty(), bug.empty()) << live;
         const kv::OfflineJudgement offline = kv::judge_offline(trace);
         const raft::Violation* found = offline.findings.verdict();
-        EXPECT_EQ(found == nullptr ? "" : found->sentence, live);
+        ASSERT_EQ(found == nullptr, bug.empty());
+        // Only the run has the stores, so it may add how they differ.
+        if (found != nullptr) {
+            EXPECT_EQ(found->sentence, live.substr(0, found->sentence.size()));
+        }
     }
 }
 

@@ -33,7 +33,7 @@ list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|json_reader|file|json)\\.cpp$")
 list(REMOVE_ITEM sources ${originals})
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/tools/whitewater/traces/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp)
+  ${root}/scenarios/failure/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp)
 
 # The sources are compiled in a few units, so that they share the work on headers and templates.
 # CMake must know the number of units before tools/dev/unite runs, so some will be empty.
@@ -52,8 +52,10 @@ function(add_units name optimization)
   target_sources(simulator PRIVATE ${units})
 endfunction()
 
-# Each page carries the module, so code that runs only before or after a run is made small.
-set(seldom "/(scenarios/language|kv/explanation|kv/linearizability/explain|tools/whitewater)/")
+# Each page carries the module, so code that runs only before or after a run is made small. So is
+# the audit, which few runs use.
+string(JOIN "|" seldom /scenarios/language/ /scenarios/failure/ /kv/explanation/
+  /kv/linearizability/explain/ /tools/whitewater/ /raft/audit/ /sim/trace/upgrade/)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})

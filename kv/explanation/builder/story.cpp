@@ -55,7 +55,13 @@ class Story {
         }
         tell_events_before(trace_.last() + 1);
         tell_open_action();
-        if (!untold_.empty()) tell({}, trace_.last() + 1);
+        // The last action may have had its effects while the steps after it waited.
+        Step last;
+        if (!untold_.empty() && !told_.empty() && seq_of(told_.back()) > untold_.front().seq) {
+            last = std::move(told_.back());
+            told_.pop_back();
+        }
+        tell(std::move(last), trace_.last() + 1);
         return std::move(told_);
     }
 

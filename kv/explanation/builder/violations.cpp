@@ -19,11 +19,11 @@ constexpr std::size_t max_later_violations = 2;  // properties violated after th
 constexpr std::uint32_t max_beliefs = 2;
 
 // Returns the first rule or the first property, whichever was violated earlier.
+// REQUIRES: there is a violation.
 const Violation& earliest_of(const raft::Findings& findings) {
     const Violation* rule = findings.first_rule();
-    const Violation* property = findings.first_property();
-    return property == nullptr || (rule != nullptr && rule->event <= property->event) ? *rule
-                                                                                      : *property;
+    const Violation& verdict = *findings.verdict();
+    return rule != nullptr && rule->event <= verdict.event ? *rule : verdict;
 }
 
 }  // namespace
@@ -72,7 +72,7 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
         if (const auto unsafe = old_term_commit({term, index}, found.event))
             claims.emplace_back(*unsafe);
     }
-    // What an election or a lease rests on is part of its evidence.
+    // The evidence of an election or a lease says what it rests on.
     const std::optional<raft::Check> check = raft::check_named(found.property);
     const bool is_decision =
         is_first && !trace_.is_election(found.event) && check != raft::Check::exclusive_lease;
