@@ -34,6 +34,7 @@ std::string acknowledgments(const RepliesClaim& claim) {
     std::map<raft::Index, NodeSet, std::greater<>> peers;
     for (const RepliesClaim::Reply& reply : claim.replies)
         peers[reply.acknowledged].insert(reply.peer);
+    parts.reserve(peers.size() + 1);
     for (const auto& [index, nodes] : peers)
         parts.push_back(fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
     if (!claim.silent.is_empty()) parts.push_back("none from " + list_of(claim.silent));
