@@ -316,7 +316,7 @@ test('the page and the command-line tool show keys and values in the same way', 
     const words = eventText(run, seq);
     const of = (text, pattern) => pattern.exec(text)[1];
     if (run.kindName(seq) === 'invoke') {
-      assert.equal(of(words, /calls (.*)$/), of(line, /: (.*) \(op/));
+      assert.equal(of(words, /calls (.*)$/), of(line, /asks: (.*)$/));
       continue;
     }
     const value = / -> value (.*)$/.exec(line);

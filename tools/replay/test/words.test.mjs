@@ -199,7 +199,7 @@ test('two leaders: who voted twice, and how it happened', () => {
     told.map(({ events, text }) => [events[0], text]));
   assert.deepEqual(rows.filter(({ icon }) => icon === 'violation').map(({ words }) => words),
     ['A server promises what isn\'t on its disk', 'Two leaders in one term']);
-  assert.equal(rows.filter(({ icon }) => icon === 'leader').length, 3);
+  assert.equal(rows.filter(({ icon }) => icon === 'leader').length, 1); // the second one is the violation
 });
 
 test('a wrong answer is between a server and its client, and a lost write has a client', () => {
