@@ -47,8 +47,8 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
 
 std::string command_for_saved(const Finder& finder, const std::string& file, std::uint64_t seed) {
     if (finder.needs_test) return finder.test_command;
-    const std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
-                                            option_words(finder.options));
+    std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
+                                      option_words(finder.options));
     const RaftSource& source = finder.source;
     if (source.is_empty()) return command;
     return fmt::format("{} --raft{} {}{}   # {}", command, source.file.empty() ? "-command" : "",

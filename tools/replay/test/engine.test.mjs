@@ -319,7 +319,7 @@ test('the page and the command-line tool show keys and values in the same way', 
       assert.equal(of(words, /calls (.*)$/), of(line, /asks: (.*)$/));
       continue;
     }
-    const value = / -> value (.*)$/.exec(line);
+    const value = / -> value (.*) at entry \d+$/.exec(line);
     if (value) values.push(of(words, /\u2192 (.*)$/));
     if (value) assert.equal(values.at(-1), value[1], line);
   }

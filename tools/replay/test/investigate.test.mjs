@@ -230,10 +230,10 @@ test('another run gets a fresh view, and the old one stops', async () => {
   const seen = () => page.evaluate(() => {
     const { model, player } = window.whitewater.app;
     const { seq, tab, theme } = model.view;
-    return { seq, tab, theme, isAtFinding: seq === model.report.findings[0].event, isPlaying: player.isPlaying, shown: document.getElementById('moment').textContent };
+    return { seq, tab, theme, isAtCause: seq === model.report.cause, isPlaying: player.isPlaying, shown: document.getElementById('moment').textContent };
   });
   const first = await seen();
-  assert.deepEqual([first.isAtFinding, first.tab, first.theme, first.isPlaying], [true, 'explain', 'dark', false]);
+  assert.deepEqual([first.isAtCause, first.tab, first.theme, first.isPlaying], [true, 'explain', 'dark', false]);
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), 'dark');
   await page.keyboard.press('ArrowLeft');
   await settled(page);
@@ -276,15 +276,19 @@ test('a run of the start page opens completely, with its explanation', async () 
   assert.equal(await page.textContent('#verdict-word'), 'not linearizable');
   const seen = () => page.evaluate(() => {
     const { model } = window.whitewater.app;
-    return { seq: model.view.seq, violation: model.report.cause || model.verdictEvent, steps: model.report.explanation.length };
+    const { seq } = model.view;
+    return { seq, time: model.run.trace.events.time[seq], violation: model.report.cause || model.verdictEvent, steps: model.report.explanation.length };
   });
-  const { seq, violation, steps } = await seen();
+  const { seq, time, violation, steps } = await seen();
   assert.ok(steps >= 5 && seq === violation, JSON.stringify([seq, violation, steps]));
   await page.keyboard.press('z');
   await page.waitForSelector('#watch:not([hidden])');
   await page.keyboard.press('z');
   await page.waitForSelector('#page:not([hidden])');
-  assert.deepEqual(await seen(), { seq, violation, steps });
+  // Watch keeps the moment, which may have several events.
+  const back = await seen();
+  assert.deepEqual([back.time, back.violation, back.steps], [time, violation, steps]);
+  assert.ok(time > 0);
   assert.deepEqual(problems.errors, []);
   await close();
 });

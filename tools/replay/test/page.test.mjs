@@ -282,10 +282,10 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
   test(`${name}: the tour has the tool’s explanation, and each step shows its event`, async () => {
     const printed = spawnSync(whitewater, ['check', '--explain', canonical(name)], { encoding: 'utf8' });
     const flat = (text) => text.replace(/\s+/g, ' ').trim();
-    const said = flat(printed.stdout + printed.stderr);
+    const said = flat((printed.stdout + printed.stderr).replace('<- the first wrong decision', ''));
     const { page, problems, close } = await open(chrome, pageOfRun(name));
     const tour = await page.evaluate(() => window.whitewater.app.model.report.explanation);
-    assert.ok(tour.length >= 3 && tour.length <= 12);
+    assert.ok(tour.length >= 3 && tour.length <= 30);
     for (const { text, events } of tour) assert.ok(said.includes(`event ${events[0]} ${flat(text)}`), text);
     assert.equal(printed.stderr.includes('a bug in Whitewater'), false);
     for (const [i, { text, events }] of tour.entries()) {

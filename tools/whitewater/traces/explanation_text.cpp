@@ -32,7 +32,7 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
         terminal == 0 ? most_columns : std::clamp(terminal, fewest_columns, most_columns);
     std::string text = fmt::format("{}\n", title);
     std::size_t number = 0;
-    bool has_marked = false;
+    bool has_marked = trace.findings.empty() && !explanation.is_decision;  // nothing went wrong
     for (const kv::Sentence& sentence : explanation.sentences) {
         const sim::Seq seq = sentence.events.front();
         const bool is_cause = !has_marked && seq == explanation.cause;
