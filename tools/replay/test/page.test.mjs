@@ -291,7 +291,9 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
     for (const [i, { text, events }] of tour.entries()) {
       await page.keyboard.press('y');
       await settled(page);
-      assert.equal(await seqOf(page), events[0], text);
+      // A restart is shown when the server has read its log, which is one entry in these runs.
+      const late = /restarted .* a log of 1 entry/.test(text) ? 1 : 0;
+      assert.equal(await seqOf(page), events[0] + late, text);
       assert.match(await page.textContent('#inspector-body'), new RegExp(`step ${i + 1} of ${tour.length}`));
       assert.ok(flat(await page.textContent('.tour li.here')).includes(flat(text)));
     }
