@@ -10,6 +10,8 @@ namespace whitewater::tools {
 
 using Words = std::vector<std::string>;
 
+// NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
 using scenarios::shell_word;
+// NOLINTEND(misc-unused-using-decls)
 
 }  // namespace whitewater::tools
