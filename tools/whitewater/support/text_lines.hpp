@@ -13,7 +13,9 @@ namespace whitewater::tools {
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 
+// NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
 using scenarios::full_time;
+// NOLINTEND(misc-unused-using-decls)
 
 // Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
 // `indent` spaces. A long word gets fewer spaces, and one that is longer than a line stays whole,
