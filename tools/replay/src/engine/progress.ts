@@ -10,7 +10,7 @@ export interface Progress {
   next: number; // 0: unknown, or the follower gets a snapshot
 }
 
-// What a leader knows about a follower from the event `seq` on.
+// The progress of a follower, as its leader knows it from the event `seq` on.
 interface Change extends Progress {
   seq: Seq;
   isProbing: boolean; // the leader looks for the entry up to which the logs match
