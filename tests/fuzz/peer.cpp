@@ -4,6 +4,7 @@
 #include "kv/transactions/transaction.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
+#include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -14,6 +15,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     kv::Store store;
     std::uint64_t index = 0;
     const auto receive = [&](const Envelope&, ByteView bytes) {
+        const std::vector<Start> starts = decode_starts(bytes);
+        CHECK(starts.empty() || starts.size() * Start::size == bytes.size());
         if (const auto reply = kv::decode_reply(bytes)) {
             const std::string value = reply->response.value.value_or("");
             if (const auto answer = kv::decode_answer(value)) CHECK(encode(*answer) == value);

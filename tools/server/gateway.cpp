@@ -13,13 +13,15 @@ struct Gateway::Slot {
 };
 
 // A session ignores numbers that it has seen before. So each start of the program has its own 2^40.
+// A copy of the folder repeats a start, and a repeated number would get the answer of the earlier
+// command. So it begins at a random one of them.
 Gateway::Gateway(const Host& host, const Config& config, const Manifest& manifest)
     : host_(host),
       self_(manifest.server),
       settings_{.seed = random_number(),
                 .servers = config.members(),
                 .attempt = config.election.max,
-                .sequence = manifest.starts << 40U},
+                .sequence = manifest.starts << 40U | random_number() >> 25U},
       operations_(settings_.sequence) {}
 
 Gateway::~Gateway() = default;

@@ -6,12 +6,11 @@
 
 namespace whitewater::server {
 
-Member::Member(const Host& host, const Config& config, DataDirectory& directory,
-               LeaderChanged changed)
+Member::Member(const Host& host, const Config& config, DataDirectory& directory, Handlers handlers)
     : host_(host),
       config_(config),
       directory_(directory),
-      leader_changed_(std::move(changed)),
+      handlers_(std::move(handlers)),
       emitter_(host.tracer.timeline()),
       restart_(host.loop, [this] { try_to_restart(); }),
       schedule_(config, directory.manifest().server),
@@ -47,7 +46,7 @@ void Member::start() {
 void Member::halted(const std::string& why) {
     halt_reason_ = why;
     log(Level::error, "halted until the disk takes writes again", {{"reason", why}});
-    leader_changed_(nobody);
+    handlers_.leader_changed(nobody);
     restart_.set_in(seconds(1));
 }
 
@@ -78,10 +77,20 @@ void Member::compact() {
 
 // -- Reports of the replica -----------------------------------------------------------------------
 
+// A leader acknowledges nothing, but it counts its own durable entries toward a majority.
+void Member::pass_on_promise(const raft::Observation& said) const {
+    using enum raft::ObservationKind;
+    if (said.kind == vote_sent) handlers_.promised({said.term.value, 0});
+    if (said.kind == ack_sent) handlers_.promised({said.term.value, said.entry.index.value});
+    if (said.kind == persisted && said.role == raft::Role::leader)
+        handlers_.promised({said.term.value, view_.durable.value});
+}
+
 void Member::on_observation(const raft::Observation& said) {
     if (machine_.is_dying()) return;
     const kv::ServerState before = view_;
     view_.follow(said);
+    pass_on_promise(said);
     if (host_.tracer.is_tracing()) {
         emitter_.emit(said);
         emitter_.emit_change(id(), before, view_);
@@ -98,7 +107,7 @@ void Member::on_observation(const raft::Observation& said) {
              {"leader", name_of(view_.leader)}});
     if (view_.leader == before.leader) return;
     if (view_.leader != nobody) ++leaders_;
-    host_.loop.post([this] { leader_changed_(view_.leader); });
+    host_.loop.post([this] { handlers_.leader_changed(view_.leader); });
 }
 
 void Member::on_proposed(NodeId node, raft::EntryId entry, const kv::Command& command) {

@@ -5,6 +5,7 @@
 #include "kv/observe/trace_emitter.hpp"
 #include "kv/replica.hpp"
 #include "tools/server/config.hpp"
+#include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/real_machine.hpp"
 #include "tools/server/report/metrics.hpp"
 #include "tools/server/snapshot_schedule.hpp"
@@ -14,10 +15,14 @@ namespace whitewater::server {
 // If the disk fails or is full, the replica halts. It starts again once the disk takes writes.
 class Member final : private kv::ReplicaListener {
   public:
-    // The event loop calls this soon after the replica has learned of another leader.
-    using LeaderChanged = std::function<void(NodeId leader)>;
+    struct Handlers {
+        // The event loop calls this soon after the replica has learned of another leader.
+        std::function<void(NodeId leader)> leader_changed;
+        // Called before the replica sends or answers anything that relies on this progress.
+        std::function<void(Progress)> promised;
+    };
 
-    Member(const Host& host, const Config& config, DataDirectory& directory, LeaderChanged changed);
+    Member(const Host& host, const Config& config, DataDirectory& directory, Handlers handlers);
 
     // Throws Refusal if the data is damaged, and std::system_error if it can't be read.
     void start();
@@ -37,6 +42,7 @@ class Member final : private kv::ReplicaListener {
     void halted(const std::string& why);
     void try_to_restart();
     void compact();
+    void pass_on_promise(const raft::Observation& said) const;
 
     void on_observation(const raft::Observation& said) override;
     void on_sent(const raft::SentMessage&, sim::Seq) override {}
@@ -50,7 +56,7 @@ class Member final : private kv::ReplicaListener {
     const Host& host_;
     const Config& config_;
     DataDirectory& directory_;
-    LeaderChanged leader_changed_;
+    Handlers handlers_;
     kv::TraceEmitter emitter_;
     kv::ServerView view_;
     LocalTime election_due_;

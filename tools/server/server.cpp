@@ -49,7 +49,9 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
       host_{loop, tracer_,
             [this](const Envelope& envelope, ByteView bytes) { network_.send(envelope, bytes); }},
       gateway_(host_, config, directory_.manifest()),
-      member_(host_, config, directory_, [this](NodeId leader) { gateway_.follow(leader); }),
+      member_(host_, config, directory_,
+              {[this](NodeId leader) { gateway_.follow(leader); },
+               [this](Progress promised) { network_.announce(promised); }}),
       etcd_(loop, config, member_, gateway_),
       // A request that is only a little too large gets etcd's own error, as it does there.
       service_{[this](const Call& call, const Respond& respond) { etcd_.serve(call, respond); },
@@ -64,6 +66,7 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
                                                            c, [this] { return metrics(); });
                                                    }});
     member_.start();
+    network_.start({member_.state().term.value, member_.state().last.value});
     log(Level::info, "serving",
         {{"server", name_of(self)},
          {"client", to_text(config[self].client)},

@@ -1,12 +1,14 @@
 #!/usr/bin/python3 -B
-"""What real servers do about kill -9, full disks, and damaged or lost data."""
+"""What real servers do about kill -9, full disks, and damaged, lost, or copied data."""
 import os
+import pathlib
 import resource
 import shutil
+import subprocess
 import threading
 import unittest
 
-from harness import ClusterTest, etcdrpc, eventually, grpc
+from harness import WHITEWATER, ClusterTest, etcdrpc, eventually, grpc
 
 
 class Durability(ClusterTest):
@@ -99,6 +101,7 @@ class Durability(ClusterTest):
                 ("far beyond the others", (data / "log.999999").touch),
                 ("wrong checksum", lambda: flip("manifest", 30)),
                 ("in version 2 of the format", lambda: flip("manifest", 3, ord("1") ^ ord("2"))),
+                ("'starts' has a wrong checksum", lambda: flip("starts", 9)),
                 ("'manifest' is missing", (data / "manifest").unlink),
                 ("belongs to n2", lambda: shutil.copy(self.cluster / "n2/manifest", data)),
                 ("knows this server with other data", lambda: shutil.rmtree(data))):
@@ -110,6 +113,132 @@ class Durability(ClusterTest):
             log.write(b"RLOG, torn by a power failure")
         self.run_tool("cluster", "start")
         eventually(lambda: self.metric(1, "keys") == 1)
+
+
+class Copies(ClusterTest):
+    """A folder is put back from a copy, as from a backup or the snapshot of a virtual machine."""
+
+    LATER_START = "a peer knows of a later start of this server"
+    LONGER_LOG = "a peer knows that this server acknowledged a longer log"
+
+    def copy(self, server: int) -> pathlib.Path:
+        return shutil.copytree(self.cluster / f"n{server}", self.folder / f"copy{server}")
+
+    def put_back(self, server: int) -> None:
+        shutil.move(self.cluster / f"n{server}", self.folder / f"latest{server}")
+        shutil.copytree(self.folder / f"copy{server}", self.cluster / f"n{server}")
+
+    def serve(self, server: int) -> str:
+        """Runs the server, which must refuse its data. Returns its log."""
+        return self.run_tool("serve", "--config", self.cluster / "cluster.yaml", "--node", server,
+                             code=2)
+
+    def put_everywhere(self, key: str, via: int = 1) -> None:
+        """Returns when each server has the key on its disk, and has told the others."""
+        answer = self.kv(via).Put(etcdrpc.PutRequest(key=key.encode()), timeout=30,
+                                  wait_for_ready=True)
+        for server in (1, 2, 3):
+            eventually(lambda: self.metric(server, "revision") >= answer.header.revision)
+
+    def test_a_copy_from_before_a_start_is_refused_by_a_peer_that_has_restarted(self) -> None:
+        self.start()
+        self.run_tool("cluster", "stop", 3)
+        self.copy(3)
+        self.run_tool("cluster", "start")
+        self.put_everywhere("x", via=3)
+        eventually(lambda: self.metric(3, "peers_connected") == 2)
+        self.run_tool("cluster", "kill", 1, 2, 3)
+        self.put_back(3)
+        for _ in range(3):  # alone, it counts more starts than the others know of
+            self.run_tool("cluster", "start", 3)
+            self.run_tool("cluster", "stop", 3)
+        self.run_tool("cluster", "start", 1)
+        self.assertIn(self.LATER_START, self.serve(3))
+        self.run_tool("cluster", "stop")
+        self.assertIn(self.LATER_START, self.serve(3), "it must remember the refusal")
+        shutil.rmtree(self.cluster / "n3")
+        shutil.move(self.folder / "latest3", self.cluster / "n3")
+        self.run_tool("cluster", "start")
+        self.put_everywhere("y", via=3)
+
+    def check_copy_of_running_server(self, server: int, witness: int) -> None:
+        self.put_everywhere("before")
+        self.run_tool("cluster", "pause", server)
+        self.copy(server)
+        self.run_tool("cluster", "resume", server)
+        for number in range(20):
+            self.put_everywhere(f"after{number}")
+        self.run_tool("cluster", "kill", 1, 2, 3)
+        self.put_back(server)
+        self.run_tool("cluster", "start", witness)
+        self.assertIn(self.LONGER_LOG, self.serve(server))
+
+    def test_a_copy_of_a_running_leader_is_refused(self) -> None:
+        self.start("election: 2s..3s")
+        leader = self.leader()
+        self.check_copy_of_running_server(leader, witness=leader % 3 + 1)
+
+    def test_a_copy_of_a_running_follower_is_refused_by_the_other_follower(self) -> None:
+        self.start()
+        follower, other = {1, 2, 3} - {self.leader()}
+        self.check_copy_of_running_server(follower, witness=other)
+
+    def test_only_one_of_two_running_copies_goes_on(self) -> None:
+        self.start()
+        self.put_everywhere("x")
+        self.run_tool("cluster", "pause", 3)
+        self.copy(3)
+        settings = (self.cluster / "cluster.yaml").read_text()
+        for offset in (0, 1, 2):
+            settings = settings.replace(f":{self.port(3, offset)}", f":{self.port(3, offset + 3)}")
+        (self.folder / "second.yaml").write_text(settings)
+        (self.folder / "copy3").rename(self.folder / "n3")
+        second = subprocess.Popen([WHITEWATER, "serve", "--config", "second.yaml", "--node", "3"],
+                                  cwd=self.folder, stderr=subprocess.DEVNULL)
+        self.addCleanup(second.wait)
+        self.addCleanup(second.kill)
+        self.run_tool("cluster", "resume", 3)
+        first_log = self.cluster / "n3.log"
+        eventually(lambda: second.poll() == 2 or "is outdated" in first_log.read_text())
+        self.run_tool("put", "--endpoints", self.endpoint(1), "--timeout", "20s", "y", "1")
+
+    def test_a_copy_that_nobody_notices_acknowledges_only_what_it_writes(self) -> None:
+        self.start()
+        self.run_tool("cluster", "stop", 3)
+        self.copy(3)
+        self.run_tool("cluster", "start")
+        self.put_everywhere("old", via=3)
+        self.run_tool("cluster", "stop")
+        self.put_back(3)
+        for server in (1, 2):
+            (self.cluster / f"n{server}/peers").unlink()
+        self.run_tool("cluster", "start")
+        answer = self.run_tool("put", "--endpoints", self.endpoint(3), "--timeout", "2s", "new",
+                               "1", code=None)
+        if answer.startswith("ok"):
+            self.assertEqual(self.run_tool("get", "new"), "1\n")
+        else:
+            self.assertIn("may still take effect", answer)
+
+    def test_a_moved_folder_and_copies_of_a_stopped_cluster_start(self) -> None:
+        self.start()
+        self.put_everywhere("kept")
+        self.run_tool("cluster", "stop")
+        for server in (1, 2, 3):
+            self.copy(server)
+        self.run_tool("cluster", "start")
+        self.put_everywhere("lost", via=3)
+        self.run_tool("cluster", "stop")
+        for server in (1, 2, 3):
+            self.put_back(server)
+        self.run_tool("cluster", "start")
+        self.run_tool("cluster", "kill", 3)
+        shutil.move(self.cluster / "n3", self.folder / "elsewhere")
+        settings = self.cluster / "cluster.yaml"
+        settings.write_text(settings.read_text().replace('"id": 3', '"id": 3, data: ../elsewhere'))
+        self.run_tool("cluster", "start")
+        self.put_everywhere("new", via=3)
+        self.assertEqual(self.run_tool("get", "--prefix", ""), "kept\t\nnew\t\n")
 
 
 unittest.main()

@@ -122,12 +122,16 @@ Manifest DataDirectory::load() const {
     return *manifest;
 }
 
-void DataDirectory::save(const Manifest& manifest) {
-    const Descriptor file(path() / "manifest.new", O_WRONLY | O_CREAT | O_TRUNC);
-    file.write(0, encode(manifest));
+void DataDirectory::replace(const std::string& name, ByteView contents) const {
+    const Descriptor file(path() / (name + ".new"), O_WRONLY | O_CREAT | O_TRUNC);
+    file.write(0, contents);
     file.sync();
-    fs::rename(file.path(), path() / "manifest");
+    fs::rename(file.path(), path() / name);
     folder_.sync();
+}
+
+void DataDirectory::save(const Manifest& manifest) {
+    replace("manifest", encode(manifest));
     manifest_ = manifest;
 }
 

@@ -41,7 +41,8 @@ class DataDirectory {
     const std::filesystem::path& path() const { return folder_.path(); }
     const Descriptor& folder() const { return folder_; }
     const Manifest& manifest() const { return manifest_; }
-    // Replaces the manifest in one step, and blocks until that is durable.
+    // These two replace a file or the manifest in one step, and block until that is durable.
+    void replace(const std::string& name, ByteView contents) const;
     void save(const Manifest& manifest);
 
     // Returns true if a megabyte can be written and synced.

@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::size_t max_waiting = 128U << 20U;  // bytes for one receiver
 constexpr Duration redial_delay = milliseconds(50);
+constexpr Duration broadcast_pause = milliseconds(10);
 
 }  // namespace
 
@@ -20,27 +21,72 @@ struct Network::Link {
     bool is_open() const { return connection && connection->has_opened(); }
 
     std::optional<Connection> connection;
+    Start told;       // last, on this connection
+    Bytes objection;  // as much of it as has arrived
     Timer redial;
+};
+
+// A connection from another server. It counts only as long as that server's start is the latest.
+class Network::Caller final : public Visitor {
+  public:
+    Caller(Network& network, Connection& connection)
+        : network_(network),
+          connection_(connection),
+          session_({[this](const Greeting& greeting) { return network_.accepts(greeting); },
+                    [this](const Envelope& on, ByteView bytes) { take(on, bytes); }}) {}
+
+    bool receive(ByteView bytes) override { return session_.receive(bytes); }
+    bool is_known() const override { return session_.is_known(); }
+    // The connection isn't closed at once, so that the objection can leave.
+    bool is_stuck() const override { return refused_ && steady_now() - *refused_ > seconds(1); }
+
+  private:
+    void take(const Envelope& envelope, ByteView bytes) {
+        if (refused_) return;
+        const NodeId peer = sim::server_of(envelope.from);
+        if (envelope.to == nobody) {
+            const std::vector<Start> told = decode_starts(bytes);
+            if (told.empty() || !network_.starts_.admit(peer, told)) return refuse(peer);
+            token_ = told.back().token;
+            return;
+        }
+        if (token_ && token_ != network_.starts_.latest_of(peer).token) return refuse(peer);
+        network_.receive(envelope, bytes);
+    }
+
+    void refuse(NodeId peer) {
+        log(Level::warning, "refused a peer", {{"reason", name_of(peer) + " has outdated data"}});
+        refused_ = steady_now();
+        connection_.send(encode(std::array{network_.starts_.latest_of(peer)}));
+    }
+
+    Network& network_;
+    Connection& connection_;
+    PeerSession session_;
+    std::optional<std::uint64_t> token_;  // none: the peer has an earlier version
+    std::optional<LocalTime> refused_;
 };
 
 Network::Network(EventLoop& loop, DataDirectory& directory, Settings settings)
     : loop_(loop),
       directory_(directory),
+      starts_(directory),
       settings_(std::move(settings)),
       listener_(loop, {settings_.servers.at(self().value - 1), settings_.accepting,
-                       std::size_t{2} * max_nodes, [this](Connection&) {
-                           return std::make_unique<PeerSession>(PeerSession::Handlers{
-                               [this](const Greeting& greeting) { return accepts(greeting); },
-                               [this](const Envelope& on, ByteView bytes) { receive(on, bytes); }});
-                       }}) {
+                       std::size_t{2} * max_nodes, [this](Connection& connection) {
+                           return std::make_unique<Caller>(*this, connection);
+                       }}) {}
+
+Network::~Network() = default;
+
+void Network::start(Progress recovered) {
+    starts_.begin(recovered);
     const auto count = static_cast<std::uint32_t>(settings_.servers.size());
     for (const NodeId peer : NodeSet::first(count) - NodeSet::of(self())) {
         links_[peer] = std::make_unique<Link>(*this, peer);
         dial(peer);
     }
 }
-
-Network::~Network() = default;
 
 void Network::dial(NodeId peer) {
     Link& link = *links_[peer];
@@ -51,10 +97,46 @@ void Network::dial(NodeId peer) {
         link.connection.reset();
         link.redial.set_in(redial_delay);
     };
-    link.connection->start({.received = [](ByteView) {}, .closed = closed});
+    link.told = {};
+    link.objection.clear();
+    link.connection->start(
+        {.received = [this, &link](ByteView bytes) { hear_objection(link, bytes); },
+         .closed = closed});
     const Manifest& own = directory_.manifest();
     const std::uint64_t expected = own.peers.contains(peer) ? own.peers.at(peer) : 0;
     link.connection->send(encode(Greeting{own.cluster, self(), peer, own.identity, expected}));
+    tell(link, starts_.own());
+}
+
+// Progress travels with the next message. A packet to each peer for each write would cost more than
+// the write's own packets, so those leave at most once in each pause.
+void Network::announce(Progress promised) {
+    if (!starts_.advance(promised)) return;
+    if (steady_now() >= next_broadcast_) return broadcast_progress();
+    broadcast_.set(next_broadcast_);
+}
+
+void Network::broadcast_progress() {
+    next_broadcast_ = steady_now() + broadcast_pause;
+    for (const auto& [peer, link] : links_)
+        if (link->connection && link->connection->unsent() <= max_waiting &&
+            !blocked_.contains(peer))
+            tell(*link, starts_.own().last(1));
+}
+
+void Network::tell(Link& link, std::span<const Start> starts) {
+    if (std::exchange(link.told, starts.back()) == starts.back()) return;
+    const Bytes bytes = encode(starts);
+    link.connection->send(encode(Envelope{self(), nobody}, bytes.size()));
+    link.connection->send(bytes);
+}
+
+// A peer may also refuse an honest server, if it reads an old connection after a newer one. So only
+// this server's own record decides.
+void Network::hear_objection(Link& link, ByteView bytes) {
+    if (link.objection.size() >= Start::size) return;
+    Writer(link.objection).raw(bytes);
+    for (const Start& known : decode_starts(link.objection)) starts_.verify(known);
 }
 
 // Raft relies on each server to remember its votes and its log. One that has lost its disk would
@@ -97,6 +179,7 @@ void Network::send(const Envelope& envelope, ByteView bytes) {
         ++lost_;
         return;
     }
+    tell(*link->second, starts_.own().last(1));
     link->second->connection->send(encode(envelope, bytes.size()));
     link->second->connection->send(bytes);
 }

@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "tools/server/disk/data_directory.hpp"
+#include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/report/metrics.hpp"
 
@@ -20,11 +20,15 @@ class Network {
         std::function<void(const Envelope&, ByteView)> deliver;
     };
 
-    // Listens, and keeps a connection to each other server. If one of them knows this server under
-    // another identity, the event loop ends with a Refusal.
+    // Listens. Throws Refusal as Starts does.
     Network(EventLoop& loop, DataDirectory& directory, Settings settings);
     ~Network();
 
+    // Keeps a connection to each other server from now on. If one of them knows this server with
+    // other or later data, the event loop ends with a Refusal. Call it before the loop runs.
+    void start(Progress recovered);
+    // Tells the other servers soon, and ahead of all later messages to them.
+    void announce(Progress promised);
     // Sends a copy. It is lost if there is no connection, or if too much is waiting already.
     void send(const Envelope& envelope, ByteView bytes);
     // From now on, loses all messages from and to these servers.
@@ -34,21 +38,28 @@ class Network {
 
   private:
     struct Link;
+    class Caller;
 
     NodeId self() const { return directory_.manifest().server; }
     void dial(NodeId peer);
+    void broadcast_progress();
+    void tell(Link& link, std::span<const Start> starts);
+    void hear_objection(Link& link, ByteView bytes);
     bool accepts(const Greeting& greeting);
     void receive(const Envelope& envelope, ByteView bytes) const;
     void send_locally(const Envelope& envelope, ByteView bytes);
 
     EventLoop& loop_;
     DataDirectory& directory_;
+    Starts starts_;
     Settings settings_;
     std::map<NodeId, std::unique_ptr<Link>> links_;
     NodeSet blocked_;
     std::size_t local_bytes_ = 0;  // between this server and its own clients
     std::uint64_t sent_ = 0;
     std::uint64_t lost_ = 0;
+    LocalTime next_broadcast_;
+    Timer broadcast_{loop_, [this] { broadcast_progress(); }};
     Listener listener_;
 };
 

@@ -1,4 +1,8 @@
-// The bytes between servers. A connection goes one way: a greeting, then messages.
+// The bytes between servers. A connection carries a greeting, then messages.
+//
+// A message to `nobody` lists starts of its sender: first all, and then the current one whenever
+// its progress has grown (see Starts). If the receiver knows better, it answers with the start that
+// it knows. Nothing else goes that way. Earlier versions send neither, and ignore both.
 #pragma once
 
 #include <functional>
