@@ -9,7 +9,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::Choices input({data, size});
     const std::size_t piece = 1 + input.byte();
     std::vector<Respond> waiting;
-    Service service{{}, 1'000, seconds(1), 4'000};
+    const auto screen = [](std::string_view method) {
+        return method.ends_with("Watch") ? Status{Code::unimplemented, "no"} : Status();
+    };
+    Service service{{}, 1'000, seconds(1), screen, nullptr, 4'000};
     service.serve = [&](const Call& call, const Respond& respond) {
         CHECK(call.request.size() <= service.max_request &&
               call.timeout.value_or(Duration{}).us >= 0);

@@ -36,15 +36,20 @@ struct EtcdService::Request {
     }
 };
 
+// The clients of etcd retry after `unavailable` and `internal`, but not after this code.
+Status EtcdService::screen(std::string_view method) {
+    if (method == status_path || method == member_list_path || method == alarm_path ||
+        std::find(kv_paths.begin(), kv_paths.end(), method) != kv_paths.end())
+        return {};
+    return {Code::unimplemented,
+            "this server has only Range, Put, DeleteRange, Txn, Status, Alarm, and MemberList"};
+}
+
 void EtcdService::serve(const Call& call, const Respond& respond) {
     if (call.method == status_path) return respond({}, status());
     if (call.method == member_list_path) return respond({}, members());
+    if (call.method == alarm_path) return serve_alarm(call, respond);
     const auto* const path = std::find(kv_paths.begin(), kv_paths.end(), call.method);
-    if (path == kv_paths.end())
-        return respond(
-            {Code::unimplemented,
-             "this server has only Range, Put, DeleteRange, Txn, Status, and MemberList"},
-            "");
     const auto method = static_cast<KvMethod>(path - kv_paths.begin());
     serve(method, call,
           [this, method, respond, began = steady_now()](const Status& status,
@@ -134,12 +139,25 @@ Responder EtcdService::responder() const {
     return {config_.id(), member_.id().value, member_.state().term.value};
 }
 
+// Health checks ask for the alarms. There never are any, because a full store takes puts again as
+// soon as it has room.
+void EtcdService::serve_alarm(const Call& call, const Respond& respond) const {
+    etcd::AlarmRequest request;
+    if (!request.ParseFromString(call.request) || request.action() > 2)
+        return respond(errors::malformed, "");
+    if (request.action() == 1)
+        return respond({Code::unimplemented, "this server can't raise alarms"}, "");
+    etcd::AlarmResponse response;
+    fill(*response.mutable_header(), responder(), member_.store());
+    respond({}, response.SerializeAsString());
+}
+
 // Clients compare the version with those of etcd, so it begins with that of the API.
 std::string EtcdService::status() const {
     const kv::ServerState& state = member_.state();
     etcd::StatusResponse response;
     fill(*response.mutable_header(), responder(), member_.store());
-    response.set_version("3.4.0+whitewater." WHITEWATER_VERSION);
+    response.set_version(fmt::format("3.4.0{}{}", version_mark, WHITEWATER_VERSION));
     response.set_leader(state.leader.value);
     response.set_raft_term(state.term.value);
     response.set_raft_index(state.committed.value);

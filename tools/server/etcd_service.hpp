@@ -18,6 +18,9 @@ class EtcdService {
           local_reads_(loop, member),
           heavy_(loop) {}
 
+    // Returns the error for a method that this service lacks, and ok for the others.
+    static Status screen(std::string_view method);
+    // REQUIRES: the method has passed screen().
     void serve(const Call& call, const Respond& respond);
     // From now on, refuses new requests for keys.
     void close() { is_closed_ = true; }
@@ -35,6 +38,7 @@ class EtcdService {
     void forward_in_turn(const Shared& request);
     void conclude(const Shared& request, const kv::Answer& answer, raft::Index index);
     void respond(const Request& request, const kv::Answer& answer) const;
+    void serve_alarm(const Call& call, const Respond& respond) const;
     std::string status() const;
     std::string members() const;
     Responder responder() const;

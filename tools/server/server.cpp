@@ -55,7 +55,8 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
       etcd_(loop, config, member_, gateway_),
       // A request that is only a little too large gets etcd's own error, as it does there.
       service_{[this](const Call& call, const Respond& respond) { etcd_.serve(call, respond); },
-               config.max_request + (512U << 10U), config.request_timeout + seconds(20)},
+               config.max_request + (512U << 10U), config.request_timeout + seconds(20),
+               EtcdService::screen, &loop},
       clients_(loop,
                {config[self].client, certificates.for_clients, room_for_clients(),
                 [this](Connection& c) { return std::make_unique<ServerSession>(service_, &c); }}),

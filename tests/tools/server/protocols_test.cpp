@@ -34,10 +34,12 @@ class Grpc : public ::testing::Test, private Http2::Events {
     Http2 client{Http2::Side::client, *this};
     std::map<StreamId, std::string> codes;
     std::map<StreamId, std::string> bodies;
+    std::map<StreamId, std::string> encodings;
 
   private:
     void on_header(StreamId stream, std::string_view name, std::string_view value) override {
         if (name == "grpc-status") codes[stream] = value;
+        if (name == "grpc-accept-encoding") encodings[stream] = value;
     }
     void on_data(StreamId stream, std::string_view bytes) override { bodies[stream] += bytes; }
     void on_close(StreamId) override {}
@@ -70,10 +72,27 @@ TEST_F(Grpc, RefusesWhatIsNoCall) {
                                         send(whole, {{"content-type", "text/html"}})};
     EXPECT_EQ(codes[streams[0]], "13");
     EXPECT_EQ(codes[streams[1]], "12");
+    EXPECT_EQ(encodings[streams[1]], "identity");
     EXPECT_EQ(codes[streams[2]], "8");
     EXPECT_EQ(codes[streams[3]], "13");
     EXPECT_TRUE(calls.empty());
     EXPECT_EQ(service.memory, 0U);
+}
+
+// A stream that stayed open would count as stuck, and end its connection with all other calls.
+TEST_F(Grpc, RefusesAMethodAtItsHeadersAndClosesTheStream) {
+    service.screen = [](std::string_view) { return Status{Code::unimplemented, "no"}; };
+    const StreamId stream = client.request({{"content-type", "application/grpc"}}, "never sent");
+    for (bool has_sent_headers = false; !has_sent_headers;) {
+        const ByteView frame = client.next_output();
+        ASSERT_GE(frame.size(), 9U);
+        has_sent_headers = frame[3] == 1;
+        session->receive(frame);
+    }
+    for (ByteView bytes; !(bytes = session->http2().next_output()).empty();) client.receive(bytes);
+    EXPECT_EQ(codes[stream], "12");
+    EXPECT_TRUE(session->is_idle());
+    EXPECT_TRUE(calls.empty());
 }
 
 TEST_F(Grpc, LimitsTheMemoryOfOpenCalls) {

@@ -15,7 +15,11 @@ inline constexpr std::array<std::string_view, 4> kv_paths{
     "/etcdserverpb.KV/Range", "/etcdserverpb.KV/Put", "/etcdserverpb.KV/DeleteRange",
     "/etcdserverpb.KV/Txn"};
 inline constexpr std::string_view status_path = "/etcdserverpb.Maintenance/Status";
+inline constexpr std::string_view alarm_path = "/etcdserverpb.Maintenance/Alarm";
 inline constexpr std::string_view member_list_path = "/etcdserverpb.Cluster/MemberList";
+
+// The part of the version in a Status by which our servers differ from etcd's.
+inline constexpr std::string_view version_mark = "+whitewater.";
 
 inline std::string path_of(KvMethod method) {
     return std::string(kv_paths.at(static_cast<std::size_t>(method)));

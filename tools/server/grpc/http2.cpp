@@ -28,6 +28,11 @@ std::vector<nghttp2_nv> fields_of(const Headers& headers) {
     return fields;
 }
 
+bool ends_stream(const nghttp2_frame_hd& head) {
+    const bool is_of_stream = head.type == NGHTTP2_HEADERS || head.type == NGHTTP2_DATA;
+    return is_of_stream && (head.flags & NGHTTP2_FLAG_END_STREAM) != 0;
+}
+
 }  // namespace
 
 // NOLINTBEGIN(readability-function-size): nghttp2 chose the parameters
@@ -51,9 +56,17 @@ struct Http2::Callbacks {
     static int frame(nghttp2_session*, const nghttp2_frame* frame, void* self) {
         const nghttp2_frame_hd& head = frame->hd;
         if (head.type == NGHTTP2_SETTINGS) of(self).has_greeted_ = true;
-        const bool is_of_stream = head.type == NGHTTP2_HEADERS || head.type == NGHTTP2_DATA;
-        if (is_of_stream && (head.flags & NGHTTP2_FLAG_END_STREAM) != 0)
-            of(self).events_.on_end(head.stream_id);
+        if (head.type == NGHTTP2_HEADERS) of(self).events_.on_headers_end(head.stream_id);
+        if (ends_stream(head)) of(self).events_.on_end(head.stream_id);
+        return 0;
+    }
+
+    // After its answer, a server closes a stream that the client has left open (RFC 9113, 8.1).
+    static int sent(nghttp2_session* session, const nghttp2_frame* frame, void* self) {
+        const StreamId stream = frame->hd.stream_id;
+        if (of(self).side_ == Side::server && ends_stream(frame->hd) &&
+            nghttp2_session_get_stream_remote_close(session, stream) == 0)
+            nghttp2_submit_rst_stream(session, 0, stream, NGHTTP2_NO_ERROR);
         return 0;
     }
 
@@ -87,6 +100,7 @@ Http2::Http2(Side side, Events& events) : side_(side), events_(events) {
     nghttp2_session_callbacks_set_on_header_callback(callbacks, Callbacks::header);
     nghttp2_session_callbacks_set_on_data_chunk_recv_callback(callbacks, Callbacks::data);
     nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks, Callbacks::frame);
+    nghttp2_session_callbacks_set_on_frame_send_callback(callbacks, Callbacks::sent);
     nghttp2_session_callbacks_set_on_stream_close_callback(callbacks, Callbacks::close);
     nghttp2_option_set_no_closed_streams(options, 1);
     // Some versions of etcdctl send a whole URL as the authority, which HTTP forbids.

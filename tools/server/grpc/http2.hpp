@@ -29,6 +29,7 @@ class Http2 {
       public:
         virtual ~Events() = default;
         virtual void on_header(StreamId stream, std::string_view name, std::string_view value) = 0;
+        virtual void on_headers_end(StreamId) {}
         virtual void on_data(StreamId stream, std::string_view bytes) = 0;
         virtual void on_end(StreamId) {}  // the other side has sent everything
         virtual void on_close(StreamId stream) = 0;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 
 namespace whitewater::server {
@@ -61,8 +62,29 @@ void ServerSession::on_header(StreamId id, std::string_view name, std::string_vi
     if (name == "hasleader") stream.call.needs_leader = value == "true";
 }
 
-// A call is served as soon as its first message is there. So a client that wants a stream of
-// messages gets an error, too, instead of waiting.
+// A client that opens a stream may wait for the server before it sends a message, so its refusal
+// can't wait for one. But it isn't sent at once, either. The Go client would then report only
+// "EOF", and Python's etcd3 opens the next stream without a pause.
+void ServerSession::on_headers_end(StreamId id) {
+    Stream& stream = streams_[id];
+    if (stream.is_taken || !stream.is_grpc) return;
+    stream.refusal = service_.screen(stream.call.method);
+    if (stream.refusal.code == Code::ok) return;
+    if (service_.loop == nullptr) return refuse_silent_streams();
+    if (!silence_)
+        silence_.emplace(*service_.loop, [this] {
+            refuse_silent_streams();
+            send_more();
+        });
+    silence_->set(std::min(silence_->deadline(), steady_now() + milliseconds(200)));
+}
+
+void ServerSession::refuse_silent_streams() {
+    for (const auto& [id, stream] : streams_)
+        if (!stream.is_taken && stream.refusal.code != Code::ok) respond(id, stream.refusal, "");
+}
+
+// A call is served as soon as its first message is there.
 void ServerSession::on_data(StreamId id, std::string_view bytes) {
     Stream& stream = streams_[id];
     if (stream.is_taken) return;
@@ -81,6 +103,7 @@ void ServerSession::on_data(StreamId id, std::string_view bytes) {
 Status ServerSession::check(Stream& stream, std::size_t new_bytes) {
     const std::string& request = stream.call.request;
     if (!stream.is_grpc) return {Code::internal, "this server speaks only gRPC"};
+    if (stream.refusal.code != Code::ok) return stream.refusal;
     if (!reserve(stream, new_bytes)) return no_memory;
     if (request.size() < prefix_size) return {};
     if (request.front() != '\0') return {Code::unimplemented, "messages must not be compressed"};
@@ -105,7 +128,9 @@ void ServerSession::release(Stream& stream) {
 }
 
 void ServerSession::on_end(StreamId id) {
-    if (!streams_[id].is_taken) respond(id, {Code::internal, "the request has no message"}, "");
+    const Stream& stream = streams_[id];
+    const Status empty{Code::internal, "the request has no message"};
+    if (!stream.is_taken) respond(id, stream.refusal.code == Code::ok ? empty : stream.refusal, "");
 }
 
 void ServerSession::on_close(StreamId id) {
@@ -134,7 +159,9 @@ void ServerSession::respond(StreamId id, Status status, std::string_view respons
     std::string().swap(stream.call.request);
     release(stream);
     if (response.size() > 256 && !reserve(stream, response.size())) status = no_memory_to_answer;
-    Headers headers{{":status", stream.is_grpc ? "200" : "415"}, {"content-type", content_type}};
+    Headers headers{{":status", stream.is_grpc ? "200" : "415"},
+                    {"content-type", content_type},
+                    {"grpc-accept-encoding", "identity"}};
     if (status.code == Code::ok) return http2_.respond(id, headers, with_prefix(response));
     const std::string code = std::to_string(static_cast<int>(status.code));
     headers.insert(headers.end(), {{"grpc-status", code}, {"grpc-message", status.message}});

@@ -16,6 +16,9 @@ struct Service {
     std::function<void(const Call&, Respond)> serve;
     std::size_t max_request = 0;  // bytes
     Duration longest_call;        // a client that keeps a call open for longer is stuck
+    // Returns the error for a method that the server lacks, and ok for the others.
+    std::function<Status(std::string_view method)> screen = [](auto) { return Status(); };
+    EventLoop* loop = nullptr;  // for timers; null: nothing is delayed
     // The requests and responses of all open calls may take this many bytes, and those of one
     // connection half of it.
     std::size_t max_memory = 256U << 20U;
@@ -42,15 +45,18 @@ class ServerSession final : public Visitor, private Http2::Events {
         Call call;
         LocalTime began = steady_now();
         std::size_t memory = 0;
+        Status refusal;  // of its method
         bool is_grpc = false;
         bool is_taken = false;  // it has been answered, or its call is complete
     };
 
     void on_header(StreamId id, std::string_view name, std::string_view value) override;
+    void on_headers_end(StreamId id) override;
     void on_data(StreamId id, std::string_view bytes) override;
     void on_end(StreamId id) override;
     void on_close(StreamId id) override;
 
+    void refuse_silent_streams();
     Status check(Stream& stream, std::size_t new_bytes);
     bool reserve(Stream& stream, std::size_t bytes);
     void release(Stream& stream);
@@ -62,6 +68,7 @@ class ServerSession final : public Visitor, private Http2::Events {
     std::size_t memory_ = 0;
     std::map<StreamId, Stream> streams_;  // oldest first
     std::vector<StreamId> complete_;      // to serve when nghttp2 has returned
+    std::optional<Timer> silence_;
     std::shared_ptr<ServerSession*> self_ = std::make_shared<ServerSession*>(this);
     Http2 http2_{Http2::Side::server, *this};
 };
