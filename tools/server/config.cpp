@@ -1,4 +1,4 @@
-// Reads cluster.yaml. Quantities are written as in scenarios.
+// Reads cluster.yaml, and names the place of each mistake.
 #include "tools/server/config.hpp"
 
 #include <fmt/ranges.h>
@@ -13,6 +13,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/utf8.hpp"
+#include "tools/server/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
@@ -21,45 +22,89 @@ namespace {
 
 using Value = const YAML::Node&;
 
+// The library reads UTF-16 and UTF-32 by itself, but its places then don't fit the bytes.
+bool is_wide(std::string_view text) {
+    return text.substr(0, 4).find('\0') != std::string_view::npos;
+}
+
+// Removes a byte order mark, and ends all lines with a newline alone.
+std::string plain(std::string_view text) {
+    if (is_wide(text)) return std::string(text);
+    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i)
+        if (text.substr(i, 2) != "\r\n") result += text[i] == '\r' ? '\n' : text[i];
+    return result;
+}
+
+// Returns a remark on a character of the line that looks right and isn't, or an empty text.
+std::string_view lookalike_in(std::string_view line) {
+    line = line.substr(0, line.find(" #"));
+    const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+    if (has("“") || has("”") || has("‘") || has("’"))
+        return "has smart quotes, but YAML needs straight ones";
+    if (has("\u00A0")) return "has a no-break space, but YAML needs a plain one";
+    if (line.find('\t') < line.find_first_not_of(" \t-"))
+        return "is indented with a tab, but YAML needs spaces";
+    return "";
+}
+
 class ConfigReader {
   public:
-    ConfigReader(const std::string& text, const std::string& file) : text_(text), file_(file) {}
+    ConfigReader(const std::string& text, const std::string& file)
+        : text_(plain(text)), file_(file) {}
 
     Result<Config> read() {
         try {
             read_cluster(YAML::Load(text_));
+            check_schemes();
         } catch (const YAML::Exception& error) {
             fail(error.mark, "this is not valid YAML: " + error.msg);
+            if (const std::string_view cause = lookalike_in(line_at(error.mark.line - 1));
+                !cause.empty())
+                errors_.back().message += fmt::format("; the line before {}", cause);
         }
         if (errors_.empty()) return config_;
         return errors_;
     }
 
   private:
-    enum class Need : std::uint8_t { optional, required };
+    enum class Need : std::uint8_t {
+        optional,    // `null` and `~` leave it at its default
+        switchable,  // so do `off`, `false`, and the like
+        valued,      // it may be left out, but not be `null`
+        required,
+    };
     struct Field {
         std::string_view name;
         std::function<void(Value)> read;
         Need need = Need::optional;
+    };
+    // An address that was written as a URL.
+    struct Url {
+        YAML::Mark mark;
+        Scheme scheme;
+        std::string_view role;  // the name of its setting
     };
 
     void read_cluster(Value top) {
         Config& c = config_;
         YAML::Mark timing;
         const auto heartbeat = [&](Value v) { c.heartbeat = duration(v, text(v)); };
-        read_map(
-            top,
-            {{"name", [&](Value v) { c.name = text(v); }, Need::required},
-             {"servers", [&](Value v) { read_servers(v); }, Need::required},
-             {"election", [&](Value v) { timing = v.Mark(), read_election(v); }},
-             {"heartbeat", [&](Value v) { timing = v.Mark(), heartbeat(v); }},
-             {"request-timeout", [&](Value v) { c.request_timeout = duration(v, text(v)); }},
-             {"snapshot-every", [&](Value v) { c.snapshot_every = count(v); }},
-             {"max-request", [&](Value v) { c.max_request = size(v, 4U << 20U); }},
-             {"max-store", [&](Value v) { c.max_store = size(v, 1U << 30U); }},
-             {"journal", [&](Value v) { c.journal = text(v) == "off" ? 0 : size(v, 1U << 30U); }},
-             {"client-tls", [&](Value v) { c.client_tls = tls(v, Need::optional); }},
-             {"peer-tls", [&](Value v) { c.peer_tls = tls(v, Need::required); }}});
+        read_map(top,
+                 {{"name", [&](Value v) { c.name = text(v); }, Need::required},
+                  {"servers", [&](Value v) { read_servers(v); }, Need::required},
+                  {"election", [&](Value v) { timing = v.Mark(), read_election(v); }},
+                  {"heartbeat", [&](Value v) { timing = v.Mark(), heartbeat(v); }},
+                  {"request-timeout", [&](Value v) { c.request_timeout = duration(v, text(v)); }},
+                  {"snapshot-every", [&](Value v) { c.snapshot_every = count(v); }},
+                  {"max-request", [&](Value v) { c.max_request = size(v, 4U << 20U); }},
+                  {"max-store", [&](Value v) { c.max_store = size(v, 1U << 30U); }},
+                  {"journal", [&](Value v) { read_journal(v); }, Need::switchable},
+                  {"client-tls", [&](Value v) { c.client_tls = tls(v, Need::optional); },
+                   Need::switchable},
+                  {"peer-tls", [&](Value v) { c.peer_tls = tls(v, Need::required); },
+                   Need::switchable}});
         if (errors_.empty() && c.heartbeat * 2 > c.election.min)
             fail(timing, fmt::format("the heartbeat, {}, must be at most half of the shortest "
                                      "election timeout, {}",
@@ -72,16 +117,18 @@ class ConfigReader {
         for (const YAML::Node& each : list) {
             ServerConfig& s = config_.servers.emplace_back();
             const std::string number = std::to_string(config_.servers.size());
-            s.data = beside_file("n" + number);
+            s.data = folder() / ("n" + number);
             const auto check_id = [&](Value v) {
                 if (text(v) != number)
                     fail(v.Mark(), "servers are numbered in their order, so expected " + number);
             };
-            read_map(each, {{"id", check_id, Need::required},
-                            {"client", [&](Value v) { s.client = address(v); }, Need::required},
-                            {"peer", [&](Value v) { s.peer = address(v); }, Need::required},
-                            {"metrics", [&](Value v) { s.metrics = address(v); }},
-                            {"data", [&](Value v) { s.data = beside_file(text(v)); }}});
+            read_map(
+                each,
+                {{"id", check_id, Need::required},
+                 {"client", [&](Value v) { s.client = address(v, "client"); }, Need::required},
+                 {"peer", [&](Value v) { s.peer = address(v, "peer"); }, Need::required},
+                 {"metrics", [&](Value v) { s.metrics = address(v, "metrics"); }, Need::switchable},
+                 {"data", [&](Value v) { s.data = path(v); }, Need::valued}});
         }
     }
 
@@ -96,11 +143,30 @@ class ConfigReader {
             fail(value.Mark(), "the first timeout must be shorter than the second");
     }
 
+    void read_journal(Value value) {
+        config_.journal = is_on(text(value)) ? 64U << 20U : size(value, 1U << 30U);
+    }
+
+    // Only the settings for TLS turn it on. A URL must not promise anything else.
+    void check_schemes() {
+        for (const auto& [mark, scheme, role] : urls_) {
+            const bool has_tls =
+                (role == "client" && config_.client_tls) || (role == "peer" && config_.peer_tls);
+            if (has_tls == (scheme == Scheme::https)) continue;
+            if (role == "metrics")
+                fail(mark, "metrics have no TLS, so write http://");
+            else if (has_tls)
+                fail(mark, fmt::format("'{}-tls' is set, so write https://", role));
+            else
+                fail(mark, fmt::format("https:// needs the setting '{}-tls'", role));
+        }
+    }
+
     // Peers always verify each other, so they need an authority.
     TlsFiles tls(Value map, Need authority) {
         TlsFiles files;
         const auto into = [this](std::string& name) {
-            return [this, &name](Value v) { name = beside_file(text(v)); };
+            return [this, &name](Value v) { name = path(v); };
         };
         read_map(map, {{"certificate", into(files.certificate), Need::required},
                        {"key", into(files.key), Need::required},
@@ -125,14 +191,26 @@ class ConfigReader {
                                                     hint.empty() ? "; known: " + known : hint));
             else if (!seen.insert(name).second)
                 fail(pair.first.Mark(), fmt::format("'{}' is set twice", name));
-            else if (pair.second.IsNull())
-                fail(pair.first.Mark(), fmt::format("'{}' needs a value", name));
             else
-                field->read(pair.second);
+                read_field(*field, pair.first.Mark(), pair.second);
         }
         for (const Field& field : fields)
             if (field.need == Need::required && !seen.contains(std::string(field.name)))
                 fail(map.Mark(), fmt::format("the setting '{}' is missing", field.name));
+    }
+
+    // An empty value is null, too, but it was probably forgotten. Its place is that of the next
+    // word.
+    void read_field(const Field& field, const YAML::Mark& name, Value value) {
+        if (field.need == Need::switchable && value.IsScalar() && is_off(value.Scalar())) return;
+        if (!value.IsNull()) return field.read(value);
+        const bool is_written = value.Mark().line == name.line && value.Mark().column > name.column;
+        if (is_written && (field.need == Need::optional || field.need == Need::switchable)) return;
+        const bool may_mean_home = is_written && field.need == Need::valued;
+        fail(name, fmt::format("'{}' needs a value{}", field.name,
+                               may_mean_home ? "; in YAML, ~ alone is null, so write ~/ for your "
+                                               "home, or leave out the setting"
+                                             : ""));
     }
 
     // -- Values. After an error, these return anything --------------------------------------------
@@ -150,26 +228,29 @@ class ConfigReader {
     }
 
     Duration duration(Value value, std::string_view word) {
-        const Duration result = checked(value, scenarios::read_duration(word));
+        const Duration result = checked(value, read_time(word));
         if (result < milliseconds(1)) fail(value.Mark(), "expected at least 1ms");
         return result;
     }
 
     std::uint64_t count(Value value) {
-        const std::uint64_t result = checked(value, scenarios::read_count(text(value)));
+        const std::uint64_t result = checked(value, read_number(text(value)));
         if (result == 0) fail(value.Mark(), "expected at least 1");
         return result;
     }
 
     std::uint64_t size(Value value, std::uint64_t most) {
-        const std::uint64_t result = checked(value, scenarios::read_size(text(value)));
+        const std::uint64_t result = checked(value, read_bytes(text(value)));
         if (result < 1'024 || result > most)
             fail(value.Mark(), "expected a size from 1KiB to " + scenarios::size_to_text(most));
         return result;
     }
 
-    Address address(Value value) {
-        const std::optional<Address> result = parse_address(text(value));
+    Address address(Value value, std::string_view role) {
+        std::string word = text(value);
+        if (role == "metrics" && word.ends_with("/metrics")) word.resize(word.rfind('/'));
+        const auto [scheme, result] = read_url(word);
+        if (scheme != Scheme::none) urls_.push_back({value.Mark(), scheme, role});
         if (!result)
             fail(value.Mark(), "expected a host and a port, such as 127.0.0.1:2379");
         else if (!addresses_.insert(to_text(*result)).second)
@@ -177,29 +258,48 @@ class ConfigReader {
         return result.value_or(Address());
     }
 
-    std::filesystem::path beside_file(const std::string& name) const {
-        return std::filesystem::path(file_).parent_path() / name;
+    std::filesystem::path folder() const { return std::filesystem::path(file_).parent_path(); }
+
+    // A path that exists as it is written stays as it is, because a server's data may be there.
+    std::filesystem::path path(Value value) {
+        const std::string name = text(value);
+        std::error_code ignored;
+        if (std::filesystem::exists(folder() / name, ignored)) return folder() / name;
+        if (name.starts_with('$'))
+            fail(value.Mark(), "variables aren't replaced here; write ~/ or the whole path");
+        if (name.starts_with("“") || name.starts_with("‘")) fail(value.Mark(), "expected a path");
+        return folder() / with_home(name);
+    }
+
+    // Lines count from 0.
+    std::string_view line_at(int line) const {
+        if (line < 0 || is_wide(text_)) return {};
+        std::string_view rest = text_;
+        for (int i = 0; i < line; ++i) rest.remove_prefix(rest.find('\n') + 1);
+        return rest.substr(0, rest.find('\n'));
     }
 
     // Reports only the first mistake in a value.
     void fail(const YAML::Mark& mark, std::string message) {
         const int line = std::max(mark.line, 0);
-        std::string_view rest = text_;
-        for (int i = 0; i < line; ++i) rest.remove_prefix(rest.find('\n') + 1);
-        const std::string_view source = rest.substr(0, rest.find_first_of("\r\n"));
+        const std::string_view source = line_at(line);
         const auto bytes = static_cast<std::size_t>(std::max(mark.column, 0));
-        const Place place{file_, line + 1,
-                          static_cast<int>(count_characters(source.substr(0, bytes))) + 1};
+        const std::size_t column =
+            is_wide(text_) ? bytes : count_characters(source.substr(0, bytes));
+        const Place place{file_, line + 1, static_cast<int>(column) + 1};
         if (!errors_.empty() && errors_.back().place.line == place.line &&
             errors_.back().place.column == place.column)
             return;
+        if (const std::string_view cause = lookalike_in(source); !cause.empty())
+            message += fmt::format("; this line {}", cause);
         errors_.push_back({place, std::move(message), std::string(source.substr(0, 200))});
     }
 
-    const std::string& text_;
+    std::string text_;
     const std::string& file_;
     Config config_;
     std::set<std::string> addresses_;
+    std::vector<Url> urls_;
     std::vector<Diagnostic> errors_;
 };
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/project_file.hpp"
+#include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/snapshot_schedule.hpp"
 
 namespace whitewater::server {
@@ -52,11 +53,97 @@ TEST(Config, NamesTheLineAndColumnOfEachMistake) {
         {"  - {id: 3, client: 'h:3', peer: 'h:4'}", "4:10 servers are numbered in their order"},
         {"  - {id: 2, client: 'h:3', peer: 'h:1'}", "4:34 this address is used twice"},
         {"  - {id: 2, client: 'h:99999', peer: 'h:4'}", "4:21 expected a host and a port"},
+        {"max-store: 2GB", "4:12 expected a size from 1KiB to 1024MiB"},
+        {"max-store: 1,5GB", "4:12 '1,5GB' is not a size"},
+        {"max-store: 99999999999TiB", "4:12 '99999999999TiB' is too large"},
+        {"heartbeat: 5 0ms", "4:12 '5 0ms' is not a duration"},
+        {"heartbeat:\njournal: off", "4:1 'heartbeat' needs a value"},
+        {"  - {id: 2, client: ~, peer: 'h:4'}", "4:13 'client' needs a value"},
+        {"  - {id: 2, client: 'https://h:3', peer: 'h:4'}", "4:21 https:// needs the setting"},
+        {"  - {id: 2, client: 'http://h:3', peer: 'h:4'}\nclient-tls: {certificate: a, key: b}",
+         "4:21 'client-tls' is set, so write https://"},
+        {"  - {id: 2, client: 'http://h:1/', peer: 'h:4'}", "4:21 this address is used twice"},
+        {"  - {data: ~, id: 2}", "4:6 'data' needs a value; in YAML, ~ alone is null"},
+        {"  - {data: $HOME/x, id: 2}", "4:12 variables aren't replaced"},
+        {"  - {data: “x”, id: 2}", "4:12 expected a path; this line has smart quotes"},
         {"a: b: c", "4:5 this is not valid YAML"}};
     for (const auto& [line, error] : cases)
         EXPECT_EQ(error_in(smallest + line + "\n").substr(0, error.size()), error);
     EXPECT_EQ(error_in(smallest), "none");
     EXPECT_EQ(error_in("").substr(0, 26), "1:1 expected 'name: value'");
+}
+
+Config read(const std::string& text, const std::string& file = "c.yaml") {
+    const Result<Config> config = parse_config(text, file);
+    if (!config) throw std::runtime_error(to_text(config.errors().front()));
+    return config.value();
+}
+
+TEST(Config, TakesTheUsualSpellingsOfQuantities) {
+    const std::vector<std::pair<std::string, std::uint64_t>> sizes{
+        {"1GiB", 1U << 30U},    {"1 Gi", 1U << 30U}, {"0.5gib", 1U << 29U}, {"1GB", 1'000'000'000},
+        {"64 MB", 64'000'000},  {"64M", 64'000'000}, {"1.5kB", 1'500},      {"2 KiB", 2'048},
+        {"1048576", 1U << 20U}, {"2048B", 2'048},    {"~", 256U << 20U},    {"null", 256U << 20U}};
+    for (const auto& [text, bytes] : sizes)
+        EXPECT_EQ(read(smallest + "max-store: " + text + "\n").max_store, bytes) << text;
+    const Config config =
+        read(smallest + "election: 300 ms .. 2 s\nrequest-timeout: 1.5m\nsnapshot-every: 10_000");
+    EXPECT_TRUE(config.election == (Range<Duration>{milliseconds(300), seconds(2)}));
+    EXPECT_EQ(config.request_timeout, seconds(90));
+    EXPECT_EQ(config.snapshot_every, 10'000U);
+}
+
+TEST(Config, TakesTheUsualWordsForOnAndOff) {
+    for (const char* word : {"off", "false", "False", "no", "none", "0", "null", "~"}) {
+        const Config config = read(
+            fmt::format("{0}  - {{id: 2, client: 'h:3', peer: 'h:4', metrics: {1}}}\njournal: {1}\n"
+                        "client-tls: {1}\npeer-tls: {1}",
+                        smallest, word));
+        EXPECT_FALSE(config.journal || config.client_tls || config.peer_tls) << word;
+        EXPECT_FALSE(config[node(2)].metrics) << word;
+    }
+    for (const char* word : {"on", "true", "YES"})
+        EXPECT_EQ(read(smallest + "journal: " + word).journal, 64U << 20U);
+}
+
+TEST(Config, TakesUrls) {
+    const Config config = read(smallest +
+                               "  - id: 2\n    client: https://[::1]:3/\n    peer: HTTP://h:4\n"
+                               "    metrics: http://h:5/metrics\n"
+                               "client-tls: {certificate: a, key: b}");
+    EXPECT_EQ(config[node(2)].client, (Address{"::1", 3}));
+    EXPECT_EQ(config[node(2)].peer, (Address{"h", 4}));
+    EXPECT_EQ(config[node(2)].metrics, (Address{"h", 5}));
+}
+
+TEST(Config, FindsTheHomeFolderUnlessTheDataIsInAFolderCalledTilde) {
+    const ScratchFolder folder;
+    const std::string text = smallest + "  - {id: 2, client: 'h:3', peer: 'h:4', data: ~/data}";
+    setenv("HOME", "/home/someone", 1);
+    EXPECT_EQ(read(text, folder.path() / "c.yaml")[node(2)].data, "/home/someone/data");
+    create_directories(folder.path() / "~/data");
+    EXPECT_EQ(read(text, folder.path() / "c.yaml")[node(2)].data, folder.path() / "~/data");
+}
+
+TEST(Config, ReadsWhatEditorsSaveOrNamesTheCause) {
+    const std::string text = smallest + "journal: ~\nheartbeat: 7ms\n";
+    std::string windows = "\xEF\xBB\xBF";
+    std::string wide = "\xFF\xFE";
+    std::string old_mac;
+    for (const char letter : text) {
+        windows += letter == '\n' ? "\r\n" : std::string(1, letter);
+        wide += {letter, '\0'};
+        old_mac += letter == '\n' ? '\r' : letter;
+    }
+    for (const std::string& saved : {windows, wide, old_mac})
+        EXPECT_EQ(read(saved).heartbeat, milliseconds(7));
+    for (const auto& [line, cause] : {std::pair{"\t- {id: 2}", "a tab"},
+                                      {"heartbeat: “5ms”", "smart quotes"},
+                                      {"\u00A0\u00A0- {id: 2}", "no-break space"},
+                                      {"heartbeat:\u00A05ms", "no-break space"}})
+        EXPECT_NE(error_in(smallest + line + "\n").find(cause), std::string::npos) << line;
+    EXPECT_NE(error_in("name:\u00A0a\nservers: []\n").find("the line before has a no-break space"),
+              std::string::npos);
 }
 
 std::uint64_t entries_until_due(NodeId server, std::uint64_t entry_size, std::uint64_t store_size) {

@@ -4,6 +4,8 @@
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/server/commands/load.hpp"
+#include "tools/server/etcd/methods.hpp"
+#include "tools/server/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -75,6 +77,30 @@ void print_json(const LoadResult& result) {
     tools::print_json_lines(text + fmt::format(",\"max_us\":{}}}\n", latencies.max().us));
 }
 
+// Asks the servers who they are. One that is paused or cut off delays the load by a second.
+std::vector<Diagnostic> strangers_among(const Targets& targets) {
+    if (targets.source == Targets::Source::endpoints) return {};
+    if (targets.source == Targets::Source::usual_port)
+        return {about(fmt::format("{}/cluster.yaml", usual_folder),
+                      "there is no such file; run 'whitewater cluster start', or name the servers "
+                      "to write to with --config or --endpoints")};
+    EventLoop loop;
+    std::list<Channel> channels;
+    std::vector<Diagnostic> errors;
+    std::size_t answers = 0;
+    for (Connection::Target target : targets.servers) {
+        target.patience = seconds(1);
+        const auto judge = [&, target](const Status& status, const std::string& bytes) {
+            if (auto error = targets.stranger(target.address, status, bytes))
+                errors.push_back(std::move(*error));
+            if (++answers == channels.size()) loop.stop();
+        };
+        channels.emplace_back(loop, target).call({std::string(status_path)}, judge);
+    }
+    loop.run();
+    return errors;
+}
+
 Result<LoadSettings> settings_of(const Parsed& parsed) {
     auto targets = targets_of(parsed);
     if (!targets) return targets.errors();
@@ -82,22 +108,24 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
     if (parsed.options.count("history") != 0)
         for (Diagnostic& error :
-             tools::output_errors({}, {{"--history", text_of(parsed, "history")}}))
+             tools::output_errors({}, {{"--history", file_of(parsed, "history")}}))
             errors.push_back(std::move(error));
     const auto reads = scenarios::read_ratio(text_of(parsed, "reads"));
     if (reads.value < Ratio{}) errors.push_back(about("--reads", "expected 0% to 100%"));
-    const auto size = scenarios::read_size(text_of(parsed, "value-size"));
+    const auto size = read_bytes(text_of(parsed, "value-size"));
     if (!size.value) errors.push_back(about("--value-size", size.problem));
+    if (size.value > 1U << 30U) errors.push_back(about("--value-size", "expected at most 1GiB"));
     const bool has_connections = parsed.options.count("connections") != 0;
     LoadSettings settings{
-        .targets = targets.value(),
+        .targets = targets.value().servers,
         .clients = count_within(parsed, "clients", {1, 100'000}, errors),
         .connections = has_connections ? count_within(parsed, "connections", {1, 10'000}, errors)
-                                       : targets.value().size(),
+                                       : targets.value().servers.size(),
         .lasting = duration_of(parsed, "for", errors),
         .reads = reads.value.value_or(Ratio{}),
         .keys = count_within(parsed, "keys", {1, 1'000'000'000}, errors),
         .value_size = size.value.value_or(0)};
+    if (errors.empty()) errors = strangers_among(targets.value());
     if (!errors.empty()) return errors;
     return settings;
 }
@@ -128,7 +156,7 @@ int bench_command(const Words& words) {
     if (!settings) return report_errors(settings.errors());
 
     std::string history;
-    const std::string history_file = text_of(parsed, "history");
+    const std::string history_file = file_of(parsed, "history");
     if (!history_file.empty()) settings.value().record = [&](std::string_view l) { history += l; };
     if (isatty(STDERR_FILENO) != 0)
         settings.value().progress = [](Duration so_far, std::uint64_t answers) {

@@ -208,7 +208,7 @@ int cluster_command(const Words& words) {
             {about("cluster", fmt::format("expected one of {}{}", fmt::join(names, ", "),
                                           scenarios::did_you_mean(name, names)))});
     }
-    const fs::path folder = tools::text_of(parsed, "dir");
+    const fs::path folder = file_of(parsed, "dir");
     const fs::path file = folder / "cluster.yaml";
     if (!fs::exists(file)) {
         if (action->run != start)

@@ -32,11 +32,27 @@ boost::program_options::typed_value<std::string>* value(const char* name,
 Duration duration_of(const Parsed& parsed, const char* option, std::vector<Diagnostic>& errors);
 std::uint64_t count_within(const Parsed& parsed, const char* option, Range<std::uint64_t> range,
                            std::vector<Diagnostic>& errors);
+// Returns the path that an option names. A shell leaves the `~` in "--dir=~/x" as it is.
+std::string file_of(const Parsed& parsed, const char* option);
 // Reads the servers of a cluster, as in "2" or "n2".
 Result<NodeSet> servers_named(const Words& words, const Config& config);
 
+// The servers that a command is to use.
+struct Targets {
+    enum class Source : std::uint8_t { endpoints, file, usual_port };
+
+    std::vector<Connection::Target> servers;
+    Source source = Source::endpoints;
+    std::uint64_t cluster = 0;  // of the file
+
+    // Returns an error if this answer to Status shows that the user didn't mean its server. Another
+    // store may listen at an address that the user hasn't typed, and must not be written to.
+    std::optional<Diagnostic> stranger(const Address& address, const Status& status,
+                                       const std::string& response) const;
+};
+
 // Adds the options that say where a cluster is, and reads them.
 void add_target_options(boost::program_options::options_description& options);
-Result<std::vector<Connection::Target>> targets_of(const Parsed& parsed);
+Result<Targets> targets_of(const Parsed& parsed);
 
 }  // namespace whitewater::server

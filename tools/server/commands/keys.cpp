@@ -21,15 +21,16 @@ namespace {
 // server that is down, paused, or cut off costs no time.
 class Request {
   public:
-    Request(const std::vector<Connection::Target>& targets, Call call) : call_(std::move(call)) {
-        for (const Connection::Target& target : targets) channels_.emplace_back(loop_, target);
-        deadline_.set_in(targets.front().patience);
+    Request(const Targets& targets, Call call) : targets_(targets), call_(std::move(call)) {
+        for (const Connection::Target& each : targets.servers) channels_.emplace_back(loop_, each);
+        deadline_.set_in(targets.servers.front().patience);
     }
 
     // Returns the exit code. If it is 0, `response` has been filled in.
     int perform(google::protobuf::MessageLite& response) {
         ask_all();
         loop_.run();
+        if (chosen_ == nullptr && stranger_) return report_errors({*stranger_});
         if (chosen_ == nullptr) {
             tools::print_err("whitewater: no server can take the request; nothing was sent\n");
             for (const Channel& each : channels_)
@@ -61,6 +62,11 @@ class Request {
 
     void consider(Channel& channel, const Status& status, const std::string& bytes) {
         if (chosen_ != nullptr) return;
+        if (const auto error = targets_.stranger(channel.address(), status, bytes);
+            error && call_.method != path_of(KvMethod::range)) {
+            stranger_ = error;
+            return consider(channel, {Code::unavailable}, "");
+        }
         etcd::StatusResponse state;
         if (status.code == Code::ok && state.ParseFromString(bytes) && state.leader() != 0)
             return send(channel);
@@ -83,10 +89,12 @@ class Request {
     }
 
     EventLoop loop_;
+    const Targets& targets_;
     Call call_;
     std::list<Channel> channels_;
     std::set<const Channel*> asked_;
     std::map<const Channel*, std::string> problems_;
+    std::optional<Diagnostic> stranger_;
     bool has_answer_ = false;
     Channel* chosen_ = nullptr;
     Status status_;

@@ -3,6 +3,9 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
+#include "tools/server/etcd/api.pb.h"
+#include "tools/server/etcd/methods.hpp"
+#include "tools/server/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
@@ -16,15 +19,16 @@ namespace {
 struct Endpoints {
     std::vector<Address> addresses;
     std::optional<TlsFiles> tls;
+    Targets::Source source = Targets::Source::endpoints;
+    std::uint64_t cluster = 0;
 };
 
 Result<Endpoints> endpoints_in(const std::string& list) {
     Endpoints endpoints;
     std::istringstream words(list + ",");
     for (std::string word; std::getline(words, word, ',');) {
-        if (word.starts_with("https://")) endpoints.tls.emplace();
-        const bool is_url = word.starts_with("http://") || word.starts_with("https://");
-        const auto address = parse_address(is_url ? word.substr(word.find("//") + 2) : word);
+        const auto [scheme, address] = read_url(word);
+        if (scheme == Scheme::https) endpoints.tls.emplace();
         if (!address)
             return about("--endpoints",
                          fmt::format("expected a host and a port, such as 127.0.0.1:2379, but "
@@ -37,12 +41,12 @@ Result<Endpoints> endpoints_in(const std::string& list) {
 
 Result<Endpoints> endpoints_of(const Parsed& parsed) {
     if (parsed.options.count("endpoints") != 0) return endpoints_in(text_of(parsed, "endpoints"));
-    const std::string file = text_of(parsed, "config");
+    const std::string file = file_of(parsed, "config");
     if (parsed.options["config"].defaulted() && !std::filesystem::exists(file))
-        return endpoints_in("127.0.0.1:2379");
+        return Endpoints{{{"127.0.0.1", 2379}}, {}, Targets::Source::usual_port};
     const Result<Config> config = load_config(file);
     if (!config) return config.errors();
-    Endpoints endpoints{{}, config.value().client_tls};
+    Endpoints endpoints{{}, config.value().client_tls, Targets::Source::file, config.value().id()};
     for (const ServerConfig& each : config.value().servers)
         endpoints.addresses.push_back(each.client);
     if (endpoints.tls) endpoints.tls = as_client(*endpoints.tls);
@@ -57,7 +61,7 @@ po::typed_value<std::string>* value(const char* name, std::string_view usual) {
 }
 
 Duration duration_of(const Parsed& parsed, const char* option, std::vector<Diagnostic>& errors) {
-    const auto duration = scenarios::read_duration(text_of(parsed, option));
+    const auto duration = read_time(text_of(parsed, option));
     if (duration.value >= milliseconds(1)) return *duration.value;
     errors.push_back(about(fmt::format("--{}", option),
                            duration.value ? "expected at least 1ms" : duration.problem));
@@ -71,6 +75,12 @@ std::uint64_t count_within(const Parsed& parsed, const char* option, Range<std::
         errors.push_back(about(fmt::format("--{}", option),
                                fmt::format("expected {} to {}", range.min, range.max)));
     return count;
+}
+
+std::string file_of(const Parsed& parsed, const char* option) {
+    const std::string name = text_of(parsed, option);
+    std::error_code ignored;
+    return std::filesystem::exists(name, ignored) ? name : with_home(name);
 }
 
 Result<NodeSet> servers_named(const Words& words, const Config& config) {
@@ -90,7 +100,8 @@ void add_target_options(po::options_description& options) {
     po::options_description where("the cluster");
     auto add = where.add_options();
     add("config", value("FILE", fmt::format("{}/cluster.yaml", usual_folder)),
-        "use the servers of this file; if the default is missing, 127.0.0.1:2379");
+        "use the servers of this file; if the default is missing, put, get, and delete try "
+        "127.0.0.1:2379");
     add("endpoints", value("A,B,..."), "use these addresses instead; they may be those of etcd");
     add("timeout", value("TIME", "5s"), "give up a request after this time");
     add("cacert", value("FILE"), "use TLS, and trust this authority");
@@ -99,23 +110,39 @@ void add_target_options(po::options_description& options) {
     options.add(where);
 }
 
-Result<std::vector<Connection::Target>> targets_of(const Parsed& parsed) {
+std::optional<Diagnostic> Targets::stranger(const Address& address, const Status& status,
+                                            const std::string& response) const {
+    const bool has_answered = status.code == Code::ok || status.code == Code::unimplemented;
+    if (source == Source::endpoints || !has_answered) return std::nullopt;
+    etcd::StatusResponse state;
+    const bool is_ours =
+        state.ParseFromString(response) && state.version().find(version_mark) != std::string::npos;
+    if (is_ours && (source == Source::usual_port || state.header().cluster_id() == cluster))
+        return std::nullopt;
+    return about(to_text(address),
+                 fmt::format("this is {}, so nothing was written; if you mean it, add "
+                             "--endpoints {}",
+                             is_ours ? "a server of another cluster" : "not a server of Whitewater",
+                             to_text(address)));
+}
+
+Result<Targets> targets_of(const Parsed& parsed) {
     std::vector<Diagnostic> errors;
     const Duration timeout = duration_of(parsed, "timeout", errors);
     if (!errors.empty()) return errors;
     const Result<Endpoints> endpoints = endpoints_of(parsed);
     if (!endpoints) return endpoints.errors();
-    const TlsFiles given{text_of(parsed, "cert"), text_of(parsed, "key"),
-                         text_of(parsed, "cacert")};
+    const TlsFiles given{file_of(parsed, "cert"), file_of(parsed, "key"),
+                         file_of(parsed, "cacert")};
     if (given.certificate.empty() != given.key.empty())
         return about("--cert", "a certificate and its --key belong together");
     const bool is_given = !given.authority.empty() || !given.certificate.empty();
     const std::optional<TlsFiles> files = is_given ? given : endpoints.value().tls;
     const Result<Tls> tls = files ? load_tls(*files, TlsRole::client) : Tls();
     if (!tls) return tls.errors();
-    std::vector<Connection::Target> targets;
+    Targets targets{{}, endpoints.value().source, endpoints.value().cluster};
     for (const Address& address : endpoints.value().addresses)
-        targets.push_back({address, tls.value(), timeout});
+        targets.servers.push_back({address, tls.value(), timeout});
     return targets;
 }
 

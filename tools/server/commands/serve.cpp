@@ -77,14 +77,14 @@ int serve_command(const Words& words) {
         "usage: whitewater serve [--config FILE] --node N",
         "Runs one server of a real cluster, and logs to standard error. After SIGTERM or Ctrl-C, "
         "it hands over if it leads, and finishes its requests. tools/docs/server.md describes "
-        "the settings.\nExit codes: 0 stopped, 2 wrong settings or damaged data, 4 a port or the "
-        "disk can't be used.\n",
+        "the settings.\nExit codes: 0 stopped, 2 wrong settings, or damaged or outdated data, 4 a "
+        "port or the disk can't be used.\n",
         false};
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())
         return report_errors({about(parsed.files.front(), "to name a file, write --config FILE")});
-    const Result<Config> config = load_config(text_of(parsed, "config"));
+    const Result<Config> config = load_config(file_of(parsed, "config"));
     if (!config) return report_errors(config.errors());
     if (parsed.options.count("node") == 0)
         return report_errors({about("--node", "say which server to run, as in --node 1")});
@@ -93,7 +93,7 @@ int serve_command(const Words& words) {
     const Result<Server::Certificates> certificates = certificates_of(config.value());
     if (!certificates) return report_errors(certificates.errors());
     return run(config.value(), self.value().lowest(), certificates.value(),
-               text_of(parsed, "partition-file"));
+               file_of(parsed, "partition-file"));
 }
 
 }  // namespace whitewater::server
