@@ -20,6 +20,13 @@ bool is_number(std::string_view text) {
     return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
+// Returns what precedes the unit, without the spaces between them.
+std::string_view number_before(std::string_view unit, std::string_view word) {
+    word.remove_suffix(unit.size());
+    while (word.ends_with(' ')) word.remove_suffix(1);
+    return word;
+}
+
 // Reads a decimal number in units of 10^-places. With 2 places, "12.5" is 1250.
 // REQUIRES: places <= 6.
 Decimal read_decimal(std::string_view text, std::size_t places) {
@@ -60,11 +67,18 @@ constexpr std::uint64_t largest_size = 1024ULL * 1024 * 1024;
 
 }  // namespace
 
+bool is_unit(std::string_view word) {
+    for (const Unit& unit : duration_units)
+        if (word == unit.name) return true;
+    for (const auto& unit : size_units)
+        if (word == unit.name) return true;
+    return word == "%";
+}
+
 Quantity<Duration> read_duration(std::string_view word) {
     for (const Unit& unit : duration_units) {
         if (!word.ends_with(unit.name)) continue;
-        const Decimal number =
-            read_decimal(word.substr(0, word.size() - unit.name.size()), unit.places);
+        const Decimal number = read_decimal(number_before(unit.name, word), unit.places);
         const std::int64_t magnitude = number.value < 0 ? -number.value : number.value;
         if (number.flaw == Flaw::malformed) break;
         if (number.flaw == Flaw::too_precise) {
@@ -85,7 +99,7 @@ Quantity<Duration> read_duration(std::string_view word) {
 
 Quantity<Ratio> read_ratio(std::string_view word) {
     if (word.ends_with('%')) {
-        const Decimal number = read_decimal(word.substr(0, word.size() - 1), 4);
+        const Decimal number = read_decimal(number_before("%", word), 4);
         if (number.flaw == Flaw::too_precise) {
             return {{}, fmt::format("'{}' is too precise; the smallest step is 0.0001%", word)};
         }
@@ -111,7 +125,7 @@ Quantity<std::uint64_t> read_count(std::string_view word) {
 Quantity<std::uint64_t> read_size(std::string_view word) {
     for (const auto& unit : size_units) {
         if (!word.ends_with(unit.name)) continue;
-        const std::string_view digits = word.substr(0, word.size() - unit.name.size());
+        const std::string_view digits = number_before(unit.name, word);
         if (!is_number(digits)) break;
         const auto count = read_count(digits).value;
         if (!count || *count > largest_size / unit.bytes) {

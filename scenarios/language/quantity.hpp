@@ -22,6 +22,9 @@ struct Quantity {
 // durations from overflowing.
 inline constexpr Duration longest_duration = seconds(1'000'000);
 
+// Returns true for the unit of a duration, percentage, or size. Spaces may precede it: "5 s".
+bool is_unit(std::string_view word);
+
 // Reads "250us", "5ms", "2s", or "2.500s", with or without a sign. Microseconds must be whole.
 Quantity<Duration> read_duration(std::string_view word);
 

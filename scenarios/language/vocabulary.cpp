@@ -109,7 +109,7 @@ namespace {
 // The words of new settings aren't reserved, because no name stands beside them.
 constexpr auto reserved_setup_words = std::to_array<std::string_view>(
     {"nodes", "learners", "spares", "clients", "client", "limit", "seed", "raft", "network", "disk",
-     "clock", "liveness", "closing", "mutation", "must", "log"});
+     "clock", "closing", "mutation", "must", "log"});
 
 constexpr auto step_statements = std::to_array<std::string_view>(
     {"wait",    "at",      "await",    "let",     "expect",  "always", "never",   "partition",
@@ -144,12 +144,11 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
                                                               "store",        "term",
                                                               "to",           "via",
                                                               "violate",      "with",
-                                                              "terms",        "within",
-                                                              "just"});
+                                                              "within"});
 
-// Names may be equal to these statements, because no line starts with a name. Reserve a new word
-// only if it can follow a name. Otherwise it breaks files that use it as one.
-constexpr auto free_statements = std::to_array<std::string_view>({"repeat", "damage"});
+// Names may be equal to these statements, because no line starts with a name. Never reserve a new
+// word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
+constexpr auto free_statements = std::to_array<std::string_view>({"elect", "repeat", "damage"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -46,6 +46,11 @@ std::vector<Diagnostic> override_setup(Scenario& scenario, const std::vector<std
         if (parsed.value().steps.size() != 1 || parsed.value().source.setup.empty() ||
             !parsed.value().setup.logs.empty())
             return {mistake(fmt::format("'{}' is not a setting", setting))};
+        if (!parsed.value().source.setup.front().layout.beside.empty())
+            return {
+                mistake(fmt::format("'#' would start a comment in '{}'; put the value in "
+                                    "double quotes",
+                                    setting))};
         for (const SetupLine& written : parsed.value().source.setup)
             for (const Setting one : written.settings) {
                 copy(one, parsed.value().setup, scenario.setup);

@@ -7,6 +7,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
+#include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/runner/step_sequence.hpp"
 #include "sim/fault.hpp"
@@ -158,7 +159,8 @@ std::optional<Scenario> plain_steps(const Scenario& scenario, const sim::Trace& 
     head.setup.must.reset();
     if (!writer.has_ended()) head.setup.liveness = LivenessScope::off;
     Result<Scenario> plain = parse(print(head) + "\n" + steps, "the plain steps");
-    if (!plain) return std::nullopt;
+    if (!plain || unwritten_values(plain.value()).size() > unwritten_values(scenario).size())
+        return std::nullopt;
     return std::move(plain.value());
 }
 

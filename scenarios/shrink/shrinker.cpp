@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/simpler.hpp"
@@ -28,10 +29,13 @@ constexpr std::uint64_t most_seeds_without_phase = 1'000;
 // The number of candidates that are prepared at a time.
 constexpr std::size_t batch = 64;
 
-// Returns the scenario as its own text describes it, or nullopt if it isn't valid.
-std::optional<Scenario> checked(const Draft& draft) {
+// Returns the scenario as its own text describes it, or nullopt if it isn't valid. A check of a
+// value would fail for another reason without the write, so at most `unwritten` checks may lack
+// one.
+std::optional<Scenario> checked(const Draft& draft, std::size_t unwritten) {
     Result<Scenario> parsed = parse(print(scenario_of(draft)), "the shrunk scenario");
     if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
+    if (unwritten_values(parsed.value()).size() > unwritten) return std::nullopt;
     return std::move(parsed.value());
 }
 
@@ -271,8 +275,9 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
         candidates.push_back(scenario);
         origins.push_back(origin);
     };
+    const std::size_t unwritten = unwritten_values(best_.scenario).size();
     for (std::size_t i = 0; i < drafts.size(); ++i) {
-        const std::optional<Scenario> scenario = checked(drafts[i]);
+        const std::optional<Scenario> scenario = checked(drafts[i], unwritten);
         if (scenario && executor_.is_applicable(*scenario)) {
             const std::uint64_t hash = hash_text(print(with_seed(*scenario, 1)));
             add(*scenario, hash, i);

@@ -11,6 +11,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
@@ -136,6 +137,9 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
 std::string first_real_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                                const std::string& name, const Property& property) {
     if (const auto replayed = replayed_failure(name, property)) return *replayed;
+    if (first == 1 && !scenario.source.is_random)
+        for (const Diagnostic& warning : warnings_about(scenario))
+            fmt::print(stderr, "{}", to_text(warning));
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
     for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;

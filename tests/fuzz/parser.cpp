@@ -1,6 +1,7 @@
 // Fuzzes the scenario language. A text is refused, or it is the same after printing and parsing.
 #include <algorithm>
 
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -14,7 +15,8 @@ constexpr const char* file = "fuzzed.scenario";
 
 // Checks that each error has a message, and that errors are in the order of the text.
 void check_errors(const std::vector<Diagnostic>& errors, std::string_view text) {
-    const auto lines = 1 + std::count(text.begin(), text.end(), '\n');
+    const auto lines =
+        1 + std::count(text.begin(), text.end(), '\n') + std::count(text.begin(), text.end(), '\r');
     int line_before = 0;
     CHECK(errors.size() <= 21);
     for (const Diagnostic& error : errors) {
@@ -34,6 +36,13 @@ void check_printing(const Scenario& scenario) {
     CHECK(again.value() == scenario, "the printed scenario differs from the original:\n{}",
           printed);
     CHECK(print(again.value()) == printed, "printing again gives a different text:\n{}", printed);
+}
+
+void check_warnings(const Scenario& scenario) {
+    const std::vector<Diagnostic> warnings = warnings_about(scenario);
+    CHECK(warnings.size() <= 21);
+    for (const Diagnostic& warning : warnings)
+        CHECK(warning.message.starts_with("warning: ") && !to_text(warning).empty());
 }
 
 // Checks what the runner does before a run.
@@ -61,6 +70,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     check_printing(scenario.value());
+    check_warnings(scenario.value());
     check_readiness(scenario.value());
     return 0;
 }

@@ -69,6 +69,14 @@ TEST(Shrink, SaysWhyThereIsNothingToShrink) {
     EXPECT_NE(shrink({vacuous}).err.find("vacuous, which can't be shrunk"), std::string::npos);
 }
 
+TEST(Shrink, KeepsTheWriteThatAFailedCheckIsAbout) {
+    const std::string file =
+        file_of("scenario", "nodes 1\nc1 put x 1 -> ok\nc1 put x 2 -> ok\nc1 get x -> 1\n");
+    const CommandResult result = result_of(shrink_command, {file});
+    EXPECT_EQ(result.code, 0) << result.err;
+    EXPECT_NE(result.out.find("put x 1"), std::string::npos) << result.out;
+}
+
 TEST(Shrink, RefusesWhatItCannotDo) {
     const std::string scenario = file_of("scenario", retries);
     EXPECT_EQ(shrink({scenario, scenario}).code, 2);

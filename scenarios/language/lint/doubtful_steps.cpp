@@ -8,6 +8,7 @@
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/print/print.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
 
@@ -209,10 +210,23 @@ std::vector<Warning> doubtful_steps(const Scenario& scenario) {
 }
 
 std::vector<Diagnostic> warnings_about(const Scenario& scenario) {
+    constexpr std::size_t most_warnings = 20;
+    constexpr std::size_t longest_warning = 400;  // bytes; it may quote a long value
+    std::vector<Warning> found;
+    for (const auto part : {doubtful_words, doubtful_settings, doubtful_steps})
+        for (Warning& warning : part(scenario)) found.push_back(std::move(warning));
+    std::stable_sort(found.begin(), found.end(),
+                     [](const Warning& a, const Warning& b) { return a.at.line < b.at.line; });
+    if (found.size() > most_warnings + 1) {
+        found[most_warnings] = {{}, fmt::format("and {} more", found.size() - most_warnings)};
+        found.resize(most_warnings + 1);
+    }
     std::vector<Diagnostic> warnings;
-    for (const auto& part : {doubtful_settings(scenario), doubtful_steps(scenario)})
-        for (const Warning& warning : part)
-            warnings.push_back(diagnostic_at(scenario, warning.at, "warning: " + warning.message));
+    warnings.reserve(found.size());
+    for (const Warning& warning : found)
+        warnings.push_back(diagnostic_at(
+            scenario, warning.at,
+            fmt::format("warning: {}", utf8_prefix(warning.message, longest_warning))));
     return warnings;
 }
 

@@ -12,6 +12,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
 
@@ -20,7 +21,8 @@ namespace {
 // A message lists or compares at most this many keys or values, because a file can have thousands.
 constexpr std::size_t max_listed = 9;
 constexpr std::size_t max_compared = 64;
-// A file shows at most this many mistakes, so messages of further ones can be short.
+constexpr std::size_t max_quoted = 100;  // characters of a key or value
+// A file shows at most this many warnings, so messages of further ones can be short.
 constexpr std::size_t max_shown = 20;
 
 using Texts = std::set<std::string, std::less<>>;
@@ -112,14 +114,14 @@ class Writes {
 
 // Returns the text as messages quote it, without control characters.
 std::string in_quotes(const std::string& text) {
-    const std::string word = print_text(text);
-    return word == text ? fmt::format("'{}'", word) : word;
+    const std::string_view start = first_characters(text, max_quoted);
+    const std::string word = print_text(start);
+    return (word == start ? fmt::format("'{}'", word) : word) + (start == text ? "" : "...");
 }
 
 class Finder {
   public:
-    Finder(const Scenario& scenario, const std::vector<LexedLine>& lines)
-        : scenario_(scenario), lines_(lines), writes_(scenario) {
+    explicit Finder(const Scenario& scenario) : scenario_(scenario), writes_(scenario) {
         for (const Step& step : scenario.steps)
             if (const auto* operation = std::get_if<ClientOperation>(&step.action))
                 if (!operation->name.empty()) named_[operation->name] = operation;
@@ -129,7 +131,7 @@ class Finder {
         for (const Step& step : scenario_.steps) {
             if (const Condition* condition = condition_of(step)) check(*condition);
             if (const auto* operation = std::get_if<ClientOperation>(&step.action))
-                check(*operation, step.at);
+                check(*operation, operation->outcomes, step.at);
         }
         return std::move(found_);
     }
@@ -139,9 +141,7 @@ class Finder {
         if (const auto* test = std::get_if<HasOutcome>(&condition.test)) {
             const auto named = named_.find(test->operation);
             if (named == named_.end()) return;
-            ClientOperation operation = *named->second;
-            operation.outcomes = test->outcomes;
-            check(operation, condition.at);
+            check(*named->second, test->outcomes, condition.at);
         }
         Condition::Test copy = condition.test;
         const std::string* key = nullptr;
@@ -157,12 +157,13 @@ class Finder {
         }
     }
 
-    void check(const ClientOperation& operation, const Spot& at) {
-        const auto allows = [&operation](Outcome::Kind kind) {
-            return std::any_of(operation.outcomes.begin(), operation.outcomes.end(),
+    void check(const ClientOperation& operation, const std::vector<Outcome>& outcomes,
+               const Spot& at) {
+        const auto allows = [&outcomes](Outcome::Kind kind) {
+            return std::any_of(outcomes.begin(), outcomes.end(),
                                [kind](const Outcome& outcome) { return outcome.kind == kind; });
         };
-        for (const Outcome& outcome : operation.outcomes)
+        for (const Outcome& outcome : outcomes)
             if (outcome.kind == Outcome::Kind::value)
                 check_pair(operation.key, outcome.value, at, "none");
         if (allows(Outcome::Kind::ok) && !allows(Outcome::Kind::failed) &&
@@ -229,14 +230,15 @@ class Finder {
     // Returns the place of the last such word in the part of the line that `part` covers.
     Spot place_of(const std::string& text, const Spot& part) const {
         Spot place = part;
-        if (part.line < 1 || static_cast<std::size_t>(part.line) > lines_.size()) return place;
-        for (const Token& token : lines_[static_cast<std::size_t>(part.line) - 1].tokens)
+        const std::vector<std::string>& lines = scenario_.source.lines;
+        const auto index = static_cast<std::size_t>(part.line) - 1;
+        if (index >= lines.size()) return place;
+        for (const Token& token : lex_line(lines[index], part.line).tokens)
             if (token.text == text && token.at.column >= part.column) place = token.at;
         return place;
     }
 
     const Scenario& scenario_;
-    const std::vector<LexedLine>& lines_;
     Writes writes_;
     std::map<std::string_view, const ClientOperation*> named_;
     std::vector<UnwrittenValue> found_;
@@ -245,8 +247,8 @@ class Finder {
 }  // namespace
 
 std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario,
-                                             const std::vector<LexedLine>& lines) {
-    return Finder(scenario, lines).find();
+                                             const std::vector<LexedLine>& /*lines*/) {
+    return Finder(scenario).find();
 }
 
 }  // namespace whitewater::scenarios

@@ -7,16 +7,18 @@
 
 namespace whitewater::scenarios {
 
-// Returns what is doubtful in a scenario, in the order of its lines. The messages start with
-// "warning: ". Unlike a mistake, a warning doesn't prevent a run.
+// Returns what is doubtful in a scenario, in the order of its lines, and counts what follows the
+// first 20. The messages start with "warning: ". Unlike a mistake, a warning doesn't prevent a run.
 std::vector<Diagnostic> warnings_about(const Scenario& scenario);
 
-// The two parts of warnings_about().
+// The parts of warnings_about().
 struct Warning {
     Spot at;
     std::string message;
 };
 std::vector<Warning> doubtful_settings(const Scenario& scenario);
 std::vector<Warning> doubtful_steps(const Scenario& scenario);
+// Finds the parts of lines that are ignored, or that mean something else than they seem to.
+std::vector<Warning> doubtful_words(const Scenario& scenario);
 
 }  // namespace whitewater::scenarios

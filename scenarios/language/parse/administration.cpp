@@ -15,6 +15,7 @@ Administration parse_administration(Cursor& line, std::string_view statement) {
     if (statement == "promote") request.kind = promote;
     if (statement == "remove") request.kind = remove;
     if (statement == "members") request.kind = members;
+    if (request.kind == members) refuse_list_of_learners(line, request.who);
     if (statement == "add") request.kind = line.accept("as") ? add_learner : add;
     if (request.kind == add_learner) line.expect("learner", "add n6 as learner");
     if (line.accept("for")) request.lasting = line.duration();

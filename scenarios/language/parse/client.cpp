@@ -64,7 +64,7 @@ Outcome parse_outcome(Cursor& line, std::optional<OperationKind> known) {
 void parse_load_end(Cursor& line, Load& load) {
     const std::string& amount = line.peek(1).text;
     const bool is_number = amount.find_first_not_of("0123456789") == std::string::npos;
-    if (!is_number || line.peek(2).kind != Token::Kind::word) {
+    if (!is_number || line.peek(2).kind != Token::Kind::word || is_unit(line.peek(2).text)) {
         load.lasting = parse_optional_for(line);
         return;
     }

@@ -206,6 +206,8 @@ Condition parse_condition(Cursor& line, Words follow) {
     const Spot first = line.peek().at;
     Condition condition;
     condition.test = ConditionParser(line, follow).parse();
+    if (const auto* members = std::get_if<MembersAre>(&condition.test))
+        refuse_list_of_learners(line, members->who);
     for (const std::string_view word : {"and", "or", "&&", "|", ","})
         if (line.is(word))
             line.fail_here("conditions can't be combined; write a step for each of them");

@@ -83,7 +83,9 @@ void Cursor::expect_end(Words options) {
     const Token& token = peek();
     if (token.kind == Token::Kind::ordinal) {
         return fail_here(
-            fmt::format("unexpected '{}'; to start a comment, put a space after '#'", token.text));
+            fmt::format("unexpected '{}'; to start a comment, put a space after '#', and put a "
+                        "value with '#' in double quotes",
+                        token.text));
     }
     if (is("just") && is("with", 1))
         return fail_here("'just with' is only for faults and conditions, once in a line");

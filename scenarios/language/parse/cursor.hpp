@@ -117,6 +117,8 @@ class Cursor {
     std::uint64_t count_of(const Token& token, std::string_view what, Range<std::uint64_t> range);
     // Takes the next token if it is a word. Otherwise fails with "expected WHAT".
     std::optional<Token> take_word(std::string_view what);
+    // Does the same, but joins the words of a quantity with spaces: "5 ms .. 20 ms".
+    std::optional<Token> take_quantity(std::string_view what);
 
     const std::vector<Token>& tokens_;
     Scope& scope_;

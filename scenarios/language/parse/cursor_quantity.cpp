@@ -12,7 +12,23 @@ bool is_bare_zero(const Token& end, const Token& range) {
     return end.text == "0" && range.text.starts_with("0..");
 }
 
+// Returns true if `next` belongs to the quantity that begins with `text`.
+bool continues(std::string_view text, std::string_view next) {
+    if (text.ends_with("..")) return next.find_first_of("0123456789+-") == 0;
+    if (next.starts_with("..")) return true;
+    return text.back() >= '0' && text.back() <= '9' && is_unit(next.substr(0, next.find("..")));
+}
+
 }  // namespace
+
+std::optional<Token> Cursor::take_quantity(std::string_view what) {
+    std::optional<Token> token = take_word(what);
+    while (token && peek().kind == Token::Kind::word && continues(token->text, peek().text)) {
+        token->text += take().text;
+        token->at = since(token->at);
+    }
+    return token;
+}
 
 template <class T>
 T Cursor::accepted(const Token& token, const Quantity<T>& quantity) {
@@ -71,12 +87,12 @@ std::uint64_t Cursor::count_of(const Token& token, std::string_view what,
 }
 
 Duration Cursor::duration(Sign sign) {
-    const auto token = take_word("a duration, such as 5ms");
+    const auto token = take_quantity("a duration, such as 5ms");
     return token ? duration_of(*token, sign) : Duration{};
 }
 
 Range<Duration> Cursor::durations(Sign sign) {
-    const auto token = take_word("a duration or a range, such as 5ms..20ms");
+    const auto token = take_quantity("a duration or a range, such as 5ms..20ms");
     if (!token) return {};
     const auto [first, last] = ends_of(*token);
     Range<Duration> range;
@@ -89,12 +105,12 @@ Range<Duration> Cursor::durations(Sign sign) {
 }
 
 Ratio Cursor::ratio(Sign sign) {
-    const auto token = take_word("a percentage, such as 5%");
+    const auto token = take_quantity("a percentage, such as 5%");
     return token ? ratio_of(*token, sign) : Ratio{};
 }
 
 Range<Ratio> Cursor::ratios(Sign sign) {
-    const auto token = take_word("a percentage or a range, such as 0..2%");
+    const auto token = take_quantity("a percentage or a range, such as 0..2%");
     if (!token) return {};
     const auto [first, last] = ends_of(*token);
     Range<Ratio> range;
@@ -115,7 +131,7 @@ std::uint64_t Cursor::ordinal() {
 }
 
 Time Cursor::time() {
-    const auto token = take_word("a time, such as 2.500s");
+    const auto token = take_quantity("a time, such as 2.500s");
     return token ? Time{duration_of(*token, Sign::positive).us} : Time{};
 }
 
@@ -125,7 +141,7 @@ std::uint64_t Cursor::count(std::string_view what, Range<std::uint64_t> range) {
 }
 
 Range<std::uint32_t> Cursor::counts(std::string_view what, Range<std::uint32_t> range) {
-    const auto token = take_word(what);
+    const auto token = take_quantity(what);
     if (!token) return {range.min, range.min};
     const auto [first, last] = ends_of(*token);
     const Range<std::uint64_t> bounds{range.min, range.max};
@@ -138,7 +154,7 @@ Range<std::uint32_t> Cursor::counts(std::string_view what, Range<std::uint32_t> 
 }
 
 std::uint64_t Cursor::size(std::string_view what) {
-    const auto token = take_word(what);
+    const auto token = take_quantity(what);
     return token ? accepted(*token, read_size(token->text)) : 0;
 }
 

@@ -47,7 +47,7 @@ bool is_complete(const Cursor& line) {
 }
 
 Heal parse_heal(Cursor& line) {
-    if (is_complete(line)) return {};
+    if (is_complete(line) && !selector_starts(line)) return {};
     return {anybody(line)};
 }
 
@@ -69,7 +69,7 @@ void parse_rule_options(Cursor& line, MessageRule& rule, std::optional<Duration>
             }
         } else if (!lasting && line.is("for")) {
             lasting = parse_optional_for(line);
-        } else if (line.peek().text.ends_with('%')) {
+        } else if (line.peek().text.ends_with('%') || line.is("%", 1)) {
             rule.share = line.ratio();
         } else {
             line.expect_end({"by", "for"});

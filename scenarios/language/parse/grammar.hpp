@@ -17,11 +17,16 @@ namespace whitewater::scenarios {
 enum class Naming { nodes, nodes_and_clients };
 
 // Reads a selector, which extends to the next keyword. `follow` lists the keywords that may come
-// next. They are used only to suggest corrections.
+// next. They are used to suggest corrections, and "terms" is a keyword only if it is among them.
 Selector parse_selector(Cursor& line, Naming naming, Words follow = {});
 Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow);
 // Returns true if the next token can start a selector.
 bool selector_starts(const Cursor& line);
+// Returns true if the item names servers outright: "n2", "n2..n4", or a name.
+bool is_named(const SelectorItem& item);
+// Fails for "members n1 learners n2", which looks like a configuration as reports print it, but
+// would make n2 a voter.
+void refuse_list_of_learners(Cursor& line, const Selector& voters);
 // Reads "from A to B". `follow` is as above.
 Links parse_links(Cursor& line, Words follow);
 // Reads "from A to B" if "from" comes next.

@@ -46,12 +46,6 @@ std::string_view deceptive_space(std::string_view character) {
     return {};
 }
 
-// Returns "0x1B" or "U+202E". REQUIRES: the character controls terminals.
-std::string code_of(std::string_view character) {
-    const std::uint32_t point = code_point(character);
-    return character.size() == 1 ? fmt::format("0x{:02X}", point) : fmt::format("U+{:04X}", point);
-}
-
 class LineLexer {
   public:
     LineLexer(std::string_view text, int number) : text_(text), number_(number) {}
@@ -89,17 +83,7 @@ class LineLexer {
     void take_comment() {
         std::string_view comment = rest();
         while (is_space(comment.back()) || comment.back() == '\r') comment.remove_suffix(1);
-        line_.comment = comment;
-        int column = column_;
-        for (; !comment.empty(); ++column) {
-            const std::string_view character = comment.substr(0, character_size(comment));
-            comment.remove_prefix(character.size());
-            if (character == "\t" || !controls_terminal(character)) continue;
-            return mistake(
-                {number_, column, 1},
-                fmt::format("control character {} is not allowed in a comment; delete it",
-                            code_of(character)));
-        }
+        line_.comment = printable_lines(comment);
     }
 
     Spot after_last_token() const {
@@ -149,13 +133,11 @@ class LineLexer {
     }
 
     bool check_character(std::string_view character, int column) {
-        if (controls_terminal(character)) {
-            const std::string code = code_of(character);
-            const std::string advice =
-                character.size() > 1 ? "delete it"
-                                     : fmt::format("write \\{} in double quotes", code.substr(1));
+        if (character.size() == 1 && controls_terminal(character)) {
             mistake({number_, column, 1},
-                    fmt::format("control character {} is not allowed; {}", code, advice));
+                    fmt::format("control character 0x{0:02X} is not allowed; write \\x{0:02X} in "
+                                "double quotes",
+                                code_point(character)));
             return false;
         }
         if (const std::string_view name = deceptive_space(character); !name.empty()) {
@@ -176,14 +158,16 @@ class LineLexer {
                 continue;
             }
             const std::string_view character = rest().substr(0, character_size(rest()));
-            const bool is_ascii = character.size() == 1;
-            if (is_ascii && controls_terminal(character) && !check_character(character, column_))
-                return;
+            if (character.size() == 1 && !check_character(character, column_)) return;
             value += character;
             advance(character.size());
         }
         if (at_ == text_.size()) {
-            return mistake({number_, start, column_ - start}, "this quote is not closed");
+            const bool is_curly = value.find("\xE2\x80\x9D") != std::string::npos ||
+                                  value.find("\xE2\x80\x9C") != std::string::npos;
+            return mistake({number_, start, column_ - start},
+                           fmt::format("this quote is not closed{}",
+                                       is_curly ? "; a smart quote doesn't close it" : ""));
         }
         advance(1);
         if (!is_utf8(value))

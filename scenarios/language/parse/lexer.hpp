@@ -28,7 +28,7 @@ struct Token {
 // One line of a file. If `mistake` is set, it describes `mistake_at`, and `tokens` ends before it.
 struct LexedLine {
     std::vector<Token> tokens;  // the last is `end`
-    std::string comment;        // "# text", or empty
+    std::string comment;        // "# text" with its control characters escaped, or empty
     int indent = 0;             // characters of white space before the first token
     std::string mistake;
     Spot mistake_at;
@@ -43,8 +43,12 @@ struct LexedLine {
 // REQUIRES: `text` is valid UTF-8 without a line feed.
 LexedLine lex_line(std::string_view text, int number);
 
-// Returns the lines of a file without "\n" or "\r\n". Skips a byte order mark. Fails if the file is
-// empty, binary, not valid UTF-8, or larger than 1 MiB without its white space.
+// The size of the largest scenario file with its white space, so no caller has to read further.
+inline constexpr std::size_t max_scenario_bytes = std::size_t{16} << 20U;
+
+// Returns the lines of a file without "\n", "\r\n", or "\r". Skips a byte order mark. Fails if the
+// file is empty, binary, or not valid UTF-8, if it is larger than `max_scenario_bytes` or than
+// 1 MiB without its white space, or if it has more than 2^20 lines.
 Result<std::vector<std::string>> split_lines(std::string_view text, const std::string& file);
 
 // Returns how many columns `text` takes: one per character.

@@ -3,8 +3,8 @@
 #include <functional>
 #include <utility>
 
-#include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/parse/grammar.hpp"
+#include "scenarios/language/parse/lookalikes.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
@@ -12,6 +12,8 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr std::size_t max_mistakes = 20;
+// Reading ends here, because a message can cost as much as reading the whole file.
+constexpr std::size_t max_counted_mistakes = 120;
 constexpr std::size_t max_message = 400;  // bytes
 constexpr std::size_t max_nested_repeats = 8;
 
@@ -32,17 +34,14 @@ class Parser {
 
     Result<Scenario> parse() {
         int number = 0;
-        for (const std::string& text : scenario_.source.lines) {
-            lines_.push_back(lex_line(text, ++number));
-        }
-        for (const LexedLine& line : lines_) collect_names(line, Collect::for_later);
-        for (const LexedLine& line : lines_) read(line);
+        for (const std::string& text : scenario_.source.lines)
+            collect_names(lex_line(text, ++number), Collect::for_later);
+        number = 0;
+        for (const std::string& text : scenario_.source.lines)
+            if (mistakes_.size() < max_counted_mistakes) read(lex_line(text, ++number));
         close_block();
         close_repeats(-1);
         check_setup();
-        if (writes_known_)
-            for (const UnwrittenValue& value : unwritten_values(scenario_, lines_))
-                report(value.at, value.message);
         scenario_.source.below = std::move(above_);
         while (!scenario_.source.below.empty() && scenario_.source.below.back().empty()) {
             scenario_.source.below.pop_back();
@@ -97,18 +96,20 @@ class Parser {
             }
         }
         if (!cursor.failed()) return;
-        if (may_write(line)) writes_known_ = false;
-        report(cursor.mistake().at, cursor.mistake().message);
+        report_with_cause(line, cursor.mistake());
         collect_names(line, Collect::as_bound);
     }
 
-    // Returns true if the line could be an operation or a load, even a misspelled one.
-    static bool may_write(const LexedLine& line) {
-        const std::string& first = line.tokens[0].text;
-        const auto is_in = [&first](std::span<const std::string_view> words) {
-            return std::find(words.begin(), words.end(), first) != words.end();
-        };
-        return first == "load" || !(is_in(setup_words()) || is_in(step_words()));
+    // Reports a mistake, or the character that probably caused it.
+    void report_with_cause(const LexedLine& line, const Cursor::Mistake& mistake) {
+        const std::optional<Lookalike> other = first_lookalike(line, mistake.at);
+        if (other && other->at.column < mistake.at.column + mistake.at.length)
+            return report(other->at, fmt::format("this is {}; {}", other->name, other->advice));
+        const bool is_cut_off = line.comment.size() > 1 && line.comment[1] != ' ' &&
+                                mistake.at.column == line.tokens.back().at.column;
+        report(mistake.at,
+               mistake.message +
+                   (is_cut_off ? "; '#' starts a comment, except in double quotes" : ""));
     }
 
     // Keeps a comment line or a blank line. Several blank lines in a row become one.
@@ -199,7 +200,9 @@ class Parser {
     void close_repeats(int indent) {
         for (; !repeats_.empty() && indent <= repeats_.back().indent; repeats_.pop_back()) {
             if (repeats_.back().is_empty)
-                report(repeats_.back().at, "this repeat block is empty; indent its steps below it");
+                report(repeats_.back().at,
+                       "this repeat block is empty; indent its steps below it, and don't mix tabs "
+                       "and spaces");
         }
         if (!repeats_.empty()) repeats_.back().is_empty = false;
     }
@@ -273,10 +276,12 @@ class Parser {
                          [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
         if (mistakes_.size() <= max_mistakes) return std::move(mistakes_);
         const std::size_t more = mistakes_.size() - max_mistakes;
+        const bool is_cut_short = mistakes_.size() >= max_counted_mistakes;
         mistakes_.resize(max_mistakes);
         mistakes_.push_back(
             {.place = {.file = scenario_.source.file, .line = 0, .column = 0},
-             .message = fmt::format("and {} more mistake{}", more, more == 1 ? "" : "s"),
+             .message = fmt::format("and {}{} more mistake{}", is_cut_short ? "at least " : "",
+                                    more, more == 1 ? "" : "s"),
              .source_line = ""});
         return std::move(mistakes_);
     }
@@ -300,13 +305,11 @@ class Parser {
     std::function<void(Setup&)> change_;
     Scenario scenario_;
     Scope scope_;
-    std::vector<LexedLine> lines_;
     std::vector<std::string> above_;  // comments that belong to the next line
     bool has_content_ = false;        // true after the first setup line or step
     WrittenSettings written_;
     bool machines_known_ = true;
     bool clients_known_ = true;
-    bool writes_known_ = true;  // no line with a mistake could write a value
     int first_step_ = 0;
     std::optional<Block> block_;
     std::vector<OpenRepeat> repeats_;

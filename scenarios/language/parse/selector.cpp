@@ -1,4 +1,6 @@
 // Reads selectors and links.
+#include <algorithm>
+
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 
@@ -19,6 +21,14 @@ bool count_starts(const Cursor& line) {
     const bool is_number = token.text[0] >= '0' && token.text[0] <= '9';
     return token.kind == Token::Kind::word && (is_number || token.text == "one") &&
            line.is("of", 1);
+}
+
+// Returns true if "just" begins "just in case" or "just with", and is not a name.
+bool is_just(const Cursor& line) {
+    if (!line.is("just")) return false;
+    const Scope& scope = line.scope();
+    return scope.find("just") == nullptr || line.is("with", 1) ||
+           (line.is("in", 1) && line.is("case", 2) && scope.find("in") == nullptr);
 }
 
 // Limits "leader among one of leader among ...", so that a file can't exhaust the stack.
@@ -43,9 +53,17 @@ class SelectorParser {
     }
 
   private:
+    // Returns true if "terms" begins the "terms 1 1 4" of a condition, and is not a name.
+    bool is_terms() const {
+        if (!line_.is("terms") || std::count(follow_.begin(), follow_.end(), "terms") == 0)
+            return false;
+        return line_.scope().find("terms") == nullptr ||
+               (read_count(line_.peek(1).text).value && !line_.is("of", 2));
+    }
+
     std::vector<SelectorItem> items() {
         std::vector<SelectorItem> items;
-        while (selector_starts(line_)) items.push_back(item());
+        while (selector_starts(line_) && !is_terms()) items.push_back(item());
         if (items.empty()) {
             const bool is_word = line_.peek().kind == Token::Kind::word;
             const std::string guess =
@@ -212,7 +230,7 @@ class SelectorParser {
 bool selector_starts(const Cursor& line) {
     const Token& token = line.peek();
     if (count_starts(line)) return true;
-    if (!looks_like_a_name(token)) return false;
+    if (!looks_like_a_name(token) || is_just(line)) return false;
     return value_for<Pick>(token.text).has_value() || !is_reserved(token.text);
 }
 
@@ -222,6 +240,19 @@ Selector parse_selector(Cursor& line, Naming naming, Words follow) {
 
 Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow) {
     return SelectorParser(line, naming, follow).parse();
+}
+
+void refuse_list_of_learners(Cursor& line, const Selector& voters) {
+    for (std::size_t i = 1; i < voters.items.size(); ++i)
+        if (voters.items[i - 1].pick == Pick::learners && is_named(voters.items[i]))
+            line.fail(voters.items[i - 1].at,
+                      "'members' lists only the voters; to make a learner, write 'add n2 as "
+                      "learner'; to let today's learners vote, write 'learners' last");
+}
+
+bool is_named(const SelectorItem& item) {
+    return item.pick == Pick::name ||
+           ((item.pick == Pick::node || item.pick == Pick::range) && !is_client(item.node));
 }
 
 Links parse_links(Cursor& line, Words follow) {

@@ -186,7 +186,7 @@ TEST(Errors, InSelectorsAndNames) {
                                {"crash one of", 13, "the end of the line"},
                                {"let old = n1", 5, "already defined on line 3"},
                                {"let leader = n1", 5, "reserved"},
-                               {"let liveness = n1", 5, "reserved"},
+                               {"let closing = n1", 5, "reserved"},
                                {"let n2 = n1", 5, "the name of a node"},
                                {"let c9 = n1", 5, "the name of a client"},
                                {"let 2nd = n1", 5, "not a valid name"},
@@ -356,17 +356,9 @@ TEST(Errors, AFileThatIsNotTextHasOneError) {
     expect_error(std::string(10 * 1024 * 1024, 'x'), "", "10485760 bytes");
 }
 
-TEST(Errors, RefuseControlCharactersEverywhere) {
-    EXPECT_TRUE(complaints("wait 2s  # \x1B[2J\n")
-                    .starts_with("test.scenario:1:12: control character 0x1B is not allowed in a "
-                                 "comment; delete it\n"));
-    EXPECT_TRUE(
-        complaints("c1 put x \xE2\x80\xAE\n")
-            .starts_with(
-                "test.scenario:1:10: control character U+202E is not allowed; delete it\n"));
-    EXPECT_TRUE(complaints("wait\xC2\x9B 2s\n")
-                    .starts_with(
-                        "test.scenario:1:5: control character U+009B is not allowed; delete it\n"));
+TEST(Errors, NameAControlCharacterInAWord) {
+    expect_mistake("wait\xC2\x9B 2s\n", "1:5", "a control character (U+009B)");
+    expect_mistake("c1 put x \x1B\n", "1:10", "control character 0x1B is not allowed");
     EXPECT_EQ(complaints("wait 2s  # a\ttab\n"), "");
 }
 

@@ -102,8 +102,17 @@ FaultStep Generator::endless_fault() {
     }
 }
 
+// No node may follow `learners` in a list of members.
+Selector Generator::voters() {
+    Selector who = selector();
+    for (std::size_t i = 0; i + 1 < who.items.size(); ++i)
+        if (who.items[i].pick == Pick::learners) who.items[i].pick = Pick::voters;
+    return who;
+}
+
 Administration Generator::administration() {
     Administration request{static_cast<Administration::Kind>(below(7)), selector()};
+    if (request.kind == Administration::Kind::members) request.who = voters();
     if (request.kind != Administration::Kind::snapshot && maybe()) request.lasting = seconds(2);
     return request;
 }

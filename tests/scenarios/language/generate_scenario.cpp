@@ -71,6 +71,7 @@ Condition Generator::condition() {
         []<class Enum>(Enum* value) { *value = any_word<Enum>(); },
     };
     for (const Syntax::Part& part : syntax_of(c.test).parts) std::visit(draw, part);
+    if (auto* members = std::get_if<MembersAre>(&c.test)) members->who = voters();
     return c;
 }
 

@@ -108,6 +108,7 @@ class Generator {
     Partition partition();
     FaultStep fault();
     FaultStep endless_fault();
+    Selector voters();
     Administration administration();
     Outcome outcome(OperationKind kind, const std::string& key);
     // Returns `value`, and adds an operation that writes it to `key` at the end of the scenario.

@@ -25,7 +25,8 @@ void check_any_text(const std::string& text) {
         return;
     }
     RC_ASSERT(result.errors().size() <= 21u);
-    const auto lines = 1 + std::count(text.begin(), text.end(), '\n');
+    const auto lines =
+        1 + std::count(text.begin(), text.end(), '\n') + std::count(text.begin(), text.end(), '\r');
     int line_before = 0;
     for (const Diagnostic& diagnostic : result.errors()) {
         RC_ASSERT(!diagnostic.message.empty());
@@ -125,6 +126,7 @@ TEST(Language, HugeFilesAreParsedQuickly) {
     for (int i = 0; names.size() < 100'000; ++i) names += fmt::format("let a{} = n1\n", i);
     for (int i = 0; names.size() < 200'000; ++i) names += fmt::format("crash b{}\n", i);
     EXPECT_EQ(messages(names).size(), 21u);
+    EXPECT_NE(messages(names).back().find("at least 100 more"), std::string::npos);
     std::string wide = "crash";
     while (wide.size() < 1'000'000) wide += " n1";
     EXPECT_EQ(complaints(wide), "");

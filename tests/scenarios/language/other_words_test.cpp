@@ -43,7 +43,7 @@ TEST(Hints, NameTheStepForAWordFromElsewhere) {
 
 TEST(Hints, SayHowToWait) {
     expect_hints({{"wait 5", "write 5ms or 5s"},
-                  {"wait 5 ms", "write 5ms or 5s"},
+                  {"wait 5 seconds", "write 5ms or 5s"},
                   {"wait until leader", "'await leader within 2s'"},
                   {"delay 2s", "'wait 2s'"},
                   {"pause 2s", "'wait 2s'"},

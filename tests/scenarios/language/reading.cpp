@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/language/lint/warnings.hpp"
+
 namespace whitewater::scenarios {
 
 Scenario parsed(std::string_view text) {
@@ -32,6 +34,21 @@ std::vector<std::string> messages(std::string_view text) {
         lines.push_back(whole.substr(1, whole.find('\n') - 1));
     }
     return lines;
+}
+
+std::vector<std::string> warnings(std::string_view text) {
+    std::vector<std::string> found;
+    for (const Diagnostic& warning : warnings_about(parsed(text)))
+        found.push_back(
+            fmt::format("{}:{}: {}", warning.place.line, warning.place.column, warning.message));
+    return found;
+}
+
+void expect_warning(std::string_view text, std::string_view place, std::string_view part) {
+    const auto found = warnings(text);
+    ASSERT_EQ(found.size(), 1u) << text << (found.empty() ? "" : found.back());
+    EXPECT_TRUE(found[0].starts_with(fmt::format("{}: warning: ", place))) << found[0];
+    EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
 }
 
 std::vector<std::string> files_below(const std::string& folder, std::string_view ending) {

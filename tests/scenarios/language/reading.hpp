@@ -32,6 +32,12 @@ std::string complaints(std::string_view text, std::string_view file = "test.scen
 // Returns the first line of each error, without the file: "2:12: there is no n6: ...".
 std::vector<std::string> messages(std::string_view text);
 
+// Returns "LINE:COLUMN: MESSAGE" for each warning. The text must have no errors.
+std::vector<std::string> warnings(std::string_view text);
+
+// Checks that the text causes exactly one warning, at "LINE:COLUMN", and that it contains `part`.
+void expect_warning(std::string_view text, std::string_view place, std::string_view part);
+
 // Returns the files in `folder` and below whose names end in `ending`, sorted.
 std::vector<std::string> files_below(const std::string& folder, std::string_view ending);
 

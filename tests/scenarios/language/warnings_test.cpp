@@ -1,29 +1,10 @@
 // Warnings about settings and steps that can't work, or hardly ever do.
-#include "scenarios/language/lint/warnings.hpp"
-
 #include <gtest/gtest.h>
 
 #include "tests/scenarios/language/reading.hpp"
 
 namespace whitewater::scenarios {
 namespace {
-
-// Returns "LINE:COLUMN: MESSAGE" for each warning.
-std::vector<std::string> warnings(std::string_view text) {
-    std::vector<std::string> found;
-    for (const Diagnostic& warning : warnings_about(parsed(text)))
-        found.push_back(
-            fmt::format("{}:{}: {}", warning.place.line, warning.place.column, warning.message));
-    return found;
-}
-
-// The text must cause exactly one warning.
-void expect_warning(std::string_view text, std::string_view place, std::string_view part) {
-    const auto found = warnings(text);
-    ASSERT_EQ(found.size(), 1u) << text << (found.empty() ? "" : found.back());
-    EXPECT_TRUE(found[0].starts_with(fmt::format("{}: warning: ", place))) << found[0];
-    EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
-}
 
 TEST(Warnings, NameAWatchThatEndsAtOnce) {
     expect_warning("never leader\n", "1:1", "no time");

@@ -77,6 +77,7 @@ TEST(Quantity, DurationsAreExactToTheMicrosecond) {
         {"0s", 0},
         {"250us", 250},
         {"5ms", 5'000},
+        {"5 ms", 5'000},
         {"1.5ms", 1'500},
         {"0.001ms", 1},
         {"2s", 2'000'000},
@@ -102,7 +103,7 @@ void expect_refused(const Quantity<T>& quantity, std::string_view word, std::str
 
 TEST(Quantity, AnInvalidDurationIsRefusedWithAReason) {
     for (const std::string_view word :
-         {"", "s", "ms", "5", "-s", "1.s", ".5s", "1..5s", "5 s", "1e3s", "0x5s", "5m", "5µs",
+         {"", "s", "ms", "5", "-s", "1.s", ".5s", "1..5s", "5 5s", "1e3s", "0x5s", "5m", "5µs",
           "--5s", "1,5s", "infs", "2sec"})
         expect_refused(read_duration(word), word, "not a duration");
     expect_refused(read_duration("0.5us"), "0.5us", "too precise");
@@ -162,11 +163,12 @@ TEST(Suggestion, ReturnsTheClosestWordIfItIsCloseEnough) {
 TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
     for (const std::string_view word :
          {"nodes", "learners", "spares", "clients", "client", "limit", "seed", "raft", "network",
-          "disk", "clock", "liveness", "closing", "mutation", "must", "log"}) {
+          "disk", "clock", "closing", "mutation", "must", "log"}) {
         EXPECT_TRUE(is_reserved(word)) << word;
     }
     for (const std::string_view word : step_words())
-        EXPECT_EQ(is_reserved(word), word != "repeat" && word != "damage") << word;
+        EXPECT_EQ(is_reserved(word), word != "elect" && word != "repeat" && word != "damage")
+            << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",
                                         "candidate", "brutal", "any", "via", "refused", "rots"}) {
         EXPECT_TRUE(is_reserved(word)) << word;

@@ -114,9 +114,10 @@ TEST(Escapes, ProtectFromArguments) {
 
 TEST(Escapes, ProtectFromCommentsAndKeepCommandsUsable) {
     const std::string commented = file_of("comment", std::string(lossy_run) + "# \x1B[2J\n");
-    for (const Command command : {run_command, format_command, list_command})
-        EXPECT_NE(safe_output(command, {commented}).find("0x1B is not allowed in a comment"),
+    for (const Command command : {run_command, format_command})
+        EXPECT_NE(safe_output(command, {commented}).find("comment has a control character"),
                   std::string::npos);
+    safe_output(list_command, {file_of("listed", "# \x1B[2J\nheal\n")});
     const std::string failing =
         file_of("it's\x1B.scenario", "nodes 3\nawait leader within 5s\nexpect leaders = 2\n");
     const std::string output = safe_output(run_command, {failing});

@@ -1,6 +1,7 @@
 // whitewater format: prints scenario files in canonical form.
 #include <fmt/format.h>
 
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -22,13 +23,14 @@ struct Formatted {
 };
 
 Result<Formatted> formatted(const ScenarioFile& file) {
-    const Result<Bytes> bytes = read_file(file.path);
-    if (!bytes) return bytes.errors();
-    const Result<scenarios::Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name);
+    const Result<std::string> text = read_scenario_text(file);
+    if (!text) return text.errors();
+    const Result<scenarios::Scenario> parsed = scenarios::parse(text.value(), file.name);
     if (!parsed) return parsed.errors();
+    for (const Diagnostic& warning : warnings_about(parsed.value())) print_diagnostic(warning);
     Formatted result;
     result.text = scenarios::print(parsed.value());
-    result.is_unchanged = result.text == as_text(bytes.value());
+    result.is_unchanged = result.text == text.value();
     // The canonical form can be longer, for example because of "at 9.000s".
     if (!result.is_unchanged && !scenarios::parse(result.text, file.name))
         return about(file.name,

@@ -4,14 +4,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <string_view>
 #include <system_error>
 
+#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 
 namespace whitewater::tools {
 
@@ -33,15 +39,12 @@ fs::path library_folder() {
 }
 
 // Returns the sorted names of all scenarios in the library: "election/a_leader_emerges".
-Words names_in(const fs::path& library) {
-    Words names;
-    std::error_code failure;
-    fs::recursive_directory_iterator entry(library, failure);
-    for (; !failure && entry != fs::recursive_directory_iterator(); entry.increment(failure))
-        if (entry->path().extension() == extension)
-            names.push_back(
-                entry->path().lexically_relative(library).replace_extension().generic_string());
-    std::sort(names.begin(), names.end());
+Result<Words> names_in(const fs::path& library) {
+    Result<Words> names = files_below(library, extension);
+    if (!names) return names;
+    for (std::string& name : names.value())
+        name = fs::path(name).lexically_relative(library).replace_extension().generic_string();
+    std::sort(names.value().begin(), names.value().end());
     return names;
 }
 
@@ -69,7 +72,8 @@ std::string hint_for(std::string_view name, const Words& names) {
 // Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
 std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files) {
     const fs::path library = library_folder();
-    const Words names = names_in(library);
+    const Result<Words> found = names_in(library);
+    const Words names = found ? found.value() : Words();
     if (names.empty())
         return fmt::format(
             "there are no scenarios in {}; set WHITEWATER_SCENARIOS to the library's folder",
@@ -93,7 +97,11 @@ std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& fi
         files.push_back({path, path});
         return "";
     }
-    const Words names = names_in(path);
+    const Result<Words> found = names_in(path);
+    if (!found)
+        return fmt::format("{}: {}", found.errors().front().place.file,
+                           found.errors().front().message);
+    const Words& names = found.value();
     for (const std::string& name : names) {
         const std::string file = (fs::path(path) / name).string().append(extension);
         files.push_back({file, file});
@@ -113,6 +121,20 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
     }
     if (!errors.empty()) return errors;
     return files;
+}
+
+Result<std::string> read_scenario_text(const ScenarioFile& file) {
+    std::ifstream in(file.path, std::ios::binary);
+    if (!in) return about(file.path, fmt::format("cannot open the file: {}", std::strerror(errno)));
+    std::string text;
+    std::array<char, 65'536> block{};
+    while (in && text.size() <= scenarios::max_scenario_bytes) {
+        in.read(block.data(), block.size());
+        text.append(block.data(), static_cast<std::size_t>(in.gcount()));
+    }
+    if (in.bad())
+        return about(file.path, fmt::format("cannot read the file: {}", std::strerror(errno)));
+    return text;
 }
 
 Words paths_of(const std::vector<ScenarioFile>& files) {

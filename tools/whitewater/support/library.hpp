@@ -26,6 +26,10 @@ struct ScenarioFile {
 // Sorts the scenarios of a folder by name. Returns an error for each name or folder without any.
 Result<std::vector<ScenarioFile>> find_scenarios(const Words& words);
 
+// Returns the text of the file. Of one that is too large for a scenario, reads only enough for the
+// parser to say so.
+Result<std::string> read_scenario_text(const ScenarioFile& file);
+
 Words paths_of(const std::vector<ScenarioFile>& files);
 
 }  // namespace whitewater::tools

@@ -15,9 +15,9 @@ namespace whitewater::tools {
 using scenarios::Scenario;
 
 Result<Scenario> load_scenario(const ScenarioFile& file) {
-    const Result<Bytes> bytes = read_file(file.path);
-    if (!bytes) return bytes.errors();
-    return scenarios::parse(as_text(bytes.value()), file.name);
+    const Result<std::string> text = read_scenario_text(file);
+    if (!text) return text.errors();
+    return scenarios::parse(text.value(), file.name);
 }
 
 Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,

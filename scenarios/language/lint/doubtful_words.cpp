@@ -1,0 +1,264 @@
+// Finds the parts of lines that are ignored, or that mean something else than they seem to. Older
+// files have such lines, so they are no mistakes.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/language/parse/grammar.hpp"
+#include "scenarios/language/parse/lookalikes.hpp"
+#include "scenarios/language/print/print.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+bool touches(const Token& left, const Token& right) {
+    const auto is_text = [](const Token& token) {
+        return token.kind == Token::Kind::word || token.kind == Token::Kind::quoted;
+    };
+    return is_text(left) && is_text(right) && left.at.column + left.at.length == right.at.column;
+}
+
+// Returns true if a node after this item looks like its argument: "followers n2 n3".
+bool looks_like_a_label(Pick pick) {
+    return pick != Pick::node && pick != Pick::range && pick != Pick::name &&
+           pick != Pick::leader && pick != Pick::rest;
+}
+
+// Returns true if the selector is written for several nodes.
+bool is_plural(const Selector& selector) {
+    const SelectorItem& first = selector.items.front();
+    return selector.except.empty() && (selector.items.size() > 1 || first.pick == Pick::range ||
+                                       first.pick == Pick::followers || first.pick == Pick::all ||
+                                       first.pick == Pick::voters || first.count > 1);
+}
+
+class WordsCheck {
+  public:
+    explicit WordsCheck(const Scenario& scenario) : scenario_(scenario) {}
+
+    std::vector<Warning> find() {
+        int number = 0;
+        for (const std::string& text : scenario_.source.lines) check_line(text, ++number);
+        std::vector<const Step*> repeats;  // around the step
+        const Step* before = nullptr;
+        for (const Step& step : scenario_.steps) {
+            std::visit([&](const auto& action) { check(action, step.at); }, step.action);
+            if (const Condition* condition = condition_of(step)) check_condition(*condition);
+            if (!repeats.empty()) check_tabs(repeats.back()->at, step.at);
+            if (before != nullptr) check_profile(*before, step);
+            repeats.resize(std::min<std::size_t>(repeats.size(), step.depth));
+            if (std::holds_alternative<Repeat>(step.action)) repeats.push_back(&step);
+            before = &step;
+        }
+        for (UnwrittenValue& value : unwritten_values(scenario_))
+            warn(value.at, std::move(value.message));
+        return std::move(found_);
+    }
+
+  private:
+    void check_line(const std::string& text, int number) {
+        const LexedLine line = lex_line(text, number);
+        const std::vector<Token>& tokens = line.tokens;
+        if (const auto other = first_lookalike(line))
+            warn(other->at, fmt::format("{} counts as part of this word; {}, or put the word in "
+                                        "double quotes",
+                                        other->name, other->advice));
+        for (std::size_t i = 1; i < tokens.size(); ++i)
+            if (touches(tokens[i - 1], tokens[i]))
+                warn(tokens[i].at, "this counts as a word of its own; put a space before it");
+        if (line.comment.empty()) return;
+        const Spot end = tokens.back().at;
+        const std::size_t used =
+            first_characters(text, static_cast<std::size_t>(end.column) - 1).size();
+        const std::string_view rest = std::string_view(text).substr(used);
+        if (!line.is_blank() && rest.starts_with('#'))
+            warn({number, end.column, columns_of(rest)},
+                 "'#' starts a comment, so the rest of this line is ignored; put a value with '#' "
+                 "in double quotes, or a space before the comment");
+        if (printable_lines(rest) != rest)
+            warn(end, "this comment has a control character, which can hide text; delete it");
+    }
+
+    // Returns the text of the line at `at`, or "" if a program built this part.
+    std::string_view text_at(const Spot& at) const {
+        const auto index = static_cast<std::size_t>(at.line) - 1;
+        return index < scenario_.source.lines.size() ? scenario_.source.lines[index]
+                                                     : std::string_view();
+    }
+    std::string_view indentation_at(const Spot& at) const {
+        return text_at(at).substr(0, static_cast<std::size_t>(std::max(at.column, 1)) - 1);
+    }
+
+    // `head` is the first line of the block that `line` belongs to or ends.
+    void check_tabs(const Spot& head, const Spot& line) {
+        const std::string_view outer = indentation_at(head);
+        const std::string_view inner = indentation_at(line);
+        if (outer.starts_with(inner) || inner.starts_with(outer)) return;
+        warn(line, fmt::format("this line and line {} mix tabs and spaces, so it may be in the "
+                               "wrong block; a tab counts as one space",
+                               head.line));
+    }
+
+    void check_profile(const Step& before, const Step& step) {
+        const auto* chaos = std::get_if<Chaos>(&before.action);
+        if (chaos != nullptr && !chaos->profile.empty() && step.at.column > before.at.column)
+            warn(step.at, "a profile of chaos has no clauses, so this step happens once");
+    }
+
+    void check(const Elect& elect, const Spot& /*at*/) { check_selector(elect.who); }
+    void check(const Load& load, const Spot& /*at*/) {
+        if (load.via) check_selector(*load.via);
+    }
+    void check(const Let& let, const Spot& /*at*/) {
+        if (const auto* nodes = std::get_if<Selector>(&let.value)) check_selector(*nodes);
+        if (const auto* term = std::get_if<TermOf>(&let.value)) check_selector(term->who);
+    }
+    void check(const Administration& request, const Spot& /*at*/) {
+        check_selector(request.who);
+        if (request.kind == Administration::Kind::transfer && is_plural(request.who))
+            warn(request.who.at,
+                 "only the lowest of these nodes is asked to lead; name one, or write 'one of'");
+    }
+
+    void check(const FaultStep& fault, const Spot& at) {
+        for (const Selector* selector : selectors_of(fault)) check_selector(*selector);
+        if (const auto* partition = std::get_if<Partition>(&fault.fault)) check_groups(*partition);
+        if (!std::holds_alternative<OnLinks>(fault.fault)) return;
+        std::optional<Spot> share;
+        for (const Token& token : lex_line(text_at(at), at.line).tokens) {
+            if (!token.text.ends_with('%')) continue;
+            if (share) warn(*share, "this share is ignored, because another one follows");
+            share = token.at;
+        }
+    }
+
+    void check_groups(const Partition& partition) {
+        std::set<std::string> earlier;
+        for (const Selector& group : partition.groups) {
+            std::set<std::string> own;
+            for (const SelectorItem& item : group.items) {
+                if (!group.except.empty() || !(is_named(item) || item.pick == Pick::leader))
+                    continue;
+                const std::string name = print_selector({{item}, {}, {}});
+                if (earlier.contains(name))
+                    warn(item.at, "this is in two groups, so it reaches both");
+                own.insert(name);
+            }
+            earlier.merge(own);
+        }
+    }
+
+    void check(const ClientOperation& operation, const Spot& at) {
+        if (operation.via) check_selector(*operation.via);
+        // In "cas x via n1", the option stands where the operands should.
+        const std::string& operand =
+            operation.kind == OperationKind::cas ? operation.expected : operation.key;
+        const bool is_node = read_address(operation.value).letter == 'n' ||
+                             value_for<Pick>(operation.value).has_value();
+        if ((operand == "via" && is_node) ||
+            (operation.kind == OperationKind::cas && operand == "as"))
+            warn(at, fmt::format("'{} {}' counts as operands here; some seem to be missing",
+                                 operand, print_text(operation.value)));
+        if (value_for<Outcome::Kind>(operation.value))
+            outcome_values_.emplace(operation.key, operation.value);
+        if (operation.kind == OperationKind::get) check_outcomes(operation, at);
+    }
+
+    void check_outcomes(const ClientOperation& get, const Spot& at) {
+        std::set<std::string> values;
+        std::set<std::string> words;
+        for (const Outcome& outcome : get.outcomes) {
+            if (outcome.kind == Outcome::Kind::value)
+                values.insert(outcome.value);
+            else
+                words.emplace(word_for(outcome.kind));
+        }
+        for (const std::string& word : words)
+            if (!values.contains(word) && outcome_values_.contains({get.key, word}))
+                warn(at,
+                     fmt::format("'{0}' is an outcome here; for the value, write \"{0}\"", word));
+    }
+
+    void check(const Chaos& chaos, const Spot& at) {
+        for (const ChaosClause& clause : chaos.clauses) {
+            check_tabs(at, clause.at);
+            const bool can_end = std::visit(
+                [this](const auto& action) { return check_clause(action); }, clause.action);
+            if (clause.lasting && !can_end)
+                warn(clause.at, "nothing undoes this, so its 'for' is ignored");
+        }
+    }
+    template <class Other>
+    void check(const Other& /*action*/, const Spot& /*at*/) {}
+
+    // These return true if `for` has a meaning in the clause.
+    bool check_clause(const ChaosOnMachines& on) {
+        if (const auto* who = std::get_if<Selector>(&on.who)) check_selector(*who);
+        return may_have_duration({OnMachines{{}, on.fault}});
+    }
+    bool check_clause(const ChaosOnLinks& on) {
+        if (const auto* links = std::get_if<Links>(&on.links)) check_links(*links);
+        return true;
+    }
+    bool check_clause(const ChaosPartition& partition) {
+        if (partition.who) check_selector(*partition.who);
+        return true;
+    }
+    bool check_clause(const ChaosRequest& request) {
+        if (const auto* who = std::get_if<Selector>(&request.who)) check_selector(*who);
+        return request.kind != ChaosRequest::Kind::snapshot;
+    }
+
+    void check_condition(const Condition& condition) {
+        Condition::Test test = condition.test;
+        for (const Syntax::Part& part : syntax_of(test).parts) {
+            if (const auto* who = std::get_if<Selector*>(&part)) check_selector(**who);
+            if (const auto* nodes = std::get_if<Syntax::OptionalNodes>(&part))
+                if (*nodes->who) check_selector(**nodes->who);
+            if (const auto* links = std::get_if<std::optional<Links>*>(&part))
+                if (**links) check_links(***links);
+        }
+    }
+
+    void check_links(const Links& links) {
+        check_selector(links.from);
+        check_selector(links.to);
+    }
+
+    void check_selector(const Selector& selector) {
+        for (const auto* items : {&selector.items, &selector.except}) {
+            const SelectorItem* before = nullptr;
+            for (const SelectorItem& item : *items) {
+                for (const Selector& argument : item.argument) check_selector(argument);
+                if (before != nullptr && looks_like_a_label(before->pick) && is_named(item))
+                    warn(item.at,
+                         fmt::format("this means '{0}' and also '{1}'; if that is right, write "
+                                     "'{1}' first",
+                                     print_selector({{*before}, {}, {}}),
+                                     print_selector({{item}, {}, {}})));
+                before = &item;
+            }
+        }
+    }
+
+    void warn(const Spot& at, std::string message) { found_.push_back({at, std::move(message)}); }
+
+    const Scenario& scenario_;
+    std::set<std::pair<std::string, std::string>> outcome_values_;  // such as x = none, so far
+    std::vector<Warning> found_;
+};
+
+}  // namespace
+
+std::vector<Warning> doubtful_words(const Scenario& scenario) {
+    return WordsCheck(scenario).find();
+}
+
+}  // namespace whitewater::scenarios

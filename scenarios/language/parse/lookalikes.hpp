@@ -1,0 +1,22 @@
+// Finds the characters that word processors and web pages put in place of those of the language.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "scenarios/language/parse/lexer.hpp"
+
+namespace whitewater::scenarios {
+
+struct Lookalike {
+    Spot at;
+    std::string name;    // "a smart quote (U+201C)"
+    std::string advice;  // "write \" instead"
+};
+
+// Returns the first such character outside of quotes that was probably not meant as part of a key
+// or value. The apostrophe in the middle of a word is no reason for doubt, unless that word is at
+// `mistake`, where the line could not be read.
+std::optional<Lookalike> first_lookalike(const LexedLine& line, const Spot& mistake = {});
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,23 @@
+// Lists folders, without what file systems, archives, and editors leave in them.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+// Returns true for a path that ends in a name such as lost+found, __MACOSX, or ._a.scenario.
+bool is_litter(const std::string& path);
+
+// Returns the sorted paths of everything in a folder, or why it can't be read.
+Result<Words> entries_of(const std::string& folder);
+
+// Returns the sorted paths of the files in `folder` and below that have this extension. Skips
+// litter, and says so if it could have counted. Fails if any other folder can't be read, because
+// files would be missing.
+Result<Words> files_below(const std::string& folder, std::string_view extension);
+
+}  // namespace whitewater::tools
