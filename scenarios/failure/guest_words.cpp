@@ -9,6 +9,7 @@
 
 #include "kv/command.hpp"
 #include "kv/observe/trace_words.hpp"
+#include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
 #include "scenarios/failure/words.hpp"
 
@@ -16,18 +17,15 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// Both enumerations list the kinds of Raft's messages in the same order.
+const char* guest_message_name(std::uint32_t kind) {
+    static_assert(WW_TIMEOUT_NOW - WW_REQUEST_VOTE ==
+                  static_cast<int>(raft::MessageKind::timeout_now));
+    if (kind < WW_REQUEST_VOTE || kind > WW_TIMEOUT_NOW) return "a message";
+    return raft::name_of(static_cast<raft::MessageKind>(kind - WW_REQUEST_VOTE));
+}
+
 // In the order of whitewater.h.
-constexpr std::array guest_message_names = {"a message",
-                                            "request_vote",
-                                            "request_vote_reply",
-                                            "pre_vote",
-                                            "pre_vote_reply",
-                                            "append_entries",
-                                            "append_entries_reply",
-                                            "install_snapshot",
-                                            "install_snapshot_reply",
-                                            "timeout_now",
-                                            "a message"};
 constexpr std::array guest_role_names = {"role unknown", "follower", "pre-candidate",
                                          "candidate",    "leader",   "learner"};
 
@@ -139,8 +137,7 @@ std::string event_words(const ww_event& event) {
 }
 
 std::string sent_words(const ww_message& message) {
-    std::string text =
-        guest_message_names[message.kind < guest_message_names.size() ? message.kind : 0];
+    std::string text = guest_message_name(message.kind);
     if (message.term != 0) text += fmt::format(" term {}", message.term);
     // The checks ignore this field of a request, so an adapter may leave anything there.
     const bool is_reply =
