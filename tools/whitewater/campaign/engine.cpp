@@ -1,10 +1,12 @@
 // Takes the outcomes of a pool, and adds what only the main process knows.
 #include "tools/whitewater/campaign/engine.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <set>
 #include <utility>
 
+#include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
@@ -15,6 +17,18 @@ namespace {
 bool is_lost(const Outcome& outcome) {
     const std::optional<Death>& death = outcome.death;
     return death && death->cause == Death::Cause::signal && death->code == SIGKILL;
+}
+
+// At a time limit, Slurm and systemd send SIGTERM to each process of the job. If that has ended the
+// program under test, the run must be repeated, and not saved as a failure.
+void blame_exit_on_interrupt(scenarios::RunResult& result) {
+    const bool has_exited =
+        std::any_of(result.findings.begin(), result.findings.end(),
+                    [](const scenarios::Finding& finding) { return finding.name == "exit"; });
+    if (!has_exited) return;
+    result.verdict = scenarios::Verdict::interrupted;
+    result.findings = {scenarios::make_finding(result.verdict, "interrupted.by_user",
+                                               "interrupted when the Raft's program ended")};
 }
 
 // Prints a line about a run, in place of the progress line.
@@ -73,6 +87,7 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
                         {0, run.seed, options.is_interrupted}, result);
             confirmed.emplace(run.scenario, result.findings[0].id);
         }
+        if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));
         if (next == Next::scenario) pool.skip(outcome->scenario);
