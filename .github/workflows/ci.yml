@@ -15,7 +15,7 @@ permissions: {}
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 80
     container:
       image: debian:12
       options: --init  # reaps the servers that tests kill
@@ -38,6 +38,12 @@ jobs:
           key: debian-12-${{ github.sha }}
           restore-keys: debian-12-
       - run: .ci/run
+        timeout-minutes: 60  # below the job's limit, so that the logs of a hang are uploaded
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ github.run_attempt }}
+          path: build/*/Testing/Temporary
 
       - name: Check that the tag is the program's version
         if: github.ref_type == 'tag'
@@ -61,6 +67,7 @@ jobs:
     if: github.ref_type == 'tag'
     needs: test
     runs-on: ubuntu-24.04
+    timeout-minutes: 10
     permissions:
       contents: write
     steps:
@@ -78,6 +85,7 @@ jobs:
   page:
     needs: release
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions:
       pages: write
       id-token: write
