@@ -1,9 +1,11 @@
 // The errors of the commands, and their output for programs.
+#include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/binary.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/tools/support.hpp"
+#include "tools/whitewater/report/junit.hpp"
 
 namespace whitewater::tools {
 namespace {
@@ -51,6 +53,63 @@ TEST(Commands, RefuseOptionsThatAreNotNumbersAndUnknownNodes) {
     const std::string strangers = error(show_command, {trace, "--node", "n3,n4,c2"});
     starts(strangers, trace + ": n4 ");
     EXPECT_NE(strangers.find("\n" + trace + ": c2 "), std::string::npos) << strangers;
+}
+
+TEST(Commands, PrintWarningsAndGoOn) {
+    const std::string file = on_disk(
+        "nodes 3\nawait leader as terms within 5 s\nc1 put x a#b\nexpect store of terms lacks y\n");
+    std::filesystem::remove_all(temporary_file("out"));
+    for (const CommandResult& result :
+         {result_of(run_command, {file}), result_of(format_command, {file}),
+          result_of(explore_command,
+                    {file, "--seeds", "1..2", "--for", "5 m", "--out", temporary_file("out")})}) {
+        EXPECT_EQ(result.code, 0) << result.err;
+        EXPECT_NE(result.err.find(file + ":3:11: warning: '#'"), std::string::npos) << result.err;
+        EXPECT_NE(result.err.find(file + ":4:29: warning: no op"), std::string::npos) << result.err;
+    }
+    EXPECT_NE(result_of(run_command, {file, "--set", "mutation=no_dedup#x"}).err.find("a comment"),
+              std::string::npos);
+}
+
+TEST(Commands, SayThatOneNumberIsOneSeed) {
+    const std::string file = on_disk(lossy_run);
+    const CommandResult one = result_of(run_command, {file, "--seeds", "1000"});
+    EXPECT_EQ(one.out, result_of(run_command, {file, "--seed", "1000"}).out);
+    EXPECT_NE(one.err.find("only seed 1000; for 1000 seeds, write --seeds 1..1000"),
+              std::string::npos);
+    EXPECT_EQ(result_of(run_command, {file, "--seed", "7"}).err, "");
+    EXPECT_EQ(result_of(run_command, {file, "--seeds", "7..7"}).err, "");
+}
+
+TEST(Commands, RefuseAnEndlessScenario) {
+    for (const auto command : {run_command, format_command, explore_command}) {
+        const CommandResult result = result_of(command, {"/dev/zero"});
+        EXPECT_EQ(result.code, 2);
+        EXPECT_NE(result.err.find("binary file"), std::string::npos) << result.err;
+    }
+}
+
+TEST(Commands, SkipLitterInAFolderOfScenarios) {
+    const std::string folder = temporary_file("folder");
+    std::filesystem::create_directories(folder + "/__MACOSX");
+    for (const char* name : {"/._a.scenario", "/__MACOSX/a.scenario", "/Thumbs.db"})
+        write_bytes(folder + name, as_bytes("\x05\x16\x07"));
+    write_bytes(folder + "/a.scenario", as_bytes("heal\n"));
+    const CommandResult result = result_of(format_command, {folder});
+    EXPECT_EQ(result.code, 0) << result.err;
+    EXPECT_EQ(result.out, "heal\n");
+    EXPECT_NE(result.err.find("skipped " + folder + "/._a.scenario"), std::string::npos);
+}
+
+TEST(Commands, JunitHasOnlyCharactersThatXmlAllows) {
+    // U+FFFE, U+FFFF, a surrogate, control characters, and a byte that isn't UTF-8
+    for (const std::string bad : {"\xEF\xBF\xBE", "\xEF\xBF\xBF", "\xED\xA0\x80", "\x01", "\x0B",
+                                  "\xFF", "<b", "]]>", "&b"}) {
+        JunitCase test;
+        test.outcome = JunitCase::Outcome::failed;
+        test.name = test.type = test.message = test.details = "a" + bad;
+        EXPECT_EQ(junit_text("a" + bad, {test}).find(bad), std::string::npos);
+    }
 }
 
 TEST(Commands, RunEscapesControlCharacters) {

@@ -232,6 +232,56 @@ TEST(Merge, DoesNotPassIfRunsAreMissing) {
     expect_result(result_of(merge_command, {out}), 2, "results.jsonl:1:1: ");
 }
 
+TEST(Merge, FindsShardsAmongOtherThingsAndSaysWhatItSkipped) {
+    const std::string all = new_folder();
+    explore({"--swarm", "--seeds", "1..4", "--shard", "1/2", "--out", all + "/1"});
+    explore({"--swarm", "--seeds", "1..4", "--shard", "2/2", "--out", all + "/artifact/2"});
+    fs::create_directories(all + "/lost+found");
+    fs::permissions(all + "/lost+found", fs::perms::none);
+    fs::create_directories(all + "/__MACOSX/1");
+    fs::create_directories(all + "/logs");
+    write_bytes(all + "/.DS_Store", as_bytes("x"));
+    Words each;
+    for (const auto& entry : fs::directory_iterator(all)) each.push_back(entry.path());
+    for (const Words& words : {each, Words{all}}) {
+        const CommandResult merged = result_of(merge_command, words);
+        expect_result(merged, 0, "passed: 4 runs");
+        for (const char* name : {"lost+found", "__MACOSX", "logs", ".DS_Store"})
+            expect_result(merged, 0, fmt::format("skipped {}/{}: ", all, name));
+    }
+    fs::permissions(all + "/lost+found", fs::perms::owner_all);
+    expect_result(result_of(merge_command, {all + "/logs"}), 2, "no campaign's folder");
+    expect_result(result_of(merge_command, {all, all + "/typo"}), 2, "no such folder");
+    fs::remove(all + "/1/campaign.json");
+    expect_result(result_of(merge_command, {all}), 2, "it has no campaign.json");
+    fs::remove(all + "/1/results.jsonl");
+    expect_result(result_of(merge_command, {all}), 8, "no folder has shard 1 of 2");
+}
+
+TEST(Explore, GivesTheSameVerdictWhenAShardIsRetried) {
+    const Words shard = {"--shard", "2/2", "--resume", new_folder()};
+    const CommandResult first = explore(with_a_bug, shard);
+    EXPECT_EQ(first.code, 1);
+    expect_result(explore(with_a_bug, shard), 1, first.out);
+}
+
+TEST(Folders, OfAFailureNameTheFileThatTheyLack) {
+    const std::string failure = found_failure();
+    fs::remove(failure + "/verdict.json");
+    for (const auto command : {replay_command, shrink_command, show_command})
+        expect_result(result_of(command, {failure}), 2, "folder lacks verdict.json");
+}
+
+TEST(Folders, KeepAnEditedScenarioWhenTheyAreShrunkAgain) {
+    const std::string failure = found_failure();
+    const std::string edited = contents(failure + "/shrunk.scenario") + "# my note\n";
+    write_bytes(failure + "/shrunk.scenario", as_bytes(edited));
+    expect_result(result_of(shrink_command, {failure}), 0, "earlier-1.scenario");
+    EXPECT_EQ(contents(failure + "/earlier-1.scenario"), edited);
+    EXPECT_EQ(result_of(shrink_command, {failure}).code, 0);
+    EXPECT_FALSE(fs::exists(failure + "/earlier-2.scenario"));
+}
+
 TEST(Merge, SurvivesDamageToEveryByte) {
     const std::string out = new_folder();
     explore({"--swarm", "--seeds", "3", "--planned-failure", "--for", "1h", "--out", out});

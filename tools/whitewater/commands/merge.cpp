@@ -1,13 +1,72 @@
 // whitewater merge: reports on the shards of a campaign as if one machine had run them all.
+#include <filesystem>
+
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/campaign/saved/folder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
 namespace po = boost::program_options;
+
+namespace {
+
+// Archives and CI servers add a folder or two around a shard. The limit also ends a circle of
+// links.
+constexpr int deepest_shard = 4;
+
+struct FoundShards {
+    Words folders;
+    std::vector<Diagnostic> skipped;
+};
+
+// Adds the shards at or below `path`, and the outermost things there that have none.
+void add_shards(const std::string& path, int depth, FoundShards& found) {
+    const auto skip = [&](const std::string& reason) {
+        found.skipped.push_back(about(path, reason));
+    };
+    // A folder with results but no plan is a damaged shard, which must cause an error.
+    if (const CampaignFolder folder(path); folder.has_plan() || folder.has_results())
+        return found.folders.push_back(path);
+    std::error_code unknown;
+    if (!std::filesystem::is_directory(path, unknown))
+        return skip(unknown ? unknown.message() : "it is not a folder");
+    if (is_litter(path)) return skip("the system made it");
+    const Result<Words> entries = entries_of(path);
+    if (!entries) return skip(entries.errors().front().message);
+    if (depth == deepest_shard) return;
+    FoundShards below;
+    for (const std::string& entry : entries.value()) add_shards(entry, depth + 1, below);
+    if (below.folders.empty()) return skip("no campaign.json was found in it");
+    found.folders.insert(found.folders.end(), below.folders.begin(), below.folders.end());
+    found.skipped.insert(found.skipped.end(), below.skipped.begin(), below.skipped.end());
+}
+
+// Returns the folders of the shards, and says what else the paths name.
+Result<Words> shards_in(const Words& paths) {
+    FoundShards found;
+    for (const std::string& path : paths) {
+        std::error_code none;
+        if (std::filesystem::symlink_status(path, none).type() ==
+            std::filesystem::file_type::not_found)
+            return about(path, "there is no such folder");
+        add_shards(path, 0, found);
+    }
+    if (found.folders.empty()) {
+        for (Diagnostic& each : found.skipped)
+            each.message = "this is no campaign's folder: " + each.message;
+        return found.skipped;
+    }
+    for (const Diagnostic& each : found.skipped)
+        print_err("skipped {}: {}\n", each.place.file, each.message);
+    return found.folders;
+}
+
+}  // namespace
 
 int merge_command(const Words& words) {
     po::options_description options("options");
@@ -18,17 +77,20 @@ int merge_command(const Words& words) {
     Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
                     "Prints one report for the folders that 'whitewater explore --shard' wrote. "
+                    "DIR may also contain them. "
                     "The campaign doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     std::vector<OutputFile> outputs;
     for (const char* name : {"junit", "html"})
         if (parsed.options.count(name) != 0)
             outputs.push_back({std::string("--") + name, text_of(parsed, name)});
-    for (const std::string& path : parsed.files)
+    const Result<Words> shards = shards_in(parsed.files);
+    if (!shards) return report_errors(shards.errors());
+    for (const std::string& path : shards.value())
         if (const auto errors = output_errors(CampaignFolder(path).own_files(), outputs);
             !errors.empty())
             return report_errors(errors);
-    return merge_shards(parsed.files, text_of(parsed, "junit"), text_of(parsed, "html"));
+    return merge_shards(shards.value(), text_of(parsed, "junit"), text_of(parsed, "html"));
 }
 
 }  // namespace whitewater::tools

@@ -95,6 +95,8 @@ int run_command(const Words& words) {
     if (parsed.files.size() == 1 && is_failure_folder(parsed.files.front()))
         if (const auto errors = take_from_folder(parsed, options); !errors.empty())
             return report_errors(errors);
+    if (const std::string lacking = file_that_failure_lacks(parsed.files.front()); !lacking.empty())
+        print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
     if (const auto errors = clashes(parsed.options, files.value()); !errors.empty())

@@ -10,6 +10,7 @@
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -30,11 +31,10 @@ Result<Words> journals_in(const Words& paths) {
             names.push_back(path);
             continue;
         }
-        const std::size_t before = names.size();
-        for (fs::recursive_directory_iterator at(path, error), end; at != end; at.increment(error))
-            if (at->path().extension() == ".journal") names.push_back(at->path().string());
-        if (error) return about(path, "cannot read this folder: " + error.message());
-        if (names.size() == before)
+        const Result<Words> journals = files_below(path, ".journal");
+        if (!journals) return journals;
+        names.insert(names.end(), journals.value().begin(), journals.value().end());
+        if (journals.value().empty())
             return about(
                 path,
                 "this folder has no journals; start a new cluster with 'whitewater cluster "

@@ -66,8 +66,29 @@ class Shrink {
         if (!is_same)
             print_err("{} stays as it is, because its failure or its options differ\n",
                       file.folder);
-        else if (folder.add(shrunk, options_))
+        else if (keep_earlier(folder, shrunk) && folder.add(shrunk, options_))
             print_err("wrote {}\n", folder.file(failure_files::report));
+    }
+
+    // Somebody may have edited the shrunk scenario, so one that differs stays under another name.
+    // Returns false if it could not be kept.
+    bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk) const {
+        if (!folder.has(failure_files::shrunk)) return true;
+        const Result<Bytes> earlier = read_file(folder.file(failure_files::shrunk));
+        if (!earlier) {
+            print_unwritten(to_text(earlier.errors().front()));
+            return false;
+        }
+        const std::string_view text = as_text(earlier.value());
+        if (text == scenarios::with_found_with(to_text(shrunk), options_.raft())) return true;
+        for (int number = 1;; ++number) {
+            const std::string name = fmt::format("earlier-{}.scenario", number);
+            if (folder.has(name.c_str())) continue;
+            if (!write_file(folder.file(name.c_str()), text)) return false;
+            print_err("kept the earlier {} as {}\n", failure_files::shrunk,
+                      folder.file(name.c_str()));
+            return true;
+        }
     }
 
     void write(const Shrunk& shrunk) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "sim/trace/binary.hpp"
@@ -13,6 +14,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -48,6 +50,8 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
 
 Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
                                      const std::optional<Seeds>& seeds) {
+    if (const std::string lacking = file_that_failure_lacks(folder.path()); !lacking.empty())
+        return about(folder.path(), lacking);
     if (!folder.has(failure_files::verdict))
         return about(folder.path(),
                      "this is no failure's folder; a campaign has them in failures/");
@@ -112,6 +116,9 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     if (is_trace) {
         failure = read_from_trace(bytes.value(), file.name, seeds);
     } else if (Result<Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name)) {
+        for (const Diagnostic& warning : warnings_about(parsed.value()))
+            if (!is_failure_folder(std::filesystem::path(file.path).parent_path()))
+                print_diagnostic(warning);
         failure.value().scenario = std::move(parsed.value());
     } else {
         return parsed.errors();

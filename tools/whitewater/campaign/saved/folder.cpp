@@ -68,6 +68,11 @@ bool CampaignFolder::has_plan() const {
     return fs::exists(file(plan_name), none);
 }
 
+bool CampaignFolder::has_results() const {
+    std::error_code none;
+    return fs::exists(file(log_name), none);
+}
+
 Result<Plan> CampaignFolder::read_plan() const {
     if (!has_plan())
         return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name));

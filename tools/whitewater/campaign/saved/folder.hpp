@@ -48,6 +48,7 @@ class CampaignFolder {
     FailureFolder failure(const std::string& id) const;
 
     bool has_plan() const;
+    bool has_results() const;
     Result<Plan> read_plan() const;
     // Takes from the saved plan whatever `plan` leaves out. Returns an error if the rest differs.
     std::vector<Diagnostic> complete(Plan& plan) const;
