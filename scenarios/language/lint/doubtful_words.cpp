@@ -122,6 +122,12 @@ class WordsCheck {
     }
     void check(const Administration& request, const Spot& /*at*/) {
         check_selector(request.who);
+        const std::vector<SelectorItem>& items = request.who.items;
+        if (request.kind == Administration::Kind::add && items.size() > 1 &&
+            items.back().pick == Pick::learners)
+            warn(items.back().at,
+                 "this makes voters of these nodes and of today's learners; did you mean 'as "
+                 "learner'?");
         if (request.kind == Administration::Kind::transfer && is_plural(request.who))
             warn(request.who.at,
                  "only the lowest of these nodes is asked to lead; name one, or write 'one of'");

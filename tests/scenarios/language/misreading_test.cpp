@@ -13,7 +13,7 @@ namespace {
 
 void expect_only_error(const std::string& text, std::string_view place, std::string_view part) {
     const auto found = messages(text);
-    ASSERT_EQ(found.size(), 1u) << text;
+    ASSERT_EQ(found.size(), 1U) << text;
     EXPECT_TRUE(found[0].starts_with(place)) << found[0];
     EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
 }
@@ -37,6 +37,7 @@ TEST(Misreading, MembersHasNoListOfLearners) {
 
 TEST(Misreading, ARoleIsNoLabelForTheNodesAfterIt) {
     expect_warning("members n1 spares n2\n", "1:19", "'spares' and also 'n2'");
+    expect_warning("add n4 n5 learners\n", "1:11", "did you mean 'as learner'?");
     expect_warning("promote learners n4\n", "1:18", "'learners' and also 'n4'");
     expect_warning("let a = n1\ncrash follower a\n", "2:16", "'follower' and also 'a'");
     expect_warning("isolate minority with n1 n2\n", "1:26", "'minority with n1' and also 'n2'");
@@ -86,7 +87,7 @@ TEST(Misreading, IndentationThatMisleads) {
 TEST(Misreading, ManyWarningsAreCounted) {
     std::string text;
     for (int i = 0; i < 50; ++i) text += "c1 put x a#b\n";
-    ASSERT_EQ(warnings(text).size(), 21u);
+    ASSERT_EQ(warnings(text).size(), 21U);
     EXPECT_EQ(warnings(text).back(), "0:0: warning: and 30 more");
 }
 
@@ -193,8 +194,8 @@ TEST(OldFiles, EveryLaterWordCanBeANameEverywhere) {
         EXPECT_EQ(used_as_name(word), with_each(used_as_name("Q"), 'Q', word));
     }
     EXPECT_EQ(action<OnMachines>("crash just just in case", "let just = n1\n").who.items.size(),
-              1u);
-    EXPECT_EQ(action<OnMachines>("crash n2 just", "let just = n1\n").who.items.size(), 2u);
+              1U);
+    EXPECT_EQ(action<OnMachines>("crash n2 just", "let just = n1\n").who.items.size(), 2U);
 }
 
 TEST(OldFiles, WhatTheFirstReleaseAcceptedIsAtMostDoubtful) {
