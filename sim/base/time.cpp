@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
+
 namespace whitewater {
 
 std::string to_text(Duration d) {
@@ -12,10 +14,11 @@ std::string to_text(Duration d) {
 }
 
 std::string to_text(Time t) {
-    const std::int64_t whole = t.us / 1'000'000;
-    const std::int64_t rest = t.us % 1'000'000;
-    if (rest % 1'000 == 0) return fmt::format("{}.{:03}s", whole, rest / 1'000);
-    return fmt::format("{}.{:06}s", whole, rest);
+    const char* sign = t.us < 0 ? "-" : "";  // the clock of a recorded history may start anywhere
+    const std::int64_t whole = std::abs(t.us / 1'000'000);
+    const std::int64_t rest = std::abs(t.us % 1'000'000);
+    if (rest % 1'000 == 0) return fmt::format("{}{}.{:03}s", sign, whole, rest / 1'000);
+    return fmt::format("{}{}.{:06}s", sign, whole, rest);
 }
 
 }  // namespace whitewater

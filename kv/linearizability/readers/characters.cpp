@@ -2,6 +2,7 @@
 #include "kv/linearizability/readers/characters.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace whitewater::linearizability {
 
@@ -24,6 +25,36 @@ bool is_json_number(std::string_view text) {
     if (!skip_any_of("eE")) return text.empty();
     skip_any_of("+-");
     return skip_digits() && text.empty();
+}
+
+std::string plain_number(std::string_view word) {
+    std::string_view number = word.substr(word.starts_with('+') ? 1 : 0);
+    if (number.ends_with('M') || number.ends_with('N')) number.remove_suffix(1);
+    if (!is_json_number(number)) return std::string(word);
+    const std::string sign = number.starts_with('-') ? "-" : "";
+    const std::size_t e = std::min(number.find_first_of("eE"), number.size());
+    std::string_view power = e < number.size() ? number.substr(e + 1) : "0";
+    if (power.starts_with('+')) power.remove_prefix(1);
+    std::int16_t exponent = 0;
+    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc())
+        return std::string(word);
+    std::string digits(number.substr(sign.size(), e - sign.size()));
+    const std::size_t dot = std::min(digits.find('.'), digits.size());
+    digits.erase(dot, 1);
+    const std::size_t zeros = digits.find_first_not_of('0');
+    if (zeros == std::string::npos) return "0";
+    digits = digits.substr(zeros, digits.find_last_not_of('0') + 1 - zeros);
+    // The number is 0.DIGITS times 10 to the power of `point`.
+    const std::int64_t point =
+        static_cast<std::int64_t>(dot) - static_cast<std::int64_t>(zeros) + exponent;
+    constexpr std::int64_t max_zeros = 40;
+    if (point > max_zeros || point < -max_zeros)
+        return sign + "0." + digits + 'e' + std::to_string(point);
+    if (point <= 0)
+        return sign + "0." + std::string(static_cast<std::size_t>(-point), '0') + digits;
+    const auto whole = static_cast<std::size_t>(point);
+    if (whole < digits.size()) return sign + digits.insert(whole, ".");
+    return sign + digits + std::string(whole - digits.size(), '0');
 }
 
 void append_utf8(std::string& text, std::uint32_t point) {

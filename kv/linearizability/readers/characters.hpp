@@ -25,6 +25,9 @@ inline bool looks_like_a_number(std::string_view word) {
 // Returns true if all of `text` is one number in JSON's syntax.
 bool is_json_number(std::string_view text);
 
+// Returns the same text for 1.5, 1.50, 15e-1, and 1.5M. Other words remain as they are.
+std::string plain_number(std::string_view word);
+
 // Appends the UTF-8 encoding of the code point.
 //
 // REQUIRES: `point` is below 0x110000 and is not a surrogate (0xD800 to 0xDFFF).

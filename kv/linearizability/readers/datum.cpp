@@ -3,7 +3,38 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
+#include "kv/linearizability/readers/characters.hpp"
+
 namespace whitewater::linearizability {
+namespace {
+
+std::string in_quotes(std::string_view text) {
+    std::string all = "\"";
+    for (const char c : text) {
+        if (c == '"' || c == '\\') all += '\\';
+        all += c;
+    }
+    return all + '"';
+}
+
+std::string text_of_items(const Datum& datum) {
+    const bool is_map = datum.kind == Datum::Kind::map;
+    std::vector<std::pair<std::int64_t, std::string>> entries;  // numbers are sorted as numbers
+    for (std::size_t i = 0; i < datum.items.size(); i += is_map ? 2 : 1) {
+        entries.emplace_back(
+            datum.items[i].kind == Datum::Kind::integer ? datum.items[i].integer : 0,
+            to_text(datum.items[i]));
+        if (is_map) entries.back().second += ' ' + to_text(datum.items[i + 1]);
+    }
+    if (is_map || datum.integer == 1) std::sort(entries.begin(), entries.end());
+    std::string all;
+    for (const auto& entry : entries) all.append(all.empty() ? "" : " ").append(entry.second);
+    return all;
+}
+
+}  // namespace
 
 const Datum* Datum::find(std::string_view key) const {
     if (kind != Kind::map) return nullptr;
@@ -18,25 +49,24 @@ std::string text_of(const Datum& datum) {
 }
 
 std::string to_text(const Datum& datum) {
-    std::string inner;
-    for (const Datum& item : datum.items) inner += (inner.empty() ? "" : " ") + to_text(item);
     switch (datum.kind) {
         case Datum::Kind::nil:
             return "nil";
         case Datum::Kind::boolean:
             return datum.integer != 0 ? "true" : "false";
         case Datum::Kind::integer:
-            return fmt::format("{}", datum.integer);
+            return fmt::format_int(datum.integer).str();
         case Datum::Kind::text:
-            return fmt::format("\"{}\"", datum.text);
+            return in_quotes(datum.text);
         case Datum::Kind::name:
-            return std::string(datum.text);
+            return looks_like_a_number(datum.text) ? plain_number(datum.text)
+                                                   : std::string(datum.text);
         case Datum::Kind::list:
-            return '[' + inner + ']';
+            return '[' + text_of_items(datum) + ']';
         case Datum::Kind::map:
             break;
     }
-    return '{' + inner + '}';
+    return '{' + text_of_items(datum) + '}';
 }
 
 }  // namespace whitewater::linearizability

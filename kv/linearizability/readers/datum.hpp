@@ -19,7 +19,7 @@ struct Datum {
         text,  // a string
         name,  // a keyword or symbol, without its colon; or a number that is no 64-bit integer, as
                // written
-        list,  // a list, vector or set
+        list,  // a list, vector or set; `integer` is 1 for a set
         map    // `items` holds keys and values in turn
     };
 
@@ -56,7 +56,8 @@ struct Datum {
     const Datum* find(std::string_view key) const;
 };
 
-// Formats a value for messages: 3, "3", [1 2], nil.
+// Formats a value for messages: 3, "3", [1 2], nil. Equal values have equal texts: maps and sets
+// are sorted, and 1.50 becomes 1.5.
 std::string to_text(const Datum& datum);
 // Returns a text without its quotes, and other values as above.
 std::string text_of(const Datum& datum);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
 
 namespace whitewater::linearizability {
 
@@ -20,6 +21,21 @@ std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
 // Returns true for a line of Jepsen's history.txt: a process, a type, and an operation.
 bool is_history_txt(std::string_view line);
 
+// Returns "a.edn" or "a.edn and 2 other files".
+std::string name_of_files(const std::vector<NamedText>& files);
+
+// Returns the parser's error, or leaves the last event out if the text ends within it.
+inline std::optional<Diagnostic> error_unless_cut_off(const DataParser& parser,
+                                                      LogBuilder& builder) {
+    const std::optional<Diagnostic> error = parser.error(builder.log().file);
+    return error && parser.is_cut_off() ? builder.cut_off(*error) : error;
+}
+
+// Returns true if nothing follows this line of `text`, not even the end of a line.
+inline bool is_unfinished_line(std::string_view line, std::string_view text) {
+    return line.data() + line.size() == text.data() + text.size();
+}
+
 // Calls take(line, number) for each line that is not blank, until it returns an error.
 template <class Take>
 std::optional<Diagnostic> for_each_line(std::string_view text, Take take) {
@@ -29,7 +45,8 @@ std::optional<Diagnostic> for_each_line(std::string_view text, Take take) {
         std::string_view line = text.substr(0, end);
         text.remove_prefix(std::min(end + 1, text.size()));
         ++number;
-        if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
+        while (!line.empty() && line.back() == '\r') line.remove_suffix(1);
+        if (line.starts_with('\xEF')) line = without_byte_order_mark(line);  // of joined files
         const bool may_be_blank = line.empty() || line[0] == ' ' || line[0] == '\t';
         if (may_be_blank && line.find_first_not_of(" \t") == std::string_view::npos) continue;
         if (std::optional<Diagnostic> problem = take(line, number)) return problem;

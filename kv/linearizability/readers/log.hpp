@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,19 +10,27 @@
 #include <vector>
 
 #include "kv/linearizability/readers/datum.hpp"
+#include "kv/linearizability/readers/ignored/omissions.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::linearizability {
 
 enum class Format : std::uint8_t {
-    json_lines,  // our own format; see tools/docs/histories.md
-    jepsen_edn,  // Jepsen's history.edn
-    porcupine,   // Porcupine's test data: EDN with a :key
-    etcd,        // Jepsen's log of etcd: "INFO  jepsen.util - 0 :invoke :read nil"
-    etcd_report  // a report of etcd's own robustness tests: client-*/operations.json
+    json_lines,   // our own format; see tools/docs/histories.md
+    jepsen_edn,   // Jepsen's history.edn
+    porcupine,    // Porcupine's test data: EDN with a :key
+    etcd,         // Jepsen's history.txt or log: "INFO  jepsen.util - 0 :invoke :read nil"
+    etcd_report,  // a report of etcd's own robustness tests: client-*/operations.json
+    jepsen_json   // Jepsen's maps in JSON, as elle-cli reads them
 };
 std::string_view name_of(Format format);
 std::optional<Format> format_named(std::string_view name);
+
+// A history with more operations is refused.
+inline constexpr std::size_t max_operations = 10'000'000;
+
+// Returns true if one of the built-in models has an operation with this name.
+bool is_known_operation(std::string_view f);
 
 // How an operation ended: it happened, it did not happen, or nobody knows.
 enum class Ending : std::uint8_t { ok, fail, info };
@@ -61,7 +70,18 @@ struct Disturbance {
     std::uint32_t at = 0;  // number of the event
 };
 
+// One of several files that form a log. Their lines are numbered through.
+struct LogPart {
+    std::string file;
+    int lines_before = 0;
+};
+
 struct Log {
+    // Returns the file with this line of the log, and the line's number there.
+    Place place_of(int line) const;
+    // Moves an error about a line of the log to that place.
+    Diagnostic located(Diagnostic error) const;
+
     // Returns an error if the operation ended `ok` but its end has no value, not even nil: the line
     // was cut off. In JSON Lines a missing value is valid and means null.
     std::optional<Diagnostic> missing_value_error(const Logged& logged) const;
@@ -84,6 +104,11 @@ struct Log {
     // copied.
     std::shared_ptr<DataStore> store = std::make_shared<DataStore>();
     std::shared_ptr<const std::string> text;
+
+    std::vector<LogPart> parts{};  // empty if there is only one file, and in a report of etcd
+    Omissions omissions{};
+    // The names of those processes that got their numbers from the reader.
+    std::map<std::uint32_t, std::string> process_names{};
 };
 
 // Returns `text` without a leading byte order mark.
@@ -95,7 +120,7 @@ std::optional<Format> detect_format(std::string_view text);
 
 // Reads a whole file in the given format or, if there is none, in the detected one. An error names
 // the file and the line. Besides malformed text, it reports an end without a call, and a process
-// that calls again while it still waits for an answer.
+// that calls again while it still waits for an answer. A last event that was cut off is left out.
 //
 // If the lines are not in the order of their times, the events are sorted by time. Events with the
 // same time then count as simultaneous: operations that meet there overlap.
@@ -111,6 +136,14 @@ struct NamedText {
     std::string_view text;
     std::string file;
 };
+
+// Reads several files of one format as one history, without copying their texts. Their events are
+// sorted by time or, if they have none, follow each other. A process or an ID is the same in all
+// files, unless the events make sense only if each file has its own.
+//
+// REQUIRES: `files` is not empty.
+Result<Log> read_logs_together(std::vector<NamedText> files,
+                               std::optional<Format> format = std::nullopt);
 
 // Reads the files of one report of etcd's robustness tests. Each has the operations of one client.
 Result<Log> read_etcd_report(const std::vector<NamedText>& files);

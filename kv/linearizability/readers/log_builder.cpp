@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <limits>
-#include <set>
-#include <span>
+#include <charconv>
 #include <utility>
+
+#include "kv/linearizability/readers/characters.hpp"
 
 namespace whitewater::linearizability {
 
@@ -20,31 +20,64 @@ std::optional<LoggedEvent::Type> event_type(std::string_view name) {
 }
 
 std::optional<std::uint32_t> process_of(const Datum& datum) {
-    constexpr std::int64_t max_process = 1'000'000'000;
     if (datum.kind != Datum::Kind::integer) return std::nullopt;
     if (datum.integer < 0 || datum.integer > max_process) return std::nullopt;
     return static_cast<std::uint32_t>(datum.integer);
 }
 
-std::optional<Diagnostic> Log::missing_value_error(const Logged& logged) const {
-    const bool is_there = logged.has_result || format == Format::json_lines;
-    if (logged.ending != Ending::ok || is_there) return std::nullopt;
-    return Diagnostic{
-        {file, logged.end_line, logged.end_column, 1},
-        fmt::format("this ok of a {} has no value (write nil if nothing was there)", logged.f),
-        ""};
+std::string too_many_operations_text() {
+    return fmt::format(
+        "this history has more than {} million operations, which is the limit; "
+        "check fewer keys at a time",
+        max_operations / 1'000'000);
 }
 
-std::optional<Diagnostic> Log::nil_argument_error(const Logged& logged) const {
-    const Datum& argument = logged.argument;
-    if (to_text(argument) != "nil") return std::nullopt;
-    const bool is_there = argument.line > 0;
-    return Diagnostic{
-        {file, is_there ? argument.line : logged.call_line,
-         is_there ? argument.column : logged.call_column, 1},
-        fmt::format("{} needs a value other than nil, because nil means that there was none",
-                    logged.f),
-        ""};
+void LoggedEvent::clear() {
+    std::vector<Datum> memory = std::move(other_fields);
+    memory.clear();
+    *this = LoggedEvent();
+    other_fields = std::move(memory);
+}
+
+std::optional<std::uint32_t> LogBuilder::number_of_process(const Datum& process) {
+    if (const auto small = process_of(process)) return small;
+    if (process.kind != Datum::Kind::integer && !process.is_word()) return std::nullopt;
+    const std::string name = process.is_word() ? std::string(process.text) : to_text(process);
+    if (name.empty()) return std::nullopt;
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), number);
+    const bool is_number = error == std::errc() && end == name.data() + name.size();
+    if (is_number && number <= max_process) return static_cast<std::uint32_t>(number);
+    const bool is_malformed =
+        !is_number && process.kind != Datum::Kind::text && looks_like_a_number(name);
+    return is_malformed ? std::nullopt : std::optional(processes_.number_of(name));
+}
+
+void LogBuilder::begin_file(const NamedText& file) {
+    log_.parts.push_back({file.file, lines_until_next_file_});
+    const auto ends = static_cast<int>(std::count(file.text.begin(), file.text.end(), '\n'));
+    lines_until_next_file_ += ends + (file.text.ends_with('\n') ? 0 : 1);
+    last_index_ = -1;
+}
+
+void LogBuilder::ignore(const Ignored& ignored, int line) {
+    if (log_.parts.empty()) return log_.omissions.note(ignored, log_.file, line);
+    const Place place = log_.place_of(line);
+    log_.omissions.note(ignored, place.file, place.line);
+}
+
+std::optional<Diagnostic> LogBuilder::cut_off(const Diagnostic& error) {
+    // The other files may go on, and show what the lost events did.
+    const bool is_one_of_several = !log_.parts.empty() || log_.format == Format::etcd_report;
+    ignore({Ignored::Kind::line, "cut-off", is_one_of_several ? Doubt::of_violation : Doubt::none,
+            "is incomplete, so this client's last writes may be missing"},
+           error.place.line);
+    cut_off_ = error;
+    return std::nullopt;
+}
+
+Diagnostic LogBuilder::why_empty() const {
+    return cut_off_.value_or(wrong(0, "the file contains no operations"));
 }
 
 void LogBuilder::note_time(const LoggedEvent& event) {
@@ -73,116 +106,31 @@ std::optional<Diagnostic> LogBuilder::check_index(const Datum& index) {
 }
 
 std::optional<Diagnostic> LogBuilder::add(const LoggedEvent& event) {
+    const bool is_call = event.type == LoggedEvent::Type::invoke;
+    if (is_call && ++calls_ > max_operations) return wrong(0, too_many_operations_text());
     note_time(event);
-    if (log_.order == EventOrder::lines) return place(event);
+    if (log_.order == EventOrder::lines && scope_ == ProcessScope::all_files) return place(event);
     collected_.push_back(event);
-    if (!event.has_time) collected_.back().time = latest_time_;
-    return std::nullopt;
+    LoggedEvent& kept = collected_.back();
+    if (!event.has_time) kept.time = latest_time_;
+    if (scope_ == ProcessScope::all_files) return std::nullopt;
+    const std::string& file = log_.parts.back().file;
+    kept.process =
+        processes_.number_of(fmt::format("{} of {}", processes_.name_of(event.process), file));
+    if (!event.id.empty()) kept.id = log_.store->keep(fmt::format("{}:{}", file, event.id));
+    return log_.order == EventOrder::lines ? place(kept) : std::nullopt;
 }
 
 std::optional<Diagnostic> LogBuilder::finish() {
     log_.has_times = latest_line_ > 0 && !line_without_time_;
-    if (log_.order == EventOrder::lines) return std::nullopt;
-    if (early_ && line_without_time_)
-        return wrong(early_->line,
-                     fmt::format("this event is earlier than the one in line {}, but the events "
-                                 "cannot be sorted by time, because the one in line {} has no time",
-                                 early_->line_before, *line_without_time_));
-    std::vector<const LoggedEvent*> sorted;
-    for (const LoggedEvent& event : collected_) sorted.push_back(&event);
-    std::stable_sort(sorted.begin(), sorted.end(),
-                     [](const LoggedEvent* a, const LoggedEvent* b) { return a->time < b->time; });
-    for (auto from = sorted.begin(); from != sorted.end();) {
-        const auto to = std::find_if(from, sorted.end(), [&](const LoggedEvent* event) {
-            return event->time > (*from)->time;
-        });
-        if (auto problem = place_simultaneous({from, to})) return problem;
-        from = to;
-    }
-    let_simultaneous_overlap();
-    return std::nullopt;
-}
-
-// Places events with the same time. Their lines may be in any order, so an event that is not
-// possible yet, such as an end before its call, waits for the others.
-std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const LoggedEvent*> events) {
-    while (!events.empty()) {
-        std::optional<Diagnostic> first_problem;
-        std::vector<const LoggedEvent*> waiting;
-        for (const LoggedEvent* event : events) {
-            std::optional<Diagnostic> problem = place(*event);
-            if (problem)
-                waiting.push_back(event);
-            else
-                times_.push_back(event->time);
-            if (problem && !first_problem) first_problem = std::move(problem);
-        }
-        if (waiting.size() == events.size()) {
-            first_problem->message += " (in the order of the times, which the lines don't follow)";
-            return first_problem;
-        }
-        events = std::move(waiting);
-    }
-    return std::nullopt;
-}
-
-namespace {
-
-struct Step {
-    bool is_call = false;
-    std::optional<std::uint32_t> process;  // if that has one operation at a time
-};
-
-// Returns the first process that ends an operation and then calls another one.
-std::optional<std::uint32_t> first_to_call_again(std::span<const Step> steps) {
-    if (steps.size() < 2) return std::nullopt;
-    std::set<std::uint32_t> seen;
-    for (const Step& step : steps)
-        if (step.process && !seen.insert(*step.process).second && step.is_call) return step.process;
-    return std::nullopt;
-}
-
-}  // namespace
-
-// Numbers the events again, so that among those with the same time, calls come first. Nobody knows
-// which came first, and a wrong guess could make a correct history look wrong.
-//
-// A process without IDs waits for each answer, so its own order is known. Between the calls and the
-// ends of the others, there is room for one such process.
-void LogBuilder::let_simultaneous_overlap() {
-    const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
-                                     [](const LoggedEvent& event) { return !event.id.empty(); });
-    std::vector<Step> steps(log_.events);
-    for (const Logged& operation : log_.operations) {
-        const auto process = has_ids ? std::nullopt : std::optional(operation.process);
-        steps[operation.called] = {true, process};
-        if (operation.ending) steps[operation.ended] = {false, process};
-    }
-    std::vector<std::uint32_t> numbers(log_.events);
-    for (std::uint32_t from = 0, to = 0; from < log_.events; from = to) {
-        while (to < log_.events && times_[to] == times_[from]) ++to;
-        const auto ordered = first_to_call_again({steps.data() + from, to - from});
-        const auto turn_of = [&ordered](const Step& step) {
-            if (ordered && step.process == ordered) return 1;
-            return step.is_call ? 0 : 2;
-        };
-        std::uint32_t next = from;
-        for (const int turn : {0, 1, 2})
-            for (std::uint32_t i = from; i < to; ++i)
-                if (turn_of(steps[i]) == turn) numbers[i] = next++;
-    }
-    for (Logged& operation : log_.operations) {
-        operation.called = numbers[operation.called];
-        if (operation.ending) operation.ended = numbers[operation.ended];
-    }
-    for (Disturbance& disturbance : log_.disturbances) disturbance.at = numbers[disturbance.at];
-    std::sort(log_.operations.begin(), log_.operations.end(),
-              [](const Logged& a, const Logged& b) { return a.called < b.called; });
+    std::optional<Diagnostic> problem;
+    if (log_.order == EventOrder::times) problem = place_by_time();
+    processes_.renumber(log_);
+    return problem;
 }
 
 std::optional<Diagnostic> LogBuilder::place(const LoggedEvent& event) {
-    if (log_.events >= std::numeric_limits<std::uint32_t>::max() - 1)
-        return wrong(event, "there are too many events");
+    if (log_.events >= 3 * max_operations) return wrong(event, "there are too many events");
     switch (event.type) {
         case LoggedEvent::Type::invoke:
             return call(event);
@@ -199,15 +147,24 @@ std::optional<Diagnostic> LogBuilder::place(const LoggedEvent& event) {
     return std::nullopt;
 }
 
-namespace {
-
 // Returns the name by which an end finds its call.
-std::string handle_of(const LoggedEvent& event) {
-    return event.id.empty() ? fmt::format("process {}", event.process)
+std::string LogBuilder::handle_of(const LoggedEvent& event) const {
+    return event.id.empty() ? "process " + processes_.name_of(event.process)
                             : fmt::format("operation {}", event.id);
 }
 
-}  // namespace
+// Returns "line 7", and names the file if there are several.
+std::string LogBuilder::line_text(int line) const {
+    const Place place = log_.place_of(line);
+    return fmt::format("line {}{}", place.line, log_.parts.empty() ? "" : " of " + place.file);
+}
+
+void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& operation) {
+    const std::vector<Datum>& fields = event.other_fields;
+    const auto time = event.has_time ? std::optional(event.time) : std::nullopt;
+    for (std::size_t i = 0; i < fields.size(); i += 2)
+        ignore(other_fields_.judge(fields[i].text, fields[i + 1], operation, time), event.line);
+}
 
 // Returns the operation that `event` ends or, if `event` is a call, that has the same name.
 std::optional<std::uint32_t> LogBuilder::called_operation(const LoggedEvent& event) const {
@@ -222,8 +179,8 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     if (event.f.empty()) return wrong(event, "this call does not name its operation");
     const auto index = static_cast<std::uint32_t>(log_.operations.size());
     if (const auto earlier = called_operation(event))
-        return wrong(event, fmt::format("{} was already called in line {}{}", handle_of(event),
-                                        log_.operations[*earlier].call_line,
+        return wrong(event, fmt::format("{} was already called in {}{}", handle_of(event),
+                                        line_text(log_.operations[*earlier].call_line),
                                         event.id.empty() ? " and has not ended" : ""));
     if (event.id.empty())
         open_.emplace(event.process, index);
@@ -242,27 +199,35 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.call_line = event.line;
     operation.call_column = event.column;
     log_.operations.push_back(operation);
+    if (!event.other_fields.empty()) note_other_fields(event, operation);
     return std::nullopt;
 }
 
 std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending ending) {
     const auto open = called_operation(event);
-    if (!open) return wrong(event, fmt::format("{} ends, but was never called", handle_of(event)));
+    if (!open)
+        return wrong(event, fmt::format("{} ends, but was never called{}", handle_of(event),
+                                        calls_ > 0 ? ""
+                                                   : "; without the calls, nobody knows "
+                                                     "which operations overlapped"));
     Logged& operation = log_.operations[*open];
     if (operation.ending)
-        return wrong(event, fmt::format("{} already ended in line {}", handle_of(event),
-                                        operation.end_line));
+        return wrong(event, fmt::format("{} already ended in {}", handle_of(event),
+                                        line_text(operation.end_line)));
     if (event.process != operation.process)
         return wrong(
-            event,
-            fmt::format("{} was called by process {} in line {}, but ends in process {}",
-                        handle_of(event), operation.process, operation.call_line, event.process));
+            event, fmt::format("{} was called by process {} in {}, but ends in process {}",
+                               handle_of(event), processes_.name_of(operation.process),
+                               line_text(operation.call_line), processes_.name_of(event.process)));
     if (event.is_mismatch && operation.f != "cas")
         return wrong(event,
                      fmt::format("only a cas can end with \"r\":false, not a {}", operation.f));
     if (!event.f.empty() && event.f != operation.f)
-        return wrong(event, fmt::format("this is the end of a {}, but line {} called a {}", event.f,
-                                        operation.call_line, operation.f));
+        return wrong(event, fmt::format("this is the end of a {}, but {} called a {}", event.f,
+                                        line_text(operation.call_line), operation.f));
+    if (event.has_key && operation.has_key && event.key != operation.key)
+        return wrong(event, fmt::format("this has the key {}, but its call in {} has {}", event.key,
+                                        line_text(operation.call_line), operation.key));
     operation.ending = ending;
     operation.result = event.value;
     operation.has_result = event.has_value;
@@ -272,6 +237,12 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.end_line = event.line;
     operation.end_column = event.column;
     if (event.id.empty()) open_.erase(event.process);
+    if (!event.other_fields.empty()) note_other_fields(event, operation);
+    const bool says_false = event.value.kind == Datum::Kind::boolean && event.value.integer == 0;
+    if (says_false && ending == Ending::ok && operation.f == "cas" && !event.is_mismatch)
+        ignore({Ignored::Kind::field, log_.format == Format::json_lines ? "v" : "value",
+                Doubt::of_any_verdict, "is false, which may mean that the cas had no effect"},
+               event.line);
     return std::nullopt;
 }
 

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "kv/linearizability/readers/id_index.hpp"
+#include "kv/linearizability/readers/ignored/other_fields.hpp"
 #include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/readers/process_names.hpp"
 
 namespace whitewater::linearizability {
 
@@ -27,20 +29,47 @@ struct LoggedEvent {
     Datum value;
     std::int64_t time = 0;  // in the file's unit
     int line = 0;
-    int column = 0;  // 0 means the whole line
+    int column = 0;                     // 0 means the whole line
+    std::vector<Datum> other_fields{};  // names and values in turn
+
+    // Makes this a new event, which needs no new memory for its fields.
+    void clear();
 };
 std::optional<LoggedEvent::Type> event_type(std::string_view name);
+
+// Where the number of a process or the ID of an operation means the same.
+enum class ProcessScope : std::uint8_t { all_files, one_file };
+
+std::string too_many_operations_text();
 
 class LogBuilder {
   public:
     // With EventOrder::times, the events are collected until finish() sorts them.
-    LogBuilder(Format format, const std::string& file, EventOrder order) {
+    LogBuilder(Format format, const std::string& file, EventOrder order,
+               ProcessScope scope = ProcessScope::all_files)
+        : scope_(scope) {
         log_.format = format;
         log_.file = file;
         log_.order = order;
     }
 
     Log& log() { return log_; }
+
+    // Call this before the events of each file, if there are several.
+    void begin_file(const NamedText& file);
+    // Returns how many lines the files before the current one have.
+    int lines_before() const { return log_.parts.empty() ? 0 : log_.parts.back().lines_before; }
+
+    // Returns a number for a process that is a name or a number of up to 64 bits, or else nullopt.
+    std::optional<std::uint32_t> number_of_process(const Datum& process);
+    bool has_process_named(std::string_view name) const { return processes_.contains(name); }
+
+    void ignore(const Ignored& ignored, int line);
+
+    // Leaves out the event with this error, because the file ends within it. Returns nullopt.
+    std::optional<Diagnostic> cut_off(const Diagnostic& error);
+    // Returns the error for a log without operations.
+    Diagnostic why_empty() const;
 
     // Returns false if an event came after one with a later time.
     bool is_in_order_of_times() const { return !early_; }
@@ -77,11 +106,21 @@ class LogBuilder {
     std::optional<Diagnostic> call(const LoggedEvent& event);
     std::optional<Diagnostic> end(const LoggedEvent& event, Ending ending);
     std::optional<std::uint32_t> called_operation(const LoggedEvent& event) const;
+    std::string handle_of(const LoggedEvent& event) const;
+    std::string line_text(int line) const;
+    void note_other_fields(const LoggedEvent& event, const Logged& operation);
+    std::optional<Diagnostic> place_by_time();
     std::optional<Diagnostic> place_simultaneous(std::vector<const LoggedEvent*> events);
     void let_simultaneous_overlap();
     std::int64_t microseconds(const LoggedEvent& event) const;
 
     Log log_;
+    ProcessScope scope_;
+    ProcessNames processes_;
+    OtherFields other_fields_;
+    std::optional<Diagnostic> cut_off_;
+    std::size_t calls_ = 0;
+    int lines_until_next_file_ = 0;
     std::map<std::uint32_t, std::uint32_t> open_;  // by process: its open operation without an ID
     IdIndex by_id_;
     std::vector<LoggedEvent> collected_;

@@ -6,21 +6,17 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <set>
 #include <utility>
 
 #include "kv/linearizability/readers/characters.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::linearizability {
 namespace {
 
 constexpr int max_depth = 64;
-
-// Returns true if a string may contain the character as it is.
-constexpr std::array<bool, 256> is_plain = [] {
-    std::array<bool, 256> all{};
-    for (std::size_t c = ' '; c < all.size(); ++c) all[c] = c != '"' && c != '\\';
-    return all;
-}();
+constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
 // Returns true for the characters that end a word of EDN.
 constexpr std::array<bool, 256> ends_word = [] {
@@ -55,8 +51,11 @@ bool DataParser::next_event(Datum& datum) {
     lifetime_ = Lifetime::until_next_call;
     while (message_.empty() && skip_blanks()) {
         const char c = peek();
+        event_start_ = at_;
         if (is_at_end()) return list_ && fail_at(*list_, "this is never closed");
-        if (list_ && c == list_end_) {
+        if (c == ',') {
+            take();
+        } else if (list_ && c == list_end_) {
             take();
             list_.reset();
         } else if (!list_ && (c == '[' || c == '(')) {
@@ -75,6 +74,20 @@ bool DataParser::next_event(Datum& datum) {
 std::optional<Diagnostic> DataParser::error(const std::string& file) const {
     if (message_.empty()) return std::nullopt;
     return Diagnostic{{file, error_line_, error_column_, 1}, message_, ""};
+}
+
+bool DataParser::is_cut_off() const {
+    const std::string_view event = text_.substr(event_start_);
+    if (message_.empty() || event.ends_with('\n')) return false;
+    constexpr std::size_t longest_escape = 6;
+    const std::string_view rest = text_.substr(at_);
+    const bool is_in_escape =
+        rest.size() < longest_escape && rest.find('"') == std::string_view::npos &&
+        text_.substr(at_ - std::min(at_, longest_escape)).find("\\u") != std::string_view::npos;
+    if (!is_at_end() && !is_in_escape) return false;
+    // In EDN, a brace or a quote that is missing anywhere makes the rest of the text one event.
+    return syntax_ == Syntax::json || event.find('\n') == std::string_view::npos ||
+           event.find(":type") == event.rfind(":type");
 }
 
 char DataParser::take() {
@@ -108,6 +121,8 @@ bool DataParser::skip_blanks() {
         const char c = peek();
         if (is_space(c) || (syntax_ == Syntax::edn && c == ',')) {
             take();
+        } else if (c == '\xEF' && text_.substr(at_).starts_with(byte_order_mark)) {
+            at_ += byte_order_mark.size();  // of joined files
         } else if (syntax_ == Syntax::edn && c == ';') {
             while (!is_at_end() && peek() != '\n') take();
         } else if (syntax_ == Syntax::edn && c == '#' && !skip_after_hash()) {
@@ -120,11 +135,11 @@ bool DataParser::skip_blanks() {
 }
 
 // Skips a tag, or a value that `#_` tells readers to ignore. Returns false if nothing was skipped:
-// either a set begins here, or there is an error.
+// either a value begins here, or there is an error.
 bool DataParser::skip_after_hash() {
     const std::size_t next = at_ + 1;
     if (next == text_.size()) return fail("something should follow '#'");
-    if (text_[next] == '{') return false;
+    if (std::string_view("{(\"<#'").find(text_[next]) != std::string_view::npos) return false;
     take();
     if (peek() == '_') {
         take();
@@ -162,11 +177,11 @@ bool DataParser::read(Datum& datum, int depth) {
 
 bool DataParser::read_edn(Datum& datum, int depth) {
     const char c = peek();
-    if (c == '(' || c == '#') {
+    if (c == '(') {
         take();
-        if (c == '#') take();
-        return read_items(datum, Datum::Kind::list, c == '(' ? ')' : '}', depth);
+        return read_items(datum, Datum::Kind::list, ')', depth);
     }
+    if (c == '#') return read_after_hash(datum, depth);
     if (c == '\\') {
         take();
         datum.kind = Datum::Kind::text;
@@ -184,6 +199,26 @@ bool DataParser::read_edn(Datum& datum, int depth) {
         return !datum.text.empty() || fail_at(datum, "this keyword has no name");
     }
     return read_word(datum);
+}
+
+// Reads #{a set}, #(a function), #"a regular expression", #<an object>, ##Inf, or #'a-variable.
+bool DataParser::read_after_hash(Datum& datum, int depth) {
+    const std::size_t start = at_;
+    take();
+    const char c = take();
+    if (c == '"') return read_string(datum);
+    datum.integer = c == '{' ? 1 : 0;
+    if (c == '{' || c == '(')
+        return read_items(datum, Datum::Kind::list, c == '(' ? ')' : '}', depth);
+    if (c != '<') take_word();
+    for (int open = c == '<' ? 1 : 0; open > 0;) {
+        if (is_at_end() || peek() == '\n') return fail_at(datum, "this is never closed");
+        const char inner = take();
+        open += inner == '<' ? 1 : inner == '>' ? -1 : 0;
+    }
+    datum.kind = Datum::Kind::name;
+    datum.text = text_.substr(start, at_ - start);
+    return true;
 }
 
 // Reads items up to `close`. JSON requires a colon after each key of a map and commas between
@@ -222,95 +257,21 @@ bool DataParser::read_items(Datum& datum, Datum::Kind kind, char close, int dept
 
 // Returns false if a key occurs twice, because nobody could tell which of its values is meant.
 bool DataParser::has_no_key_twice(const Datum& map) {
+    constexpr std::size_t few_items = 64;
+    std::set<std::pair<Datum::Kind, std::string_view>> keys;  // of a larger map
     std::uint64_t seen = 0;  // a bit for each key; different keys may share one
     for (std::size_t i = 0; i < map.items.size(); i += 2) {
         const Datum& key = map.items[i];
         if (!key.is_word()) continue;
         const auto last = key.text.empty() ? 0U : static_cast<unsigned char>(key.text.back());
         const std::uint64_t bit = std::uint64_t{1} << ((last + 32 * (key.text.size() & 1)) & 63U);
-        const bool is_new = (seen & bit) == 0;
+        const bool is_new = map.items.size() > few_items ? keys.emplace(key.kind, key.text).second
+                                                         : (seen & bit) == 0;
         seen |= bit;
         for (std::size_t j = 0; j < i && !is_new; j += 2)
             if (map.items[j].kind == key.kind && map.items[j].text == key.text)
                 return fail_at(key, fmt::format("the key {} occurs twice", to_text(key)));
     }
-    return true;
-}
-
-bool DataParser::read_string(Datum& datum) {
-    datum.kind = Datum::Kind::text;
-    const std::size_t start = at_;
-    while (!is_at_end() && is_plain[static_cast<unsigned char>(text_[at_])]) ++at_;
-    if (peek() != '"') return read_escapes(datum, start);
-    datum.text = text_.substr(start, at_ - start);
-    ++at_;
-    return true;
-}
-
-// Reads a string that cannot be used as it is written. Its characters from `start` on were read.
-bool DataParser::read_escapes(Datum& datum, std::size_t start) {
-    std::string text(text_.substr(start, at_ - start));
-    while (!is_at_end() && peek() != '"') {
-        if (syntax_ == Syntax::json && is_control(peek()))
-            return fail(
-                "a JSON string cannot contain control characters: write \\n, \\u001b, and so on");
-        const char c = take();
-        if (c != '\\')
-            text += c;
-        else if (!read_escape(text))
-            return false;
-    }
-    if (is_at_end()) return fail_at(datum, "this string is never closed");
-    take();
-    datum.text = store_.keep(text);
-    return true;
-}
-
-bool DataParser::read_escape(std::string& text) {
-    if (is_at_end()) return fail("the file ends within a string");
-    constexpr std::string_view names = "nrtbf";
-    constexpr std::string_view meant = "\n\r\t\b\f";
-    constexpr std::string_view themselves = "\"\\/";
-    if (const std::size_t at = names.find(peek()); at != std::string_view::npos) {
-        take();
-        text += meant[at];
-        return true;
-    }
-    if (peek() != 'u') {
-        if (themselves.find(peek()) == std::string_view::npos)
-            return fail("only these characters may follow a backslash: \"\\/bfnrtu");
-        text += take();
-        return true;
-    }
-    take();
-    return read_code_point(text);
-}
-
-// Reads the digits after \u. A character above U+FFFF is written as two halves.
-bool DataParser::read_code_point(std::string& text) {
-    std::uint32_t point = 0;
-    if (!read_hex(point)) return false;
-    const bool is_half = point >= 0xD800 && point <= 0xDFFF;
-    if (is_half) {
-        constexpr std::string_view missing = "the other half of this character is missing";
-        if (point >= 0xDC00 || text_.substr(at_, 2) != "\\u") return fail(missing);
-        at_ += 2;
-        std::uint32_t low = 0;
-        if (!read_hex(low)) return false;
-        if (low < 0xDC00 || low > 0xDFFF) return fail(missing);
-        point = 0x10000 + ((point - 0xD800) << 10) + (low - 0xDC00);
-    }
-    append_utf8(text, point);
-    return true;
-}
-
-bool DataParser::read_hex(std::uint32_t& point) {
-    const std::string_view digits = text_.substr(at_, 4);
-    const auto [end, error] =
-        std::from_chars(digits.data(), digits.data() + digits.size(), point, 16);
-    if (error != std::errc() || end != digits.data() + 4)
-        return fail("four hexadecimal digits should follow \\u");
-    at_ += 4;
     return true;
 }
 
@@ -333,18 +294,27 @@ bool DataParser::read_word(Datum& datum) {
         datum.kind = Datum::Kind::boolean;
         datum.integer = datum.text == "true" ? 1 : 0;
     }
-    if (datum.text == "nil" || datum.text == "null") datum.kind = Datum::Kind::nil;
+    if (datum.text == "nil" || datum.text == "null" || datum.text == "<nil>")
+        datum.kind = Datum::Kind::nil;
     if (datum.kind != Datum::Kind::name) datum.text = {};
     return true;
 }
 
 bool DataParser::read_json_word(Datum& datum) {
     const std::size_t start = at_;
+    for (const std::string_view word : {"NaN", "Infinity", "-Infinity"}) {
+        if (peek() != word[0] || !text_.substr(at_).starts_with(word)) continue;
+        at_ += word.size();
+        datum.kind = Datum::Kind::name;
+        datum.text = word;
+        return true;
+    }
     while (!is_at_end() && (is_digit(peek()) || (peek() >= 'a' && peek() <= 'z') ||
                             std::string_view("+-.E").find(peek()) != std::string_view::npos))
         ++at_;
     datum.text = text_.substr(start, at_ - start);
-    if (datum.text.empty()) return fail(fmt::format("'{}' is unexpected here", peek()));
+    if (datum.text.empty())
+        return fail(fmt::format("'{}' is unexpected here", first_characters(text_.substr(at_), 1)));
     if (is_json_number(datum.text)) {
         read_number(datum);
         return true;

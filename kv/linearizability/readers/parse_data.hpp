@@ -18,7 +18,8 @@ enum class Syntax : std::uint8_t { edn, json };
 //
 // Values may be nested up to 64 levels deep, and a map must not contain a key twice. All of JSON
 // and EDN is accepted, with two simplifications for EDN: tags, such as #inst, are skipped, and
-// characters, such as \a, become texts.
+// characters, such as \a, become texts. So is what Clojure and Python print beyond them, such as
+// #"regex", #<Object>, and NaN.
 class DataParser {
   public:
     // `first_line` is the number of the text's first line. The text and `store` must outlive the
@@ -42,6 +43,10 @@ class DataParser {
     // Returns the error, if there was one. It names `file`, line, and column.
     std::optional<Diagnostic> error(const std::string& file) const;
 
+    // Returns true if the error is that the text ends within its last event, or within the list
+    // around the events.
+    bool is_cut_off() const;
+
   private:
     enum class Lifetime : std::uint8_t { of_store, until_next_call };
 
@@ -57,6 +62,7 @@ class DataParser {
     bool skip_after_hash();
     bool read(Datum& datum, int depth);
     bool read_edn(Datum& datum, int depth);
+    bool read_after_hash(Datum& datum, int depth);
     bool read_items(Datum& datum, Datum::Kind kind, char close, int depth);
     bool has_no_key_twice(const Datum& map);
     bool read_string(Datum& datum);
@@ -74,6 +80,7 @@ class DataParser {
     int line_;
     std::size_t at_ = 0;
     std::size_t line_start_ = 0;
+    std::size_t event_start_ = 0;
     std::vector<Datum> items_;  // of the containers that are being read, one after the other
     Lifetime lifetime_ = Lifetime::of_store;  // of the items of a map that is in no other value
     std::optional<Datum> list_;               // where the list begins in which next_event() is

@@ -8,13 +8,25 @@
 namespace whitewater::linearizability {
 namespace {
 
+constexpr std::uint32_t bit(char letter) {
+    return 1U << (letter - 'a');
+}
+
+// Returns the first letter of a field of events, or '\0' for any other.
+char field_named(std::string_view name) {
+    if (name.size() != 1) return name == "id" ? 'i' : '\0';
+    constexpr std::uint32_t known =
+        bit('t') | bit('p') | bit('e') | bit('f') | bit('k') | bit('v') | bit('r');
+    return name[0] >= 'a' && name[0] <= 'z' && (known & bit(name[0])) != 0 ? name[0] : '\0';
+}
+
 class PlainLine {
   public:
     PlainLine(std::string_view line, int number, DataStore& store)
         : line_(line), number_(number), store_(store) {}
 
     bool read(LoggedEvent& event) {
-        event = LoggedEvent();
+        event.clear();
         event.line = number_;
         event.column = 1;
         if (!skip('{')) return false;
@@ -24,7 +36,8 @@ class PlainLine {
             if (peek() != '"' || !take_string(name) || !skip_mark(':') || !take_value(value))
                 return false;
             const char field = field_named(name.text);
-            if (field == '\0' ? !ignore_field(name.text) : !store_field(field, value, event))
+            if (field == '\0' ? !add_other_field(name, value, event)
+                              : !store_field(field, value, event))
                 return false;
         } while (skip_mark(','));
         const bool has_result = (seen_ & bit('r')) != 0;
@@ -34,8 +47,6 @@ class PlainLine {
     }
 
   private:
-    static constexpr std::uint32_t bit(char letter) { return 1U << (letter - 'a'); }
-
     char peek(std::size_t ahead = 0) const {
         return at_ + ahead < line_.size() ? line_[at_ + ahead] : '\0';
     }
@@ -52,18 +63,15 @@ class PlainLine {
         return true;
     }
 
-    // Returns the first letter of a field of events, or '\0' for any other.
-    static char field_named(std::string_view name) {
-        if (name.size() != 1) return name == "id" ? 'i' : '\0';
-        constexpr std::uint32_t known =
-            bit('t') | bit('p') | bit('e') | bit('f') | bit('k') | bit('v') | bit('r');
-        return name[0] >= 'a' && name[0] <= 'z' && (known & bit(name[0])) != 0 ? name[0] : '\0';
-    }
-
-    // Returns false for the header, and if the line may have this field twice.
-    bool ignore_field(std::string_view name) const {
-        const std::string_view quoted(name.data() - 1, name.size() + 2);
-        return name != "meta" && line_.find(quoted, at_) == std::string_view::npos;
+    // Returns false if the line has this field twice.
+    static bool add_other_field(const Datum& name, const Datum& value, LoggedEvent& event) {
+        constexpr std::size_t max_fields = 32;
+        std::vector<Datum>& fields = event.other_fields;
+        for (std::size_t i = 0; i < fields.size(); i += 2)
+            if (fields[i].text == name.text) return false;
+        fields.push_back(name);
+        fields.push_back(value);
+        return fields.size() < 2 * max_fields;
     }
 
     bool take_value(Datum& value) {
@@ -96,18 +104,18 @@ class PlainLine {
     }
 
     bool take_number(Datum& value) {
-        constexpr std::size_t max_digits = 18;
+        constexpr std::size_t max_digits = 19;
         const std::size_t start = at_;
         std::size_t digits = 0;
-        std::int64_t number = 0;
+        std::uint64_t number = 0;
         for (; digits < max_digits && is_digit(peek(digits)); ++digits)
-            number = 10 * number + (peek(digits) - '0');
+            number = 10 * number + static_cast<std::uint64_t>(peek(digits) - '0');
         at_ += digits;
-        value.integer = number;
+        value.integer = static_cast<std::int64_t>(number);
         value.kind = Datum::Kind::integer;
         const bool has_leading_zero = line_[start] == '0' && at_ - start > 1;
         const bool goes_on = peek() != ',' && peek() != '}' && peek() != ']';
-        return !has_leading_zero && !goes_on;
+        return !has_leading_zero && !goes_on && value.integer >= 0;
     }
 
     // Reads the two values of a cas.
@@ -178,6 +186,10 @@ class PlainLine {
 };
 
 }  // namespace
+
+bool is_field_of_events(std::string_view name) {
+    return field_named(name) != '\0';
+}
 
 bool read_plain_event(std::string_view line, int number, DataStore& store, LoggedEvent& event) {
     return PlainLine(line, number, store).read(event);

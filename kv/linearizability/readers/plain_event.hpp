@@ -7,6 +7,9 @@
 
 namespace whitewater::linearizability {
 
+// Returns true for "t", "p", and the other fields that an event may have.
+bool is_field_of_events(std::string_view name);
+
 // Reads a line such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"x","v":"1"} without
 // building a map. Returns false for every line that is unusual: one with escapes, nested
 // values, or a mistake. The general parser has to read it.

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/ignored/etcd_fields.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 
 namespace whitewater::linearizability {
@@ -37,7 +38,8 @@ struct Part {
     bool is_whole = true;    // get: false if a limit left out keys of the range
     Text value;              // put
     std::int64_t lease = 0;  // put
-    std::vector<std::pair<Text, Text>> found;  // get: keys and values
+    std::vector<std::pair<Text, Text>> found;              // get: keys and values
+    std::vector<std::pair<Text, std::int64_t>> revisions;  // get of keys only: those that it found
 };
 
 struct EtcdRequest {
@@ -69,7 +71,7 @@ class EtcdReport {
             if (Problem problem = take(object)) return problem;
             if (++count % usual_count == 0) *scratch = DataStore();
         }
-        return parser.error(builder_.log().file);
+        return error_unless_cut_off(parser, builder_);
     }
 
     // Adds the operations of all requests, once all keys and revisions are known.
@@ -97,12 +99,13 @@ class EtcdReport {
         const Datum& output = at(object, "Output");
         const Datum& called = at(object, "Call");
         const Datum& ended = at(object, "Return");
-        const auto process = process_of(at(object, "ClientId"));
+        const auto process = builder_.number_of_process(at(object, "ClientId"));
         const bool is_operation = input.kind == Datum::Kind::map && output.kind == Datum::Kind::map;
         if (!is_operation || !process || called.kind != Datum::Kind::integer ||
             ended.kind != Datum::Kind::integer)
             return builder_.wrong(object,
                                   "an operation needs ClientId, Input, Call, Output, and Return");
+        note_unknown_etcd_fields(object, file_, builder_.log().omissions);
         EtcdRequest request;
         request.process = *process;
         request.called = called.integer;
@@ -112,7 +115,7 @@ class EtcdReport {
         const bool failed =
             !at(output, "Error").text.empty() || at(output, "Persisted").integer != 0;
         request.outcome = failed ? EtcdRequest::Outcome::unknown : EtcdRequest::Outcome::known;
-        if (!at(output, "ClientError").text.empty()) return std::nullopt;  // it was rejected
+        if (!at(output, "ClientError").text.empty()) return leave_out("rejected", object);
         const Text type = at(input, "Type").text;
         if (type == "range") {
             take_range(at(input, "Range"), at(output, "Range"), request);
@@ -121,13 +124,23 @@ class EtcdReport {
         } else if (type == "leaseRevoke") {
             request.revoked_lease = at(at(input, "LeaseRevoke"), "LeaseID").integer;
         } else if (type != "leaseGrant" && type != "defragment" && type != "compact") {
-            return builder_.wrong(
-                object, fmt::format("there is no request of type {}: this may be a report of "
-                                    "another version of etcd's robustness tests",
-                                    to_text(at(input, "Type"))));
+            return of_another_version(object, at(input, "Type"));
         }
+        if (request.parts.empty() && request.revoked_lease == 0) return leave_out(type, object);
         requests_.push_back(std::move(request));
         return std::nullopt;
+    }
+
+    Problem leave_out(Text sort, const Datum& operation) {
+        builder_.ignore({Ignored::Kind::operation, sort}, operation.line);
+        return std::nullopt;
+    }
+
+    Diagnostic of_another_version(const Datum& request, const Datum& type) const {
+        return builder_.wrong(request,
+                              fmt::format("there is no request of type {}: this may be a report of "
+                                          "another version of etcd's robustness tests",
+                                          to_text(type)));
     }
 
     Text keep(const Datum& text) { return store_.keep(text.text); }
@@ -151,10 +164,15 @@ class EtcdReport {
         part.end = keep(at(asked, "End"));
         if (part.end.empty()) keys_.insert(part.key);
         for (const Datum& each : at(answer, "KVs").items) {
-            part.found.emplace_back(keep(at(each, "Key")), value_of(at(each, "Value")));
-            keys_.insert(part.found.back().first);
-            written_[{part.found.back().first, at(each, "ModRevision").integer}] =
-                part.found.back().second;
+            const Text key = *keys_.insert(keep(at(each, "Key"))).first;
+            const std::int64_t revision = at(each, "ModRevision").integer;
+            const Text value = value_of(at(each, "Value"));
+            if (value.empty() && at(asked, "KeysOnly").integer != 0) {
+                part.revisions.emplace_back(key, revision);
+                continue;
+            }
+            part.found.emplace_back(key, value);
+            written_[{key, revision}] = value;
         }
         part.is_whole = at(asked, "Limit").integer == 0;
         return part;
@@ -183,6 +201,10 @@ class EtcdReport {
             for (std::size_t i = 0; i < asked.items.size(); ++i) {
                 const Datum::Items& results = at(answer, "Results").items;
                 const Datum& result = i < results.size() ? results[i] : nothing;
+                const Datum& type = at(asked.items[i], "Type");
+                if (type.text != "range-operation" && type.text != "put-operation" &&
+                    type.text != "delete-operation")
+                    return of_another_version(asked.items[i], type);
                 take_part(asked.items[i], result, at(output, "Revision").integer, request);
             }
         }
@@ -256,17 +278,26 @@ class EtcdReport {
         return std::nullopt;
     }
 
-    // Adds a get for each key of the range. A key that was not found is missing.
+    // Adds a get for each key of the range. A key that was not found is missing. If the request
+    // asked only for keys, their revisions may tell their values.
     template <class Add>
     Problem add_gets(const Part& part, Add add) {
         std::map<Text, Text> found(part.found.begin(), part.found.end());
+        std::set<Text> without_value;
+        for (const auto& revision : part.revisions) {
+            const auto value = written_.find(revision);
+            if (value == written_.end())
+                without_value.insert(revision.first);
+            else
+                found.emplace(revision.first, value->second);
+        }
         constexpr Text all_keys("\0", 1);
         for (auto key = keys_.lower_bound(part.key); key != keys_.end(); ++key) {
             const bool is_within =
                 part.end.empty() ? *key == part.key : part.end == all_keys || *key < part.end;
             if (!is_within) break;
             const auto value = found.find(*key);
-            if (value == found.end() && !part.is_whole) continue;
+            if (value == found.end() && (!part.is_whole || without_value.contains(*key))) continue;
             const Datum result =
                 datum_of(value == found.end() ? OptionalText() : OptionalText(value->second));
             if (Problem problem = add("get", *key, nothing, result)) return problem;
@@ -313,9 +344,7 @@ std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
     EtcdReport report(builder);
     for (const NamedText& file : files)
         if (Problem problem = report.read(file)) return problem;
-    if (files.size() > 1)
-        builder.log().file = fmt::format("{} and {} other file{}", files[0].file, files.size() - 1,
-                                         files.size() == 2 ? "" : "s");
+    builder.log().file = name_of_files(files);
     return report.add_operations();
 }
 

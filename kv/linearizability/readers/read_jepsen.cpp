@@ -1,27 +1,14 @@
-// Reads what Jepsen writes, and Porcupine's test data, which looks like it.
+// Reads the maps that Jepsen and its relatives write, in EDN or JSON, and Porcupine's test data.
 #include <fmt/format.h>
 
-#include <array>
-
-#include "kv/linearizability/readers/characters.hpp"
 #include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/jepsen/events.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 
 namespace whitewater::linearizability {
 namespace {
 
 using Problem = std::optional<Diagnostic>;
-
-// Returns true for :nemesis and anything else that disturbs the system, but not for a malformed
-// number.
-bool is_no_client(const Datum& process) {
-    return process.kind == Datum::Kind::name && !looks_like_a_number(process.text);
-}
-
-// Returns the name of an operation, which is usually a keyword.
-std::string_view name_in(const Datum& f, LogBuilder& builder) {
-    return f.is_word() ? f.text : builder.log().store->keep(text_of(f));
-}
 
 // The fields of an operation that matter, or nullptr.
 struct Fields {
@@ -33,129 +20,102 @@ struct Fields {
     const Datum* time = nullptr;
     const Datum* index = nullptr;
 
-    explicit Fields(const Datum& map) {
-        const std::array<std::pair<std::string_view, const Datum**>, 7> all = {
-            {{"type", &type},
-             {"process", &process},
-             {"f", &f},
-             {"value", &value},
-             {"key", &key},
-             {"time", &time},
-             {"index", &index}}};
-        for (std::size_t i = 0; i + 1 < map.items.size(); i += 2)
-            for (const auto& [name, field] : all)
-                if (map.items[i].is_word() && map.items[i].text == name) *field = &map.items[i + 1];
+    // Adds the names and values of all other fields to `others`.
+    Fields(const Datum& map, std::vector<Datum>& others) {
+        for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
+            const Datum** field = named(map.items[i].text);
+            if (field == nullptr)
+                others.insert(others.end(), {map.items[i], map.items[i + 1]});
+            else if (field == &value || !map.items[i + 1].is_nil())
+                *field = &map.items[i + 1];
+        }
+    }
+
+    const Datum** named(std::string_view name) {
+        if (name == "type") return &type;
+        if (name == "process") return &process;
+        if (name == "f") return &f;
+        if (name == "value") return &value;
+        if (name == "key") return &key;
+        if (name == "time") return &time;
+        return name == "index" ? &index : nullptr;
     }
 };
 
-// Reads the type and the process. Returns an error if they are wrong.
-Problem take_origin(const Datum& type, const Datum& process, LogBuilder& builder,
-                    LoggedEvent& event) {
-    const auto known = event_type(type.text);
-    if (!known)
-        return builder.wrong(
-            type, fmt::format("{} should be :invoke, :ok, :fail, or :info", to_text(type)));
-    const auto ordinal = process_of(process);
-    const bool has_names = builder.log().format != Format::etcd;
-    if (!ordinal)
-        return builder.wrong(process, fmt::format("{} should be a whole number",
-                                                  has_names ? ":process" : "the process"));
-    event.type = *known;
-    event.process = *ordinal;
-    return std::nullopt;
-}
+// Reads maps such as {:process 0, :type :invoke, :f :read, :value nil}. In Porcupine's data they
+// also have a :key. Elle needs no :f, and no :process if the operations don't overlap.
+class JepsenMaps {
+  public:
+    explicit JepsenMaps(LogBuilder& builder) : builder_(builder) {}
 
-// Reads a map such as {:process 0, :type :invoke, :f :read, :value nil}. In Porcupine's data it
-// also has a :key.
-Problem take_map(const Datum& map, LogBuilder& builder) {
-    LoggedEvent event;
-    event.line = map.line;
-    if (map.kind != Datum::Kind::map)
-        return builder.wrong(map.line, fmt::format("{} is not an operation", to_text(map)));
-    const Fields fields(map);
-    if (fields.type == nullptr || fields.process == nullptr || fields.f == nullptr)
-        return builder.wrong(map.line, "an operation needs :type, :process and :f");
-    if (fields.time != nullptr) {
-        if (fields.time->kind != Datum::Kind::integer)
-            return builder.wrong(*fields.time, ":time should be a whole number of nanoseconds");
-        event.time = fields.time->integer;
-        event.has_time = true;
-    }
-    if (fields.time == nullptr && fields.index != nullptr)
-        if (Problem problem = builder.check_index(*fields.index)) return problem;
-    if (is_no_client(*fields.process)) {
-        std::string what = text_of(*fields.f);
-        if (fields.value != nullptr) what += ' ' + to_text(*fields.value);
-        event.type = LoggedEvent::Type::disturbance;
-        event.f = builder.log().store->keep(what);
-        return builder.add(event);
-    }
-    if (Problem problem = take_origin(*fields.type, *fields.process, builder, event))
+    Problem take(const Datum& map) {
+        event_.clear();
+        event_.line = map.line;
+        if (map.kind != Datum::Kind::map)
+            return builder_.wrong(map.line, fmt::format("{} is not an operation", to_text(map)));
+        const Fields fields(map, event_.other_fields);
+        if (is_first_) is_anonymous_ = fields.process == nullptr;
+        is_first_ = false;
+        if (fields.type == nullptr || is_anonymous_ != (fields.process == nullptr))
+            return incomplete();
+        if (Problem problem = take_time(fields)) return problem;
+        if (fields.f != nullptr) event_.f = name_in(*fields.f, builder_);
+        if (fields.value != nullptr) event_.value = *fields.value;
+        event_.has_value = fields.value != nullptr;
+        if (fields.f == nullptr && is_transaction(event_.value)) event_.f = "txn";
+        Datum only_process;
+        only_process.kind = Datum::Kind::integer;
+        const Datum& process = is_anonymous_ ? only_process : *fields.process;
+        if (Problem problem = take_origin(*fields.type, process, builder_, event_)) return problem;
+        if (event_.type == LoggedEvent::Type::disturbance) return add_disturbance();
+        if (event_.f.empty() && event_.type == LoggedEvent::Type::invoke) {
+            if (!event_.value.is_list_of(0)) return incomplete();
+            event_.f = "txn";
+        }
+        if (fields.key != nullptr) event_.key = name_in(*fields.key, builder_);
+        event_.has_key = fields.key != nullptr;
+        Problem problem = builder_.add(event_);
+        if (problem && is_anonymous_) problem->message += " (the events have no :process)";
         return problem;
-    event.f = name_in(*fields.f, builder);
-    if (fields.key != nullptr) {
-        event.key = name_in(*fields.key, builder);
-        event.has_key = true;
     }
-    if (fields.value != nullptr) {
-        event.value = *fields.value;
-        event.has_value = true;
-    }
-    return builder.add(event);
-}
 
-// Reads a line such as "INFO  jepsen.util - 0 :invoke :cas [1 2]" of Jepsen's log, or the same
-// without what comes before the process, as in history.txt.
-Problem take_log_line(std::string_view line, int number, LogBuilder& builder) {
-    constexpr std::string_view dash = " - ";
-    const std::size_t at = line.find(dash);
-    const bool is_logged = line.starts_with("INFO") && at != std::string_view::npos;
-    if (!is_logged && !is_history_txt(line))
-        return builder.wrong(number, "this is not a line of Jepsen's log");
-    DataParser parser(line, Syntax::edn, *builder.log().store, number);
-    if (is_logged) parser.skip(at + dash.size());
-    std::array<Datum, 4> said;
-    std::size_t count = 0;
-    while (count < said.size() && parser.next(said[count])) ++count;
-    if (Problem problem = parser.error(builder.log().file)) return problem;
-    if (count < 3) return builder.wrong(number, "a line needs a process, a type, and an operation");
-    LoggedEvent event;
-    event.line = number;
-    if (is_no_client(said[0])) {
-        event.type = LoggedEvent::Type::disturbance;
-        event.f = name_in(said[2], builder);
-        return builder.add(event);
+  private:
+    Diagnostic incomplete() const {
+        return builder_.wrong(event_.line, "an operation needs :type, :process and :f");
     }
-    if (Problem problem = take_origin(said[1], said[0], builder, event)) return problem;
-    // An operation that went wrong may end with its error, which can be any text.
-    Datum extra;
-    extra.line = number;
-    const bool has_more = parser.next(extra) || parser.error(builder.log().file);
-    const bool has_failed = event.type == LoggedEvent::Type::fail;
-    if (has_more && !has_failed && event.type != LoggedEvent::Type::info)
-        return builder.wrong(extra, "an operation has only one value, so this is one too many");
-    event.f = name_in(said[2], builder);
-    event.is_mismatch = is_logged && has_failed && !has_more && event.f == "cas";
-    if (count > 3) {
-        event.value = said[3];
-        event.has_value = true;
+
+    Problem take_time(const Fields& fields) {
+        if (fields.time == nullptr)
+            return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
+        if (fields.time->kind != Datum::Kind::integer)
+            return builder_.wrong(*fields.time, ":time should be a whole number of nanoseconds");
+        event_.time = fields.time->integer;
+        event_.has_time = true;
+        return std::nullopt;
     }
-    return builder.add(event);
-}
+
+    Problem add_disturbance() {
+        std::string what(event_.f);
+        if (event_.has_value) what += ' ' + to_text(event_.value);
+        event_.f = builder_.log().store->keep(what);
+        return builder_.add(event_);
+    }
+
+    LogBuilder& builder_;
+    LoggedEvent event_;
+    bool is_first_ = true;
+    bool is_anonymous_ = false;
+};
 
 }  // namespace
 
 std::optional<Diagnostic> read_edn(std::string_view text, LogBuilder& builder) {
-    DataParser parser(text, Syntax::edn, *builder.log().store);
+    const Syntax syntax = builder.log().format == Format::jepsen_json ? Syntax::json : Syntax::edn;
+    DataParser parser(text, syntax, *builder.log().store, builder.lines_before() + 1);
+    JepsenMaps maps(builder);
     for (Datum map; parser.next_event(map);)
-        if (Problem problem = take_map(map, builder)) return problem;
-    return parser.error(builder.log().file);
-}
-
-std::optional<Diagnostic> read_etcd_log(std::string_view text, LogBuilder& builder) {
-    return for_each_line(text, [&](std::string_view line, int number) {
-        return take_log_line(line, number, builder);
-    });
+        if (Problem problem = maps.take(map)) return problem;
+    return error_unless_cut_off(parser, builder);
 }
 
 }  // namespace whitewater::linearizability

@@ -18,31 +18,31 @@ class JsonLines {
   public:
     explicit JsonLines(LogBuilder& builder) : builder_(builder), store_(*builder.log().store) {}
 
-    Problem take(std::string_view line, int number) {
-        if (LoggedEvent event; read_plain_event(line, number, store_, event)) return add(event);
-        if (const std::size_t at = line.find_first_not_of(" \t"); line[at] == '[') {
-            Datum bracket;
-            bracket.line = number;
-            bracket.column = static_cast<int>(at) + 1;
-            return builder_.wrong(
-                bracket, "this is a JSON array, but a history has one JSON object per line");
-        }
+    Problem take(std::string_view line, int number, std::string_view text) {
+        if (read_plain_event(line, number, store_, event_)) return add(event_);
         DataParser parser(line, Syntax::json, store_, number);
         Datum object;
         const bool is_there = parser.next(object);
         Datum other;
         const bool is_only_one = !parser.next(other);
+        if (!is_there && is_unfinished_line(line, text))
+            return error_unless_cut_off(parser, builder_);
         if (Problem problem = parser.error(builder_.log().file)) return problem;
         if (!is_there) return builder_.wrong(number, "each line should be one JSON object");
         if (object.kind != Datum::Kind::map || !is_only_one)
             return builder_.wrong(object.kind != Datum::Kind::map ? object : other,
                                   "each line should be one JSON object");
-        if (const Datum* meta = object.find("meta")) return take_meta(object, *meta);
-        return take_event(object);
+        return take(object);
+    }
+
+    Problem take(const Datum& object) {
+        const Datum* meta = object.find("meta");
+        const bool is_header = meta != nullptr && object.find("e") == nullptr;
+        return is_header ? take_meta(object, *meta) : take_event(object);
     }
 
   private:
-    // Reads the header. Ignores fields of "meta" that it doesn't know.
+    // Reads the header. If several files have one, they must agree.
     Problem take_meta(const Datum& object, const Datum& meta) {
         if (has_event_) return builder_.wrong(meta, "the header should be the first line");
         if (has_header_) return builder_.wrong(meta, "there already is a header");
@@ -51,12 +51,29 @@ class JsonLines {
         if (meta.kind != Datum::Kind::map)
             return builder_.wrong(meta, "\"meta\" should be an object with \"model\" and \"init\"");
         has_header_ = true;
+        Log& log = builder_.log();
+        for (std::size_t i = 0; i < meta.items.size(); i += 2) {
+            const std::string_view name = meta.items[i].text;
+            if (name == "model" || name == "init") continue;
+            const bool is_misnamed = name.starts_with("init") || name.starts_with("default");
+            builder_.ignore(
+                {Ignored::Kind::field, name, is_misnamed ? Doubt::of_any_verdict : Doubt::none,
+                 "may be the initial value, which belongs in \"init\""},
+                meta.line);
+        }
         if (const Datum* model = meta.find("model")) {
             if (model->kind != Datum::Kind::text)
                 return builder_.wrong(*model, "\"model\" should be the name of a model");
-            builder_.log().model = model->text;
+            if (!log.model.empty() && log.model != model->text)
+                return builder_.wrong(*model, "an earlier file has the model " + log.model);
+            log.model = model->text;
         }
-        if (const Datum* initial = meta.find("init")) builder_.log().initial = *initial;
+        if (const Datum* initial = meta.find("init")) {
+            if (log.initial && to_text(*log.initial) != to_text(*initial))
+                return builder_.wrong(*initial,
+                                      "an earlier file starts with " + to_text(*log.initial));
+            log.initial = *initial;
+        }
         return std::nullopt;
     }
 
@@ -72,16 +89,21 @@ class JsonLines {
                 *type, fmt::format("{} should be invoke, ok, fail, or info", to_text(*type)));
         event.type = *known;
         const Datum* process = object.find("p");
-        const auto ordinal = process != nullptr ? process_of(*process) : std::nullopt;
+        const auto ordinal =
+            process != nullptr ? builder_.number_of_process(*process) : std::nullopt;
         if (!ordinal)
             return builder_.wrong(process == nullptr ? object : *process,
-                                  "\"p\" should be the number of the process");
+                                  "\"p\" should be the number or the name of the process");
         event.process = *ordinal;
         if (Problem problem = take_names(object, event)) return problem;
         if (const Datum* value = object.find("v")) {
             event.value = *value;
             event.has_value = true;
         }
+        for (std::size_t i = 0; i < object.items.size(); i += 2)
+            if (!is_field_of_events(object.items[i].text))
+                event.other_fields.insert(event.other_fields.end(),
+                                          {object.items[i], object.items[i + 1]});
         return take_rest(object, event);
     }
 
@@ -128,16 +150,31 @@ class JsonLines {
 
     LogBuilder& builder_;
     DataStore& store_;
+    LoggedEvent event_;  // of the latest plain line
     bool has_header_ = false;
     bool has_event_ = false;
 };
+
+// Returns false for what formatters make of JSON Lines: an array, or objects over several lines.
+bool has_object_per_line(std::string_view text) {
+    const std::size_t start = text.find_first_not_of(" \t\r\n");
+    if (start == std::string_view::npos) return true;
+    const std::size_t next = text.find_first_not_of(" \t\r", start + 1);
+    return text[start] != '[' && (next == std::string_view::npos || text[next] != '\n');
+}
 
 }  // namespace
 
 std::optional<Diagnostic> read_json_lines(std::string_view text, LogBuilder& builder) {
     JsonLines lines(builder);
-    return for_each_line(
-        text, [&](std::string_view line, int number) { return lines.take(line, number); });
+    if (has_object_per_line(text))
+        return for_each_line(text, [&](std::string_view line, int number) {
+            return lines.take(line, builder.lines_before() + number, text);
+        });
+    DataParser parser(text, Syntax::json, *builder.log().store, builder.lines_before() + 1);
+    for (Datum object; parser.next_event(object);)
+        if (Problem problem = lines.take(object)) return problem;
+    return error_unless_cut_off(parser, builder);
 }
 
 }  // namespace whitewater::linearizability

@@ -1,64 +1,158 @@
-// Reads a file in its format and, if its lines are not sorted by time, sorts its events.
+// Reads files in their format and, if their lines are not sorted by time, sorts their events.
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <utility>
 
 #include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/jepsen/events.hpp"
 
 namespace whitewater::linearizability {
 namespace {
 
 using Problem = std::optional<Diagnostic>;
+using Texts = std::vector<NamedText>;
 
-Problem read_into(LogBuilder& builder, std::string_view text) {
+Problem read_text(std::string_view text, LogBuilder& builder) {
+    if (builder.log().format == Format::json_lines) return read_json_lines(text, builder);
+    if (builder.log().format == Format::etcd) return read_etcd_log(text, builder);
+    return read_edn(text, builder);
+}
+
+Problem read_into(LogBuilder& builder, const Texts& files) {
     // Memory that is never used costs nothing, but moving the operations does.
     constexpr std::size_t usual_size = 100;
-    builder.log().operations.reserve(text.size() / usual_size);
-    Problem problem;
-    switch (builder.log().format) {
-        case Format::json_lines:
-            problem = read_json_lines(text, builder);
-            break;
-        case Format::etcd:
-            problem = read_etcd_log(text, builder);
-            break;
-        case Format::jepsen_edn:
-        case Format::porcupine:
-        case Format::etcd_report:
-            problem = read_edn(text, builder);
-            break;
+    std::size_t size = 0;
+    for (const NamedText& file : files) size += file.text.size();
+    builder.log().operations.reserve(std::min(size / usual_size, max_operations));
+    for (const NamedText& file : files) {
+        if (files.size() > 1) builder.begin_file(file);
+        if (Problem problem = read_text(file.text, builder)) return problem;
     }
-    return problem ? problem : builder.finish();
+    return builder.finish();
+}
+
+// In Porcupine's data, a key that nobody has written holds "", and nobody ever finds nil.
+bool shows_missing_key(const Logged& operation) {
+    if (operation.f == "cas")
+        return operation.argument.is_list_of(2) && operation.argument.items[0].is_nil();
+    const bool reads = operation.f == "get" || operation.f == "read" || operation.f == "r";
+    return reads && operation.ending == Ending::ok && operation.result.is_nil();
 }
 
 Result<Log> finished(LogBuilder& builder) {
-    if (builder.log().operations.empty())
-        return builder.wrong(0, "the file contains no operations");
-    return std::move(builder.log());
+    Log& log = builder.log();
+    if (log.operations.empty()) return log.located(builder.why_empty());
+    if (log.format != Format::json_lines && log.format != Format::etcd_report) unify_forms(log);
+    return std::move(log);
+}
+
+// Returns the log in the order of the lines if the times agree with it, and otherwise sorted.
+Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope) {
+    const std::string name = name_of_files(files);
+    Problem problem;
+    {
+        LogBuilder in_lines(format, name, EventOrder::lines, scope);
+        problem = read_into(in_lines, files);
+        // Events with equal times are in the order of their lines, but not in that of their files.
+        const bool needs_times = files.size() > 1 && in_lines.log().has_times;
+        if (!problem && !needs_times && in_lines.is_in_order_of_times()) return finished(in_lines);
+        if (problem) problem = in_lines.log().located(*problem);
+    }
+    // The lines may be in another order than their times. This also explains some problems, such as
+    // an end before its call.
+    LogBuilder by_time(format, name, EventOrder::times, scope);
+    const Problem problem_by_time = read_into(by_time, files);
+    if (problem && by_time.is_in_order_of_times()) return *problem;
+    if (problem_by_time) return by_time.log().located(*problem_by_time);
+    return finished(by_time);
+}
+
+// Counts the calls without reading them, so that a refusal needs little time and no memory.
+Problem too_many_operations(const Texts& files) {
+    constexpr std::size_t shortest_call = 12;
+    constexpr std::string_view call = "invoke";
+    std::size_t size = 0;
+    for (const NamedText& file : files) size += file.text.size();
+    if (size / shortest_call <= max_operations) return std::nullopt;
+    std::size_t calls = 0;
+    for (const NamedText& file : files)
+        for (std::size_t at = file.text.find("voke"); at != std::string_view::npos;
+             at = file.text.find("voke", at + call.size()))
+            if (at >= 2 && file.text.substr(at - 2).starts_with(call) && ++calls > max_operations)
+                return Diagnostic{{name_of_files(files), 0, 0, 1}, too_many_operations_text(), ""};
+    return std::nullopt;
+}
+
+// Names what a word processor or a web page leaves in a line, because nobody can see it there.
+Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
+    const auto file = std::find_if(files.begin(), files.end(), [&](const NamedText& each) {
+        return each.file == error.place.file;
+    });
+    if (file == files.end()) return error;
+    for_each_line(file->text, [&](std::string_view line, int number) -> Problem {
+        if (number < error.place.line) return std::nullopt;
+        const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+        if (has("\u201C") || has("\u201D"))
+            error.message += "; this line has smart quotes, which should be \"";
+        else if (has("\u00A0"))
+            error.message += "; this line has a non-breaking space";
+        return error;
+    });
+    return error;
+}
+
+Diagnostic unknown_format(const std::string& file) {
+    return {{file, 1, 1, 1},
+            "the format is unknown: this should be JSON Lines, Jepsen's EDN, JSON, or log, "
+            "Porcupine's test data, or a report of etcd's robustness tests",
+            ""};
+}
+
+// Porcupine's data is EDN whose first line happens to have a key.
+Result<Format> common_format(const Texts& files) {
+    const auto family = [](Format one) {
+        return one == Format::porcupine ? Format::jepsen_edn : one;
+    };
+    std::optional<Format> first;
+    for (const NamedText& file : files) {
+        const std::optional<Format> format = detect_format(file.text);
+        if (!format) return unknown_format(file.file);
+        if (!first) first = format;
+        if (family(*format) != family(*first))
+            return Diagnostic{{file.file, 0, 0, 1},
+                              fmt::format("this has the format {}, but {} has {}", name_of(*format),
+                                          files.front().file, name_of(*first)),
+                              ""};
+    }
+    return *first;
 }
 
 }  // namespace
 
+Result<Log> read_logs_together(std::vector<NamedText> files, std::optional<Format> format) {
+    const Result<Format> chosen = format ? Result<Format>(*format) : common_format(files);
+    if (!chosen) return chosen.errors();
+    for (NamedText& file : files) file.text = without_byte_order_mark(file.text);
+    if (chosen.value() == Format::etcd_report) return read_etcd_report(files);
+    if (Problem problem = too_many_operations(files)) return *problem;
+    Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files);
+    if (!log && files.size() > 1) {
+        Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file);
+        if (apart && apart.value().has_times) log = std::move(apart);
+    }
+    if (!log) return with_unseen_cause(log.errors().front(), files);
+    const std::vector<Logged>& operations = log.value().operations;
+    if (!format && chosen.value() == Format::porcupine &&
+        (!operations.front().has_key ||
+         std::any_of(operations.begin(), operations.end(), shows_missing_key)))
+        log.value().format = Format::jepsen_edn;
+    return log;
+}
+
 Result<Log> read_log_in_place(std::string_view text, const std::string& file,
                               std::optional<Format> format) {
-    if (!format) format = detect_format(text);
-    if (!format)
-        return Diagnostic{
-            {file, 1, 1, 1},
-            "the format is unknown: this should be JSON Lines, Jepsen's EDN, "
-            "Porcupine's test data, Jepsen's log of etcd, or a report of etcd's robustness "
-            "tests",
-            ""};
-    text = without_byte_order_mark(text);
-    if (format == Format::etcd_report) return read_etcd_report({{text, file}});
-    LogBuilder in_lines(*format, file, EventOrder::lines);
-    const Problem problem = read_into(in_lines, text);
-    if (!problem && in_lines.is_in_order_of_times()) return finished(in_lines);
-    // The lines may be in another order than their times. This also explains some problems, such as
-    // an end before its call.
-    LogBuilder by_time(*format, file, EventOrder::times);
-    const Problem problem_by_time = read_into(by_time, text);
-    if (problem && by_time.is_in_order_of_times()) return *problem;
-    if (problem_by_time) return *problem_by_time;
-    return finished(by_time);
+    return read_logs_together({{text, file}}, format);
 }
 
 // A client's operations are in one file, so the lines never say how those of several overlapped.

@@ -4,13 +4,15 @@
 #include <utility>
 
 #include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/jepsen/log_line.hpp"
 
 namespace whitewater::linearizability {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Format>, 5> formats = {{
+constexpr std::array<std::pair<std::string_view, Format>, 6> formats = {{
     {"jsonl", Format::json_lines},
     {"edn", Format::jepsen_edn},
+    {"json", Format::jepsen_json},
     {"porcupine", Format::porcupine},
     {"etcd", Format::etcd},
     {"etcd-report", Format::etcd_report},
@@ -31,18 +33,28 @@ bool is_json_array(std::string_view text) {
     return std::string_view(" \t\r\n\"{[-0123456789").find(text[0]) != std::string_view::npos;
 }
 
-}  // namespace
-
-bool is_history_txt(std::string_view line) {
-    const std::size_t end = line.find_first_not_of("0123456789");
-    const std::size_t process = line.starts_with(":nemesis") ? line.find_first_of(" \t") : end;
-    if (process == 0 || process == std::string_view::npos) return false;
-    const std::size_t type = line.find_first_not_of(" \t", process);
-    if (type == std::string_view::npos) return false;
-    const std::string_view rest = line.substr(type);
-    return rest.starts_with(":invoke") || rest.starts_with(":ok") || rest.starts_with(":fail") ||
-           rest.starts_with(":info");
+// Tells the formats apart by the fields of the first object or, if that is malformed, by its text.
+Format format_of_json(std::string_view text) {
+    DataStore store;
+    DataParser parser(text, Syntax::json, store);
+    Datum first;
+    const bool is_whole = parser.next_event(first);
+    const auto has = [&](const std::string& field) {
+        if (is_whole) return first.find(field) != nullptr;
+        return text.substr(0, text.find('}')).find('"' + field + '"') != std::string_view::npos;
+    };
+    if (has("e")) return Format::json_lines;
+    if (has("ClientId")) return Format::etcd_report;
+    return has("type") && !has("p") ? Format::jepsen_json : Format::json_lines;
 }
+
+bool begins_with_map(std::string_view text) {
+    DataStore store;
+    Datum first;
+    return DataParser(text, Syntax::edn, store).next_event(first) && first.kind == Datum::Kind::map;
+}
+
+}  // namespace
 
 std::string_view without_byte_order_mark(std::string_view text) {
     constexpr std::string_view mark = "\xEF\xBB\xBF";
@@ -69,18 +81,15 @@ std::optional<Format> detect_format(std::string_view text) {
     text.remove_prefix(start);
     const std::string_view line = text.substr(0, text.find('\n'));
     if (line.starts_with("INFO") || is_history_txt(line)) return Format::etcd;
-    if (line.starts_with("{")) {
-        const std::size_t next = text.find_first_not_of(" \t\r\n", 1);
-        if (next != std::string_view::npos && text.substr(next).starts_with("\"ClientId\""))
-            return Format::etcd_report;
-        if (next != std::string_view::npos && text[next] == '"') return Format::json_lines;
-        return line.find(":key ") != std::string_view::npos ? Format::porcupine
-                                                            : Format::jepsen_edn;
-    }
-    if (is_json_array(text)) return Format::json_lines;
-    if (std::string_view("[(#;").find(line.front()) != std::string_view::npos)
-        return Format::jepsen_edn;
-    return std::nullopt;
+    const std::size_t next = text.find_first_not_of(" \t\r\n", 1);
+    const bool is_json_object =
+        text[0] == '{' && next != std::string_view::npos && text[next] == '"';
+    if (is_json_object || is_json_array(text)) return format_of_json(text);
+    const bool may_be_edn = std::string_view("{[(#;").find(text[0]) != std::string_view::npos;
+    if (!(may_be_edn && begins_with_map(text)) && has_logged_call(text)) return Format::etcd;
+    if (!may_be_edn) return std::nullopt;
+    const bool has_key = text[0] == '{' && line.find(":key ") != std::string_view::npos;
+    return has_key ? Format::porcupine : Format::jepsen_edn;
 }
 
 }  // namespace whitewater::linearizability

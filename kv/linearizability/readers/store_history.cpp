@@ -64,7 +64,8 @@ Value value_of(const Datum& datum) {
 }
 
 bool is_of_jepsen(const Log& log) {
-    return log.format == Format::jepsen_edn || log.format == Format::etcd;
+    return log.format == Format::jepsen_edn || log.format == Format::jepsen_json ||
+           log.format == Format::etcd;
 }
 
 // Returns true if every value is [key value], as Jepsen's `independent` writes it.
@@ -121,9 +122,7 @@ class Translation {
     }
 
     // Returns the moment of an event or, if the log has no times, its line.
-    Time moment(std::int64_t time, int line) const {
-        return Time{log_.has_times ? std::clamp(time, -max_time, max_time) : line};
-    }
+    Time moment(std::int64_t time, int line) const { return Time{log_.has_times ? time : line}; }
 
     void call(OperationId id, const Logged& logged) {
         const auto kind = kind_named(logged.f);
@@ -182,12 +181,14 @@ class Translation {
         if (has_keys_in_values_ && !logged.has_key) {
             if (!result->is_list_of(2))
                 return fail_in_end(logged, "with the model kv, a value should be [key value]");
+            if (text_of(result->items[0]) != text_of(logged.argument.items[0]))
+                return fail_in_end(logged, fmt::format("this has the key {}, but its call has {}",
+                                                       to_text(result->items[0]),
+                                                       to_text(logged.argument.items[0])));
             result = &result->items[1];
         }
         history_.complete(id, Response::read(value_of(*result)), now);
     }
-
-    static constexpr std::int64_t max_time = 1'000'000'000'000'000'000;
 
     const Log& log_;
     const StoreModel model_;

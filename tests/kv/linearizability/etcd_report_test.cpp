@@ -137,9 +137,9 @@ TEST(EtcdReport, CombinesTheFilesOfAllClients) {
     EXPECT_EQ(log.file, "client-1 and 1 other file");
     ASSERT_EQ(log.operations.size(), 2U);
     EXPECT_EQ(log.operations[1].id, "client-2:1");
-    EXPECT_TRUE(
-        mentions(to_text(read_etcd_report({{one, "a"}, {"{\"ClientId\":1", "b"}}).errors().front()),
-                 {"b:1:1:", "never closed"}));
+    EXPECT_TRUE(mentions(
+        to_text(read_etcd_report({{one, "a"}, {"{\"ClientId\":1\n", "b"}}).errors().front()),
+        {"b:1:1:", "never closed"}));
 }
 
 TEST(EtcdReport, RejectsRequestsThatItDoesNotKnow) {

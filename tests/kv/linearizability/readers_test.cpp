@@ -169,13 +169,10 @@ TEST(Readers, DoNotMistakeAMalformedNumberForTheNemesis) {
                  "h"));
 }
 
-TEST(Readers, RejectAJsonArrayAndSayWhatIsExpected) {
-    const std::string array = "[{\"p\": 0, \"e\": \"invoke\"},\n {\"p\": 0, \"e\": \"ok\"}]";
-    EXPECT_TRUE(mentions(error_of(array), {"h:1:1:", "array", "one JSON object"}));
-    EXPECT_TRUE(
-        mentions(error_of("[\n  {\n    \"p\" : 0}]"), {"h:1:1:", "array", "one JSON object"}));
-    EXPECT_TRUE(
-        mentions(error_of(std::string(call) + "  [1]"), {"h:2:3:", "array", "one JSON object"}));
+TEST(Readers, TellJsonArraysFromEdn) {
+    EXPECT_EQ(detect_format("[{\"p\": 0, \"e\": \"invoke\"}]"), Format::json_lines);
+    EXPECT_EQ(detect_format("[\n  {\n    \"type\" : \"invoke\"}]"), Format::jepsen_json);
+    EXPECT_TRUE(mentions(error_of(std::string(call) + "  [1]"), {"h:2:3:", "one JSON object"}));
     // A vector of maps is EDN, even if the keys are strings.
     EXPECT_EQ(detect_format("[{\"type\" :invoke}]"), Format::jepsen_edn);
     EXPECT_EQ(detect_format("[{:type :invoke}]"), Format::jepsen_edn);
@@ -190,14 +187,14 @@ TEST(Readers, RejectEventsThatJepsenNeverWrites) {
                          {"h:1:53:", ":time", "nanoseconds"}));
     EXPECT_TRUE(mentions(error_of("{:type :invoke :f :read :value nil :process 0 :time 1.5}"),
                          {"h:1:53:", ":time", "nanoseconds"}));
-    EXPECT_TRUE(mentions(error_of("{:type :invoke :f :read :value nil :process \"a\"}"),
+    EXPECT_TRUE(mentions(error_of("{:type :invoke :f :read :value nil :process [1]}"),
                          {"h:1:45:", ":process", "whole number"}));
 }
 
 TEST(Readers, RejectMalformedFilesAndSayWhere) {
     EXPECT_TRUE(mentions(error_of(""), {"h:1:1:", "format", "JSON Lines", "Jepsen", "Porcupine"}));
-    EXPECT_TRUE(
-        mentions(error_of(std::string(call) + "{\"p\":0,\"e\":\"o"), {"h:2:12:", "never closed"}));
+    EXPECT_TRUE(mentions(error_of(std::string(call) + "{\"p\":0,\"e\":\"o\n"),
+                         {"h:2:12:", "never closed"}));
     EXPECT_TRUE(mentions(error_of(std::string(call) + "{\"p\":0,\"e\":\"okay\",\"id\":7}"),
                          {"h:2:12:", "\"okay\"", "invoke"}));
     EXPECT_TRUE(mentions(error_of(std::string(call) + "{\"p\":0,\"e\":\"ok\",\"id\":8}"),
@@ -215,13 +212,13 @@ TEST(Readers, RejectMalformedFilesAndSayWhere) {
     EXPECT_TRUE(mentions(error_of("{:type :invoke, :f :read, :value [1, :process 0}\n"),
                          {"h:1:48:", "'}'"}));
     EXPECT_TRUE(
-        mentions(error_of("{:type :invoke, :f :read}\n"), {"h:1:", ":type", ":process", ":f"}));
+        mentions(error_of("{:type :invoke, :process 0}\n"), {"h:1:", ":type", ":process", ":f"}));
     EXPECT_TRUE(mentions(error_of("{:type :invoke, :f :cas, :process 0, :value 3}\n"),
                          {"h:1:", "cas", "[expected new]"}));
     EXPECT_TRUE(mentions(error_of("INFO  jepsen.util - 0 :invoke\n"),
                          {"h:1:", "process", "type", "operation"}));
-    EXPECT_TRUE(mentions(error_of("INFO  jepsen.util - 0 :invoke :read nil\nWARN something else\n"),
-                         {"h:2:", "Jepsen's log"}));
+    EXPECT_TRUE(
+        mentions(error_of("0 :invoke :read nil\nWARN something else\n"), {"h:2:", "Jepsen's log"}));
     EXPECT_EQ(error_of("{:type :invoke, :f :dance, :process 0, :value 3}\n"), "no model");
 }
 
@@ -299,7 +296,7 @@ TEST(Readers, ReadACasThatExpectsAMissingKey) {
 TEST(Readers, RejectAReadWhoseAnswerIsCutOff) {
     const std::vector<std::string> facts = {"h:2:", "read", "no value"};
     const std::string logged = "INFO  jepsen.util - 1 :invoke :read nil\n";
-    EXPECT_TRUE(mentions(error_of(logged + "INFO  jepsen.util - 1 :ok :read"), facts));
+    EXPECT_TRUE(mentions(error_of(logged + "INFO  jepsen.util - 1 :ok :read\n"), facts));
     EXPECT_EQ(error_of(logged + "INFO  jepsen.util - 1 :ok :read nil"), "fine");
     EXPECT_TRUE(mentions(error_of("{:type :invoke :f :read :value nil :process 1}\n"
                                   "{:type :ok :f :read :process 1}"),

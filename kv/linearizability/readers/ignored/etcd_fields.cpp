@@ -1,0 +1,109 @@
+// Compares an operation with the types in tests/robustness/model of etcd 3.6 and 3.7.
+#include "kv/linearizability/readers/ignored/etcd_fields.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace whitewater::linearizability {
+namespace {
+
+constexpr std::array<std::string_view, 23> fields_of_etcd_requests = {"Type",
+                                                                      "Range",
+                                                                      "Txn",
+                                                                      "LeaseGrant",
+                                                                      "LeaseRevoke",
+                                                                      "Defragment",
+                                                                      "Compact",
+                                                                      "Start",
+                                                                      "End",
+                                                                      "Limit",
+                                                                      "KeysOnly",
+                                                                      "Revision",
+                                                                      "Key",
+                                                                      "Value",
+                                                                      "Hash",
+                                                                      "LeaseID",
+                                                                      "Put",
+                                                                      "Delete",
+                                                                      "Conditions",
+                                                                      "ExpectedRevision",
+                                                                      "ExpectedVersion",
+                                                                      "OperationsOnSuccess",
+                                                                      "OperationsOnFailure"};
+
+constexpr std::array<std::string_view, 23> fields_of_etcd_answers = {"Range",
+                                                                     "Txn",
+                                                                     "LeaseGrant",
+                                                                     "LeaseRevoke",
+                                                                     "Defragment",
+                                                                     "Compact",
+                                                                     "Revision",
+                                                                     "Error",
+                                                                     "ClientError",
+                                                                     "Persisted",
+                                                                     "PersistedRevision",
+                                                                     "member-id",
+                                                                     "Failure",
+                                                                     "Results",
+                                                                     "KVs",
+                                                                     "Count",
+                                                                     "Deleted",
+                                                                     "Key",
+                                                                     "Value",
+                                                                     "Hash",
+                                                                     "ModRevision",
+                                                                     "Version",
+                                                                     "LeaseID"};
+
+bool is_zero_value(const Datum& value) {
+    if (value.kind != Datum::Kind::map)
+        return value.integer == 0 && value.text.empty() && value.items.empty();
+    for (std::size_t i = 1; i < value.items.size(); i += 2)
+        if (!is_zero_value(value.items[i])) return false;
+    return true;
+}
+
+struct FieldSearch {
+    const std::array<std::string_view, 23>& known;
+    Ignored unknown;
+    std::string_view file;
+    Omissions& omissions;
+
+    void in(const Datum& datum) const {
+        if (datum.kind == Datum::Kind::list)
+            for (const Datum& item : datum.items) in(item);
+        if (datum.kind != Datum::Kind::map) return;
+        for (std::size_t i = 0; i < datum.items.size(); i += 2) {
+            const Datum& name = datum.items[i];
+            const Datum& value = datum.items[i + 1];
+            if (std::find(known.begin(), known.end(), name.text) != known.end()) {
+                in(value);
+                continue;
+            }
+            Ignored field = is_zero_value(value) ? Ignored{Ignored::Kind::field, ""} : unknown;
+            field.name = name.text;
+            omissions.note(field, file, name.line);
+        }
+    }
+};
+
+}  // namespace
+
+void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omissions& omissions) {
+    constexpr Ignored of_request{Ignored::Kind::field, "", Doubt::of_any_verdict,
+                                 "may change what the request means"};
+    constexpr Ignored of_answer{Ignored::Kind::field, "", Doubt::of_violation,
+                                "may change what the answer means"};
+    for (std::size_t i = 0; i < operation.items.size(); i += 2) {
+        const std::string_view name = operation.items[i].text;
+        const Datum& value = operation.items[i + 1];
+        if (name == "Input")
+            FieldSearch{fields_of_etcd_requests, of_request, file, omissions}.in(value);
+        else if (name == "Output")
+            FieldSearch{fields_of_etcd_answers, of_answer, file, omissions}.in(value);
+        else if (name != "ClientId" && name != "Call" && name != "Return")
+            omissions.note({Ignored::Kind::field, name}, file, operation.items[i].line);
+    }
+}
+
+}  // namespace whitewater::linearizability

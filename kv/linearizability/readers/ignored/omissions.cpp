@@ -1,0 +1,27 @@
+// Keeps one count for each name.
+#include "kv/linearizability/readers/ignored/omissions.hpp"
+
+namespace whitewater::linearizability {
+
+void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
+    Omission* known = find(ignored);
+    Ignored added = ignored;
+    if (known == nullptr && all_.size() >= max_names) {
+        added.name = "other";
+        known = find(added);
+    }
+    if (known == nullptr)
+        return all_.push_back({added.kind, std::string(added.name), added.doubt, added.why, 1,
+                               std::string(file), line});
+    ++known->count;
+    if (line < known->line && file == known->file) known->line = line;  // events were sorted
+}
+
+Omission* Omissions::find(const Ignored& ignored) {
+    for (Omission& each : all_)
+        if (each.kind == ignored.kind && each.doubt == ignored.doubt && each.name == ignored.name)
+            return &each;
+    return nullptr;
+}
+
+}  // namespace whitewater::linearizability

@@ -1,0 +1,106 @@
+// Tells clients from the nemesis, and brings operations into one form.
+#include "kv/linearizability/readers/jepsen/events.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "kv/linearizability/readers/characters.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+// go-elle calls its nemesis -1.
+bool is_nemesis(const Datum& process) {
+    if (process.kind == Datum::Kind::integer) return process.integer == -1;
+    return process.is_word() && process.text.find("nemesis") != std::string_view::npos;
+}
+
+bool is_read_without_value(const Datum& part) {
+    return part.is_list_of(2) && (part.items[0].text == "r" || part.items[0].text == "read");
+}
+
+bool is_part_of_transaction(const Datum& part) {
+    constexpr std::array<std::string_view, 5> known = {"r", "w", "append", "read", "write"};
+    return is_read_without_value(part) ||
+           (part.is_list_of(3) &&
+            std::find(known.begin(), known.end(), part.items[0].text) != known.end());
+}
+
+// Returns a list at the place of `original`.
+Datum with_items(Datum original, const std::vector<Datum>& items, DataStore& store) {
+    original.items = store.keep(Datum::Items(items.data(), items.size()));
+    return original;
+}
+
+void complete_reads(Datum& transaction, DataStore& store) {
+    const Datum::Items& items = transaction.items;
+    if (std::none_of(items.begin(), items.end(), is_read_without_value)) return;
+    std::vector<Datum> parts(items.begin(), items.end());
+    for (Datum& part : parts)
+        if (is_read_without_value(part))
+            part = with_items(part, {part.items[0], part.items[1], Datum()}, store);
+    transaction = with_items(transaction, parts, store);
+}
+
+}  // namespace
+
+std::string_view name_in(const Datum& datum, LogBuilder& builder) {
+    return datum.is_word() ? datum.text : builder.log().store->keep(text_of(datum));
+}
+
+std::optional<Diagnostic> take_origin(const Datum& type, const Datum& process, LogBuilder& builder,
+                                      LoggedEvent& event) {
+    const std::optional<LoggedEvent::Type> known = event_type(type.text);
+    event.type = LoggedEvent::Type::disturbance;
+    if (is_nemesis(process)) {
+        builder.ignore({Ignored::Kind::operation, "nemesis"}, event.line);
+        return std::nullopt;
+    }
+    if (!known)
+        return builder.wrong(
+            type, fmt::format("{} should be :invoke, :ok, :fail, or :info", to_text(type)));
+    const bool is_name = process.is_word() && !looks_like_a_number(process.text);
+    const bool calls_object = known != LoggedEvent::Type::info && is_known_operation(event.f);
+    if (is_name && !calls_object && !builder.has_process_named(process.text)) {
+        builder.ignore({Ignored::Kind::operation, process.text,
+                        known == LoggedEvent::Type::ok ? Doubt::of_any_verdict : Doubt::none,
+                        "may be a client, but no model has its operation"},
+                       event.line);
+        return std::nullopt;
+    }
+    const std::optional<std::uint32_t> number = builder.number_of_process(process);
+    if (!number)
+        return builder.wrong(
+            process,
+            fmt::format("{} should be a whole number or a name",
+                        builder.log().format == Format::etcd ? "the process" : ":process"));
+    event.type = *known;
+    event.process = *number;
+    return std::nullopt;
+}
+
+bool is_transaction(const Datum& value) {
+    return value.kind == Datum::Kind::list && !value.items.empty() &&
+           std::all_of(value.items.begin(), value.items.end(), is_part_of_transaction);
+}
+
+void unify_forms(Log& log) {
+    DataStore& store = *log.store;
+    for (Logged& operation : log.operations) {
+        Datum& argument = operation.argument;
+        if (argument.kind != Datum::Kind::list || operation.has_key) continue;
+        if (operation.f == "cas" && argument.is_list_of(3)) {
+            const Datum pair = with_items(argument, {argument.items[1], argument.items[2]}, store);
+            argument = with_items(argument, {argument.items[0], pair}, store);
+        } else if (is_transaction(argument)) {
+            if (operation.f == "read" || operation.f == "write" || operation.f == "append")
+                operation.f = "txn";
+            if (operation.f == "txn") complete_reads(argument, store);
+        }
+    }
+}
+
+}  // namespace whitewater::linearizability

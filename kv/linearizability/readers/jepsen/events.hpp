@@ -1,0 +1,28 @@
+// Interprets the parts that an event of Jepsen has in all of its files.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "kv/linearizability/readers/log_builder.hpp"
+
+namespace whitewater::linearizability {
+
+// Returns the name of an operation or a key, which is usually a keyword.
+std::string_view name_in(const Datum& datum, LogBuilder& builder);
+
+// Sets the type and the process of `event`, or returns an error if they are wrong. The type is
+// `disturbance` if the process is the nemesis, or has a name and calls nothing that a model knows.
+//
+// REQUIRES: `event.f` and `event.line` are set.
+std::optional<Diagnostic> take_origin(const Datum& type, const Datum& process, LogBuilder& builder,
+                                      LoggedEvent& event);
+
+// Returns true for a value such as [[:r 1 nil] [:append 2 3]].
+bool is_transaction(const Datum& value);
+
+// Rewrites what Jepsen's relatives write in other ways: a cas with [key expected new], a read or
+// write whose value is a transaction, and [:r key] without its nil.
+void unify_forms(Log& log);
+
+}  // namespace whitewater::linearizability

@@ -1,0 +1,147 @@
+// Reads Jepsen's history.txt, and the operations among the other lines of its log.
+#include <algorithm>
+#include <array>
+
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/jepsen/events.hpp"
+#include "kv/linearizability/readers/jepsen/log_line.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+using Problem = std::optional<Diagnostic>;
+
+// Removes the code with which a terminal returns to its usual color.
+std::string_view without_color(std::string_view line) {
+    for (const std::string_view reset : {"\x1B[m", "\x1B[0m", "\x1B[0;39m"})
+        if (line.ends_with(reset)) line.remove_suffix(reset.size());
+    return line;
+}
+
+// Returns true if "INFO  jepsen.util - " or the like comes before the operation. Jepsen wrote that
+// in its first test of etcd, where a cas failed if it found another value.
+bool is_prefix_of_etcd_test(std::string_view prefix) {
+    return prefix.starts_with("INFO") && prefix.ends_with(" - ") &&
+           prefix.find(" - ") + 3 == prefix.size();
+}
+
+class LogLines {
+  public:
+    LogLines(std::string_view text, LogBuilder& builder) : text_(text), builder_(builder) {}
+
+    Problem take(std::string_view line, int number) {
+        is_unfinished_ = is_unfinished_line(line, text_);
+        const std::optional<std::size_t> start = start_of_operation(line);
+        Problem problem =
+            start ? take_operation(without_color(line), *start, number) : skip(line, number);
+        return problem && is_unfinished_ && !has_value_ ? builder_.cut_off(*problem) : problem;
+    }
+
+  private:
+    Problem skip(std::string_view line, int number) {
+        has_value_ = false;
+        if (has_operations_ && !has_logger_ && !may_go_on_)
+            return builder_.wrong(number, "this is not a line of Jepsen's log");
+        if (has_operations_ && line.find("jepsen.core") != std::string_view::npos &&
+            line.find("Running test") != std::string_view::npos)
+            return builder_.wrong(
+                number, "another test begins here; check the jepsen.log or history.edn of each");
+        builder_.ignore({Ignored::Kind::line, "no operation"}, number);
+        return std::nullopt;
+    }
+
+    Problem take_operation(std::string_view line, std::size_t start, int number) {
+        has_value_ = false;
+        DataParser parser(line, Syntax::edn, *builder_.log().store, number);
+        parser.skip(start);
+        std::array<Datum, 3> said;  // the process, the type, and the operation
+        for (Datum& each : said)
+            if (!parser.next(each))
+                return parser.error(builder_.log().file)
+                    .value_or(
+                        builder_.wrong(number, "a line needs a process, a type, and an operation"));
+        LoggedEvent event;
+        event.line = number;
+        event.f = name_in(said[2], builder_);
+        if (Problem problem = take_origin(said[1], said[0], builder_, event)) return problem;
+        has_operations_ = true;
+        has_logger_ |= start > line.find_first_not_of(" \t");
+        // An operation that went wrong may end with its error, which can be any text.
+        may_go_on_ = event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
+        if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
+        if (Problem problem = take_value(parser, line, event)) return problem;
+        event.is_mismatch &= is_prefix_of_etcd_test(line.substr(0, start));
+        return builder_.add(event);
+    }
+
+    Problem take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
+        event.has_value = parser.next(event.value);
+        if (!may_go_on_ && !event.has_value) {
+            if (Problem problem = parser.error(builder_.log().file)) return problem;
+            if (is_unfinished_ && !has_lines_without_value_)
+                return builder_.wrong(event.line, "this operation has no value");
+            has_lines_without_value_ = true;
+        }
+        if (!event.has_value) event.value = Datum();
+        has_value_ = event.has_value;
+        Datum extra;
+        const bool has_more = parser.next(extra) || parser.error("");
+        event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
+        if (!has_more) return is_unfinished_ ? take_last_word(event) : std::nullopt;
+        if (!may_go_on_ &&
+            (extra.column < 2 || line[static_cast<std::size_t>(extra.column) - 2] != '\t'))
+            return builder_.wrong(extra.line > 0 ? extra : event.value,
+                                  "an operation has only one value, so this is one too many");
+        may_go_on_ = true;
+        builder_.ignore({Ignored::Kind::field, "error"}, event.line);
+        return std::nullopt;
+    }
+
+    // Nothing marks the end of a number, so a read of 12 may be the beginning of a read of 123.
+    Problem take_last_word(const LoggedEvent& event) {
+        const bool is_bare =
+            event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
+        if (!is_bare || event.type != LoggedEvent::Type::ok) return std::nullopt;
+        const std::string word = to_text(event.value);
+        const auto goes_on = [&word](const Datum& value) {
+            const std::string whole = to_text(value);
+            return whole.size() > word.size() && whole.starts_with(word);
+        };
+        const auto writes_more = [&goes_on](const Logged& other) {
+            const Datum::Items& items = other.argument.items;
+            return goes_on(other.argument) || std::any_of(items.begin(), items.end(), goes_on);
+        };
+        if (goes_on(Datum())) {
+            has_value_ = false;
+            return builder_.wrong(event.value, "this value is incomplete");
+        }
+        const std::vector<Logged>& operations = builder_.log().operations;
+        const bool reads = event.f == "read" || event.f == "dequeue" || event.f == "pop";
+        if (reads && std::any_of(operations.begin(), operations.end(), writes_more))
+            builder_.ignore({Ignored::Kind::line, "cut-off", Doubt::of_violation,
+                             "has no end, so its value may be the beginning of a longer one"},
+                            event.line);
+        return std::nullopt;
+    }
+
+    const std::string_view text_;
+    LogBuilder& builder_;
+    bool has_operations_ = false;
+    bool has_logger_ = false;  // true in a log, false in history.txt
+    bool has_lines_without_value_ = false;
+    bool may_go_on_ = false;      // true if an error of several lines may follow
+    bool is_unfinished_ = false;  // true if the file ends within the current line
+    bool has_value_ = false;      // true if the current line goes on to the end of its value
+};
+
+}  // namespace
+
+std::optional<Diagnostic> read_etcd_log(std::string_view text, LogBuilder& builder) {
+    LogLines lines(text, builder);
+    return for_each_line(text, [&](std::string_view line, int number) {
+        return lines.take(line, builder.lines_before() + number);
+    });
+}
+
+}  // namespace whitewater::linearizability

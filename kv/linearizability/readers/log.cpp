@@ -1,0 +1,63 @@
+// Answers questions about a log and the places of its lines.
+#include "kv/linearizability/readers/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "kv/linearizability/readers/formats.hpp"
+
+namespace whitewater::linearizability {
+
+bool is_known_operation(std::string_view f) {
+    constexpr std::array<std::string_view, 18> known = {
+        "read",   "get", "r",       "write",   "put",     "w",       "remove", "delete", "del",
+        "append", "cas", "acquire", "release", "enqueue", "dequeue", "push",   "pop",    "txn"};
+    return std::find(known.begin(), known.end(), f) != known.end();
+}
+
+std::string name_of_files(const std::vector<NamedText>& files) {
+    if (files.size() == 1) return files[0].file;
+    return fmt::format("{} and {} other file{}", files[0].file, files.size() - 1,
+                       files.size() == 2 ? "" : "s");
+}
+
+Place Log::place_of(int line) const {
+    const auto after =
+        std::partition_point(parts.begin(), parts.end(),
+                             [line](const LogPart& part) { return part.lines_before < line; });
+    if (after == parts.begin()) return {file, line, 0, 1};
+    return {(after - 1)->file, line - (after - 1)->lines_before, 0, 1};
+}
+
+Diagnostic Log::located(Diagnostic error) const {
+    if (parts.empty() || error.place.file != file) return error;
+    const Place place = place_of(error.place.line);
+    error.place.file = place.file;
+    error.place.line = place.line;
+    return error;
+}
+
+std::optional<Diagnostic> Log::missing_value_error(const Logged& logged) const {
+    const bool is_there = logged.has_result || format == Format::json_lines;
+    if (logged.ending != Ending::ok || is_there) return std::nullopt;
+    return Diagnostic{
+        {file, logged.end_line, logged.end_column, 1},
+        fmt::format("this ok of a {} has no value (write nil if nothing was there)", logged.f),
+        ""};
+}
+
+std::optional<Diagnostic> Log::nil_argument_error(const Logged& logged) const {
+    const Datum& argument = logged.argument;
+    if (to_text(argument) != "nil") return std::nullopt;
+    const bool is_there = argument.line > 0;
+    return Diagnostic{
+        {file, is_there ? argument.line : logged.call_line,
+         is_there ? argument.column : logged.call_column, 1},
+        fmt::format("{} needs a value other than nil, because nil means that there was none",
+                    logged.f),
+        ""};
+}
+
+}  // namespace whitewater::linearizability

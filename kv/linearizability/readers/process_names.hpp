@@ -1,0 +1,37 @@
+// Gives numbers to the processes that a file doesn't call by a small number.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kv/linearizability/readers/log.hpp"
+
+namespace whitewater::linearizability {
+
+// A file may use these numbers itself.
+inline constexpr std::uint32_t max_process = 1'000'000'000;
+
+// While a file is read, nobody knows which small numbers it will use. So a name gets a number above
+// max_process at first, and a small one in the end.
+class ProcessNames {
+  public:
+    // Returns the same number for the same name.
+    std::uint32_t number_of(std::string_view name);
+    bool contains(std::string_view name) const { return numbers_.contains(name); }
+
+    // Returns what the file calls the process.
+    std::string name_of(std::uint32_t process) const;
+
+    // Gives each named process of the log a free small number, which is 7 for "client-7" if
+    // possible, and fills Log::process_names.
+    void renumber(Log& log) const;
+
+  private:
+    std::map<std::string, std::uint32_t, std::less<>> numbers_;
+    std::vector<std::string> names_;  // by number, from max_process + 1 on
+};
+
+}  // namespace whitewater::linearizability
