@@ -43,4 +43,21 @@ bool could_leave(const Operation& operation, const Value& value) {
                                         : *value == request.argument;
 }
 
+const Operation* failed_write_shown_by(const History& history, const Operation& reader) {
+    const Value value = value_shown(reader);
+    const Operation* last = nullptr;
+    for (const Operation& write : history.operations()) {
+        if (write.call_position > reader.return_position) break;
+        const RequestView& request = write.request;
+        const bool has_failed = !may_have_taken_effect(write) && request.kind != Kind::get;
+        if (!has_failed || write.key_number != reader.key_number || &write == &reader) continue;
+        const bool is_shown = !value ? request.kind == Kind::remove
+                              : request.kind == Kind::append
+                                  ? value->find(request.argument) != std::string::npos
+                                  : request.kind != Kind::remove && *value == request.argument;
+        if (is_shown) last = &write;
+    }
+    return last;
+}
+
 }  // namespace whitewater::linearizability

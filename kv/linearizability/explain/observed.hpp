@@ -27,4 +27,10 @@ bool expects(const Operation& operation, const Value& value);
 // Returns true if the key could hold `value` right after this write.
 bool could_leave(const Operation& operation, const Value& value);
 
+// Returns the last write that failed, although it was called in time and `reader` shows what it
+// would have written. Returns nullptr if there is none.
+//
+// REQUIRES: shows_value(reader).
+const Operation* failed_write_shown_by(const History& history, const Operation& reader);
+
 }  // namespace whitewater::linearizability

@@ -114,6 +114,11 @@ class SentenceBuilder {
             if (candidate.call_position < culprit_.return_position) return {};
             if (later == nullptr) later = &candidate;
         }
+        if (const Operation* failed = failed_write_shown_by(history_, culprit_))
+            return fmt::format(
+                "{}, but {} was recorded as failed at {}, and nothing else had left {} by then",
+                answer_, origin_text(*failed, &origins_), history_.when(failed->return_time),
+                describe(value_));
         const std::string value = describe(value_);
         if (later == nullptr)
             return value_

@@ -39,6 +39,10 @@ Cause queue_cause(const Log& log, const Core& core, const ShouldStop& should_sto
 Cause stack_cause(const Log& log, const Core& core, const ShouldStop& should_stop);
 Cause registers_cause(const Log& log, const Core& core, const ShouldStop& should_stop);
 
+// Does the same for transactions that append to lists. It needs no core, and takes one pass over
+// the log. A cause proves that there is no linearization, but none proves nothing.
+Cause lists_cause(const Log& log);
+
 // Returns the sentence that is always true: a list of the answers that contradict each other.
 //
 // REQUIRES: `core` is not empty.

@@ -68,6 +68,15 @@ std::string answer_text(const Logged& logged) {
     return fmt::format("{} succeeded {}", operation_text(logged), when_ended(logged));
 }
 
+std::string except_a_failure(const Log& log, const Logged& answer,
+                             const std::function<bool(const Logged&)>& fits) {
+    for (auto each = log.operations.rbegin(); each != log.operations.rend(); ++each)
+        if (!may_have_happened(*each) && each->called < answer.ended && fits(*each))
+            return fmt::format(", except {}, which was recorded as failed {}",
+                               operation_text(*each), when_ended(*each));
+    return {};
+}
+
 std::string conflict(const Log& log, const Core& core) {
     constexpr std::size_t max_listed = 4;
     const std::string culprit = answer_text(log.operations[core.front()]);

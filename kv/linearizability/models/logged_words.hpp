@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -56,6 +57,11 @@ Cause cause_about(const Log& log, std::string sentence, std::vector<const Logged
 std::string operation_text(const Logged& logged);
 // Returns text such as "c1's dequeue returned 5 in line 9" or "c1's acquire succeeded in line 3".
 std::string answer_text(const Logged& logged);
+// Returns ", except c1's enqueue of 5, which was recorded as failed in line 4" for the last
+// operation that failed, was called before `answer` arrived, and `fits`. Returns nothing if there
+// is none.
+std::string except_a_failure(const Log& log, const Logged& answer,
+                             const std::function<bool(const Logged&)>& fits);
 // Formats a value for messages. Shortens long values and escapes control characters.
 std::string short_text(const Datum& datum);
 

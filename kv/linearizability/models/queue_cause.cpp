@@ -68,10 +68,14 @@ class ContainerCause {
     Cause never_put_in(const Logged& out) const {
         if (!found_something(out) || times_put_in(to_text(out.result), out.ended) > 0) return {};
         if (out.result.is_nil()) return {};
-        Cause cause = cause_about(log_,
-                                  fmt::format("{}, but nobody had called {} with {} by then",
-                                              answer_text(out), words_.in, short_text(out.result)),
-                                  {&out});
+        const auto puts_it_in = [&](const Logged& other) {
+            return other.key == out.key && puts_in(other, to_text(out.result));
+        };
+        Cause cause = cause_about(
+            log_,
+            fmt::format("{}, but nobody had called {} with {} by then{}", answer_text(out),
+                        words_.in, short_text(out.result), except_a_failure(log_, out, puts_it_in)),
+            {&out});
         cause.is_whole = true;
         return cause;
     }

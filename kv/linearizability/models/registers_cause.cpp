@@ -30,11 +30,11 @@ Transaction transaction_of(const Logged& logged) {
     for (std::size_t i = 0; i < parts.size(); ++i) {
         const std::string name = to_text(parts[i].items[1]);
         if (is_write(parts[i])) {
-            all.left[name] = to_text(parts[i].items[2]);
+            all.left[name] = list_text(parts[i].items[2]);
             continue;
         }
         if (!is_answered(logged)) continue;
-        const std::string value = to_text(answers[i].items[2]);
+        const std::string value = list_text(answers[i].items[2]);
         const auto own = all.left.find(name);
         const std::string& expected =
             own != all.left.end() ? own->second : all.found.try_emplace(name, value).first->second;
@@ -47,7 +47,7 @@ class RegistersCause {
   public:
     RegistersCause(const Log& log, const Core& core, const ShouldStop& should_stop)
         : log_(log),
-          initial_value_(log.initial ? to_text(*log.initial) : "nil"),
+          initial_value_(log.initial ? list_text(*log.initial) : "nil"),
           should_stop_(should_stop) {
         for (const Logged& logged : log.operations)
             if (may_have_happened(logged)) all_.push_back(transaction_of(logged));
@@ -60,7 +60,7 @@ class RegistersCause {
     }
 
     Cause cause() const {
-        if (has_appends_) return {};  // a read then shows several writes
+        if (has_appends_) return lists_cause(log_);  // a read then shows several writes
         for (const Transaction& reader : core_) {
             if (!reader.inconsistent_register.empty())
                 return cause_about(
@@ -112,10 +112,14 @@ class RegistersCause {
     Cause never_written(const Transaction& reader, const std::string& name,
                         const std::string& value) const {
         if (value == initial_value_ || !writers(reader, name, value).empty()) return {};
+        const auto writes_it = [&](const Logged& other) {
+            return transaction_of(other).left[name] == value;
+        };
         return cause_about(
             log_,
-            fmt::format("{}, but nothing had written {} to {} by then",
-                        reading(reader, name, value), printable(value), printable(name)),
+            fmt::format("{}, but nothing had written {} to {} by then{}",
+                        reading(reader, name, value), printable(value), printable(name),
+                        except_a_failure(log_, *reader.logged, writes_it)),
             {reader.logged});
     }
 

@@ -191,5 +191,58 @@ TEST(Causes, OfTransactionsAreNeverFoundInAGoodHistory) {
     EXPECT_GT(tally.with_cause * 10, tally.bad * 5);
 }
 
+// Draws transactions on two lists. Each takes effect when it ends, even some that "fail". A read
+// may lose an element, and elements may repeat.
+Log drawn_appends(std::uint64_t seed) {
+    std::uint64_t draws = 0;
+    const auto below = [&](std::size_t limit) {
+        return uniform(Key(seed).with(++draws), 0, static_cast<std::uint32_t>(limit) - 1);
+    };
+    using Parts = std::vector<std::pair<std::string, std::string>>;  // a read has no element
+    std::map<std::string, std::vector<std::string>> held;
+    std::vector<std::pair<std::uint32_t, Parts>> open;
+    std::string text;
+    for (std::uint32_t called = 0; called < 6 || !open.empty();) {
+        std::string listed;
+        if (called < 6 && (open.empty() || below(2) == 0)) {
+            Parts parts(1 + below(3));
+            for (auto& [name, element] : parts) {
+                name = below(2) == 0 ? "x" : "y";
+                element = below(2) == 0 ? "" : std::to_string(below(20));
+                listed += element.empty() ? "[r " + name + " nil]"
+                                          : "[append " + name + " " + element + "]";
+            }
+            text += fmt::format("{} :invoke :txn [{}]\n", called, listed);
+            open.emplace_back(called++, parts);
+            continue;
+        }
+        std::swap(open[below(open.size())], open.back());
+        for (const auto& [name, element] : open.back().second) {
+            if (!element.empty()) held[name].push_back(element);
+            std::vector<std::string> found = held[name];
+            if (!found.empty() && below(6) == 0)
+                found.erase(found.begin() + static_cast<std::ptrdiff_t>(below(found.size())));
+            listed += element.empty() ? "[r " + name + " [" : "[append " + name + " " + element;
+            for (const std::string& each : found) listed += element.empty() ? each + ' ' : "";
+            listed += element.empty() ? "]]" : "]";
+        }
+        const char* type = below(8) > 0 ? "ok" : below(2) == 0 ? "info" : "fail";
+        text += fmt::format("{} :{} :txn [{}]\n", open.back().first, type, listed);
+        open.pop_back();
+    }
+    return read_log(text, "h").value();
+}
+
+TEST(Causes, OfListsAreNeverFoundInAGoodHistoryButInMostBadOnes) {
+    Tally tally;
+    for (std::uint64_t seed = 0; seed < 4'000 * test_scale() && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        expect_true<MultiRegister>(drawn_appends(seed), registers_cause, tally);
+    }
+    EXPECT_GT(tally.good, 500U);
+    EXPECT_GT(tally.bad, 500U);
+    EXPECT_GT(tally.with_cause * 10, tally.bad * 8);
+}
+
 }  // namespace
 }  // namespace whitewater::linearizability

@@ -1,0 +1,239 @@
+// Explains a wrong read of a list that transactions only append to.
+//
+// Such a list only grows, so each of its states begins with all earlier ones. That reveals most
+// wrong reads in one pass, without a search.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "kv/linearizability/models/causes.hpp"
+#include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/models/transactions.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+// One part of a transaction: [:append key element] or [:r key list].
+struct ListPart {
+    const Logged* txn = nullptr;
+    std::size_t index = 0;
+
+    const Datum& part() const {
+        return (is_answered(*txn) ? txn->result : txn->argument).items[index];
+    }
+    std::string key() const { return to_text(part().items[1]); }
+    const Datum& value() const { return part().items[2]; }
+};
+
+struct AppendedList {
+    bool is_overwritten = false;
+    std::map<std::string, std::vector<ListPart>> appends;  // by element
+    std::vector<ListPart> acknowledged;                    // in the order of their ends
+    std::vector<ListPart> longest;  // reads so far that were longer than all before them
+};
+
+// A read, with the texts of its elements.
+struct ListRead : ListPart {
+    std::set<std::string> elements;
+
+    bool lacks(const Datum& element) const { return !elements.contains(to_text(element)); }
+};
+
+class ListsCause {
+  public:
+    explicit ListsCause(const Log& log) : log_(log) {
+        for (const Logged& txn : log.operations) {
+            if (is_answered(txn)) answered_.push_back(&txn);
+            for (ListPart each{&txn}; each.index < txn.argument.items.size(); ++each.index) {
+                if (is_write(each.part())) lists_[each.key()].is_overwritten = true;
+                if (is_append(each.part()))
+                    lists_[each.key()].appends[to_text(each.value())].push_back(each);
+            }
+        }
+        std::sort(answered_.begin(), answered_.end(),
+                  [](const Logged* a, const Logged* b) { return a->ended < b->ended; });
+    }
+
+    // Returns the cause of the first answer that is wrong.
+    Cause cause() {
+        for (const Logged* txn : answered_) {
+            std::map<std::string, ListRead> reads;  // the last of each list
+            for (ListPart each{txn}; each.index < txn->result.items.size(); ++each.index) {
+                const auto list = lists_.find(each.key());
+                if (list == lists_.end() || list->second.is_overwritten) continue;
+                if (is_append(each.part())) {
+                    list->second.acknowledged.push_back(each);
+                } else if (each.value().kind == Datum::Kind::list || each.value().is_nil()) {
+                    ListRead& read = reads[list->first] = ListRead{each, {}};
+                    if (Cause found = of_read(read, list->second); !found.empty()) return found;
+                }
+            }
+            if (Cause found = seen_in_part(reads); !found.empty()) return found;
+        }
+        return {};
+    }
+
+  private:
+    Cause of_read(ListRead& read, AppendedList& list) const {
+        for (const Datum& element : read.value().items)
+            if (Cause found = of_element(read, list, element); !found.empty()) return found;
+        for (const auto attempt : {&ListsCause::lacks_append, &ListsCause::differs_from_read})
+            if (Cause found = (this->*attempt)(read, list); !found.empty()) return found;
+        const std::size_t most =
+            list.longest.empty() ? 0 : list.longest.back().value().items.size();
+        if (read.value().items.size() > most) list.longest.push_back(read);
+        return {};
+    }
+
+    // Adds the element to those of the read, unless it can't be there.
+    Cause of_element(ListRead& read, const AppendedList& list, const Datum& element) const {
+        const auto [text, is_new] = read.elements.insert(to_text(element));
+        const auto appends = list.appends.find(*text);
+        const auto has = [&](std::string_view but) {
+            return fmt::format("has {}, {}", short_text(element), but);
+        };
+        if (appends == list.appends.end())
+            return about(read, has("but nobody appended that"), read);
+        if (appends->second.size() > 1) return {};
+        const ListPart& append = appends->second.front();
+        const Logged& txn = *append.txn;
+        if (!may_have_happened(txn))
+            return about(read,
+                         has(fmt::format("but c{}'s txn that appended it was recorded as failed {}",
+                                         txn.process, when_ended(txn))),
+                         append);
+        if (&txn == read.txn && append.index > read.index)
+            return about(read, has("but the same txn appended it only later"), read);
+        if (txn.called > read.txn->ended)
+            return about(read,
+                         has(fmt::format("but c{} called the txn that appended it only {}",
+                                         txn.process, when_called(txn))),
+                         append);
+        if (is_new) return {};
+        return about(
+            read,
+            fmt::format("has {} twice, although it was appended only once", short_text(element)),
+            append);
+    }
+
+    // Stops at the first append that is missing, so this takes no more steps than the read has
+    // elements, unless they repeat.
+    Cause lacks_append(const ListRead& read, const AppendedList& list) const {
+        for (const ListPart& append : list.acknowledged) {
+            if (!is_over_before(*append.txn, *read.txn)) break;
+            if (read.lacks(append.value()))
+                return about(read,
+                             fmt::format("lacks {}: c{}'s txn had appended it and ended {}, before "
+                                         "this one was called {}",
+                                         short_text(append.value()), append.txn->process,
+                                         when_ended(*append.txn), when_called(*read.txn)),
+                             append);
+        }
+        for (auto own = list.acknowledged.rbegin();
+             own != list.acknowledged.rend() && own->txn == read.txn; ++own)
+            if (read.lacks(own->value()))
+                return about(read,
+                             fmt::format("lacks {}, although the same txn had appended it",
+                                         short_text(own->value())),
+                             read);
+        return {};
+    }
+
+    Cause differs_from_read(const ListRead& read, const AppendedList& list) const {
+        if (list.longest.empty()) return {};
+        const Datum::Items& own = read.value().items;
+        const ListPart& longest = list.longest.back();
+        const Datum::Items& other = longest.value().items;
+        for (std::size_t i = 0; i < std::min(own.size(), other.size()); ++i) {
+            if (to_text(own[i]) == to_text(other[i])) continue;
+            const char* fault =
+                read.lacks(other[i]) ? "lacks {0} before {1}" : "has {1} before {0}";
+            return about(read,
+                         fmt::format("{}, but {}, and neither list begins with the other",
+                                     fmt::format(fmt::runtime(fault), short_text(other[i]),
+                                                 short_text(own[i])),
+                                     reading(longest)),
+                         longest);
+        }
+        const auto later = std::partition_point(
+            list.longest.begin(), list.longest.end(),
+            [&read](const ListPart& each) { return is_over_before(*each.txn, *read.txn); });
+        if (later == list.longest.begin() || (later - 1)->value().items.size() <= own.size())
+            return {};
+        const ListPart& earlier = *(later - 1);
+        return about(read,
+                     fmt::format("lacks {}: {}, before this one was called {}",
+                                 short_text(earlier.value().items[own.size()]), reading(earlier),
+                                 when_called(*read.txn)),
+                     earlier);
+    }
+
+    // Finds another transaction of which the reads show one append, but not all.
+    Cause seen_in_part(const std::map<std::string, ListRead>& reads) const {
+        std::set<Position> examined;  // the calls of such transactions
+        for (const auto& [key, read] : reads)
+            for (const std::string& element : read.elements) {
+                const std::vector<ListPart>& appends = lists_.at(key).appends.at(element);
+                const ListPart& seen = appends.front();
+                if (appends.size() > 1 || seen.txn == read.txn) continue;
+                if (!examined.insert(seen.txn->called).second) continue;
+                if (Cause found = lacks_rest(seen, reads); !found.empty()) return found;
+            }
+        return {};
+    }
+
+    Cause lacks_rest(const ListPart& seen, const std::map<std::string, ListRead>& reads) const {
+        for (ListPart each{seen.txn}; each.index < seen.txn->argument.items.size(); ++each.index) {
+            const auto read = reads.find(each.key());
+            if (!is_append(each.part()) || read == reads.end() || !read->second.lacks(each.value()))
+                continue;
+            return about(read->second,
+                         fmt::format("lacks {}, although it saw {} in {}, and c{}'s txn that was "
+                                     "called {} appended both",
+                                     short_text(each.value()), short_text(seen.value()),
+                                     short_text(seen.part().items[1]), seen.txn->process,
+                                     when_called(*seen.txn)),
+                         seen);
+        }
+        return {};
+    }
+
+    static std::string reading(const ListPart& read) {
+        return fmt::format("c{}'s txn read {} = {} {}", read.txn->process,
+                           short_text(read.part().items[1]), short_text(read.value()),
+                           when_ended(*read.txn));
+    }
+
+    // Returns the cause that the read has this fault, which `other` shows.
+    Cause about(const ListPart& read, const std::string& fault, const ListPart& other) const {
+        Cause cause =
+            cause_about(log_, fmt::format("{}, which {}", reading(read), fault), {read.txn});
+        if (other.txn != read.txn)
+            cause.answers.push_back(static_cast<std::size_t>(other.txn - log_.operations.data()));
+        cause.is_whole = true;
+        return cause;
+    }
+
+    const Log& log_;
+    std::map<std::string, AppendedList> lists_;  // by key
+    std::vector<const Logged*> answered_;        // in the order of their ends
+};
+
+}  // namespace
+
+Cause lists_cause(const Log& log) {
+    const bool starts_empty = !log.initial || list_text(*log.initial) == "nil";
+    const auto is_well_formed = [&log](const Logged& txn) {
+        return txn.f == "txn" && !malformed_transaction(log, txn);
+    };
+    const auto appends = [](const Logged& txn) {
+        return std::any_of(txn.argument.items.begin(), txn.argument.items.end(), is_append);
+    };
+    const std::vector<Logged>& all = log.operations;
+    if (!starts_empty || !std::all_of(all.begin(), all.end(), is_well_formed)) return {};
+    return std::any_of(all.begin(), all.end(), appends) ? ListsCause(log).cause() : Cause();
+}
+
+}  // namespace whitewater::linearizability
