@@ -9,6 +9,7 @@ target_link_libraries(whitewater_tools
   PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
     whitewater::failure Boost::program_options ${CMAKE_DL_LIBS}
   PRIVATE whitewater::warnings)
+target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than the fuzz tests
   foreach(layer tools failure shrink swarm budgets)
     target_compile_options(whitewater_${layer} PRIVATE -O0)

@@ -10,6 +10,8 @@
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
+#include "tools/whitewater/histories/workloads.hpp"
+#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::fuzz {
 namespace {
@@ -21,7 +23,7 @@ const SearchBudget budget{.steps = 20'000, .memory = 10'000'000};
 
 void check_errors(const std::vector<Diagnostic>& errors) {
     for (const Diagnostic& error : errors)
-        CHECK(!error.message.empty() && error.place.file == file);
+        CHECK(!error.message.empty() && error.place.file.starts_with(file));
 }
 
 void judge_history(const History& history) {
@@ -60,6 +62,8 @@ void judge_as(const Log& log) {
 }
 
 void judge(const Log& log) {
+    if (const Result<std::string> model = tools::suggested_model(log); !model)
+        check_errors(model.errors());
     for (const StoreModel model : {StoreModel::kv, StoreModel::cas_register, StoreModel::append}) {
         const Result<History> history = store_history(log, model);
         if (history)
@@ -82,8 +86,14 @@ void judge(const Log& log) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;
-    const std::string_view text = as_text(ByteView{data, size});
-    const auto log = linearizability::read_log(text, fuzz::file);
+    const Result<Bytes> input = tools::decoded_input(Bytes(data, data + size), fuzz::file);
+    if (!input) return 0;
+    // A form feed begins another file.
+    const std::string_view text = as_text(input.value());
+    const std::size_t second = text.find('\f');
+    std::vector<linearizability::NamedText> files = {{text.substr(0, second), fuzz::file}};
+    if (second != std::string_view::npos) files.push_back({text.substr(second + 1), fuzz::file});
+    const auto log = linearizability::read_logs_together(files);
     if (log)
         fuzz::judge(log.value());
     else

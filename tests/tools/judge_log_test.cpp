@@ -248,12 +248,12 @@ TEST(JudgeLog, NamesAValueThatWasDequeuedTwiceInALongHistory) {
 }
 
 TEST(JudgeLog, SaysWhichOperationsItCouldCheck) {
-    const Result<LogVerdict> counter =
-        judge_log(read(event(0, "invoke", "read") + event(1, "invoke", "add", "1")), "", budget);
-    ASSERT_FALSE(counter);
-    const std::string error = to_text(counter.errors().front());
+    const Result<LogVerdict> unknown =
+        judge_log(read(event(0, "invoke", "read") + event(1, "invoke", "halve", "1")), "", budget);
+    ASSERT_FALSE(unknown);
+    const std::string error = to_text(unknown.errors().front());
     EXPECT_EQ(error.find("h:2: "), 0U) << error;
-    EXPECT_NE(error.find("'add'"), std::string::npos) << error;
+    EXPECT_NE(error.find("'halve'"), std::string::npos) << error;
     EXPECT_NE(error.find("enqueue and dequeue"), std::string::npos) << error;
 }
 

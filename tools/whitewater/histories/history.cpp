@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <system_error>
 
 #include "scenarios/runner/report.hpp"
@@ -13,6 +14,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
 #include "tools/whitewater/histories/judge_log.hpp"
+#include "tools/whitewater/histories/reading_report.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -20,6 +22,8 @@
 
 namespace whitewater::tools {
 
+using linearizability::Ending;
+using linearizability::Judgement;
 using linearizability::Log;
 using scenarios::Verdict;
 
@@ -30,10 +34,9 @@ std::size_t columns() {
     return std::clamp<std::size_t>(terminal_width() == 0 ? 80 : terminal_width(), 20, 80) - 2;
 }
 
-Verdict verdict_of(linearizability::Judgement judgement) {
-    if (judgement == linearizability::Judgement::undecided) return Verdict::undecided;
-    return judgement == linearizability::Judgement::ok ? Verdict::passed
-                                                       : Verdict::not_linearizable;
+bool has_ending(const Log& log, Ending ending) {
+    return std::any_of(log.operations.begin(), log.operations.end(),
+                       [ending](const auto& logged) { return logged.ending == ending; });
 }
 
 std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
@@ -42,24 +45,68 @@ std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
     return lines;
 }
 
-void print_text(const Log& log, const LogVerdict& verdict) {
+// A verdict, and what keeps it from being final.
+struct HistoryResult {
+    const Log& log;
+    LogVerdict found;
+    std::vector<linearizability::Omission> doubts;
+
+    // Returns the verdict on what was read.
+    Verdict as_read() const {
+        if (found.judgement == Judgement::not_linearizable) return Verdict::not_linearizable;
+        if (!has_ending(log, Ending::ok)) return Verdict::vacuous;
+        return found.judgement == Judgement::ok ? Verdict::passed : Verdict::undecided;
+    }
+    Verdict verdict() const { return doubts.empty() ? as_read() : Verdict::undecided; }
+};
+
+const char* name_for_history(Verdict verdict) {
+    return verdict == Verdict::passed ? "linearizable" : name_of(verdict);
+}
+
+void print_headline(const HistoryResult& result) {
+    const Log& log = result.log;
+    const LogVerdict& verdict = result.found;
     const std::string what = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
-    switch (verdict.judgement) {
-        case linearizability::Judgement::ok:
-            print_out("linearizable      {}  ({})\n", what, verdict.path);
-            return;
-        case linearizability::Judgement::undecided:
-            print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
-                      verdict.steps, verdict.advice);
-            return;
-        case linearizability::Judgement::not_linearizable:
-            break;
+    if (!result.doubts.empty())
+        print_out("undecided         {}  {} as read, but something was ignored\n", what,
+                  name_for_history(result.as_read()));
+    else if (result.verdict() == Verdict::vacuous)
+        print_out("nothing to check  {}  no operation succeeded\n", log.file);
+    else if (result.verdict() == Verdict::undecided)
+        print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
+                  verdict.steps, verdict.advice);
+    else
+        print_out("{:<18}{}  ({})\n",
+                  result.verdict() == Verdict::passed ? "linearizable" : "NOT LINEARIZABLE", what,
+                  verdict.path);
+    print_out("  {}\n", reading_text(log));
+    if (!log.parts.empty() && !log.has_times)
+        print_out(
+            "  The events have no times, so each file follows the one before, and lines are "
+            "counted through.\n");
+    for (const linearizability::Omission& doubt : result.doubts)
+        print_out("  {}\n", doubt_text(log, doubt));
+}
+
+// Says what the file calls the clients of the core, unless that is obvious.
+void print_process_names(const Log& log, const LogVerdict& verdict) {
+    std::set<std::uint32_t> named;
+    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i) {
+        const auto name = log.process_names.find(log.operations[verdict.core[i]].process);
+        if (name == log.process_names.end() || name->second == fmt::format("c{}", name->first))
+            continue;
+        if (named.insert(name->first).second)
+            print_out("  c{} is process {}\n", name->first, name->second);
     }
-    print_out("NOT LINEARIZABLE  {}  ({})\n", what, verdict.path);
+}
+
+void print_violation(const Log& log, const LogVerdict& verdict) {
     print_lines(
         fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
     print_lines(to_text(verdict.timeline));
+    print_process_names(log, verdict);
     if (!verdict.edges.empty()) print_out("\n");
     for (const std::string& edge : verdict.edges) print_out("  {}\n", edge);
     if (verdict.settled > 0)
@@ -73,17 +120,21 @@ void print_text(const Log& log, const LogVerdict& verdict) {
         print_lines(fmt::format("\n  {}\n", wrapped(printable(verdict.hint), columns(), 2)));
 }
 
-void print_json(const Log& log, const LogVerdict& verdict) {
-    constexpr const char* names[] = {"linearizable", "not linearizable", "undecided"};
+void print_json(const HistoryResult& result, const CheckHistoryOptions& options) {
+    const Log& log = result.log;
+    const LogVerdict& verdict = result.found;
     nlohmann::ordered_json line;
     line["file"] = log.file;
     line["format"] = name_of(log.format);
     line["model"] = verdict.model;
     line["operations"] = log.operations.size();
-    line["verdict"] = names[static_cast<std::size_t>(verdict.judgement)];
+    line["verdict"] = name_for_history(result.verdict());
+    if (!result.doubts.empty()) line["verdict_as_read"] = name_for_history(result.as_read());
     line["path"] = verdict.path;
     line["steps"] = verdict.steps;
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
+    line["judged_apart"] = options.is_one_of_several;
+    line["ignored"] = ignored_json(log, result.doubts);
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         line["sentence"] = verdict.timeline.sentence;
         line["core_is_minimal"] = verdict.is_core_minimal;
@@ -94,10 +145,14 @@ void print_json(const Log& log, const LogVerdict& verdict) {
         for (std::size_t i = 0; i < listed; ++i) {
             const std::size_t index = verdict.core[i];
             const linearizability::Logged& logged = log.operations[index];
+            const Place place = log.place_of(logged.call_line);
             line["core"].push_back({{"id", logged.id},
                                     {"process", logged.process},
                                     {"what", verdict.timeline.bars[index].label},
-                                    {"line", logged.call_line}});
+                                    {"line", place.line}});
+            if (!log.parts.empty()) line["core"].back()["file"] = place.file;
+            if (log.process_names.contains(logged.process))
+                line["core"].back()["process_name"] = log.process_names.at(logged.process);
         }
         line["settled"] = nlohmann::ordered_json::array();
         for (std::size_t i = listed; i < verdict.core.size(); ++i)
@@ -124,21 +179,6 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
               is_left ? "deleted" : "not written");
 }
 
-void print_nothing_to_check(const Log& log, const CheckHistoryOptions& options) {
-    if (!options.json)
-        return print_out("nothing to check  {}  no operation has an answer\n", log.file);
-    const nlohmann::ordered_json line = {
-        {"file", log.file}, {"operations", log.operations.size()}, {"verdict", "vacuous"}};
-    print_json_lines(scenarios::json_line(line));
-}
-
-bool has_answers(const Log& log) {
-    using linearizability::Ending;
-    return std::any_of(log.operations.begin(), log.operations.end(), [](const auto& logged) {
-        return logged.ending == Ending::ok || logged.ending == Ending::fail;
-    });
-}
-
 }  // namespace
 
 bool is_history(std::string_view text) {
@@ -152,26 +192,30 @@ Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
-    if (!has_answers(log)) {
-        print_nothing_to_check(log, options);
-        return Verdict::vacuous;
-    }
-    const Result<LogVerdict> judged = judge_log(log, options.model, options.budget, timeline_of);
+    const bool has_answers = has_ending(log, Ending::ok) || has_ending(log, Ending::fail);
+    Result<LogVerdict> judged =
+        has_answers ? judge_log(log, options.model, options.budget, timeline_of) : LogVerdict();
     if (!judged) {
         report_errors(judged.errors());
         return Verdict::usage;
     }
-    const LogVerdict& verdict = judged.value();
-    if (log.order == linearizability::EventOrder::times &&
+    HistoryResult result{log, std::move(judged.value()), {}};
+    const LogVerdict& verdict = result.found;
+    if (verdict.judgement != Judgement::undecided)
+        result.doubts = doubts_about(log, verdict.judgement, options.ignore);
+    if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
         log.format != linearizability::Format::etcd_report)
         print_err(
             "{}: the lines are not in the order of their times, so the events were "
             "sorted\n",
             log.file);
-    options.json ? print_json(log, verdict) : print_text(log, verdict);
-    if (!options.html_file.empty()) write_file(options.html_file, to_html(verdict.timeline));
+    options.json ? print_json(result, options) : print_headline(result);
+    if (!options.json && verdict.judgement == Judgement::not_linearizable)
+        print_violation(log, verdict);
+    if (!options.html_file.empty() && has_answers)
+        write_file(options.html_file, to_html(verdict.timeline));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
-    return verdict_of(verdict.judgement);
+    return result.verdict();
 }
 
 }  // namespace whitewater::tools

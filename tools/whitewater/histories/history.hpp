@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kv/linearizability/readers/log.hpp"
 #include "scenarios/runner/verdict.hpp"
@@ -16,7 +17,9 @@ struct CheckHistoryOptions {
     std::optional<linearizability::Format> format;
     std::optional<std::string> initial;  // the value that everything holds at first
     std::chrono::milliseconds budget = std::chrono::seconds(10);
+    std::vector<std::string> ignore;  // names of omissions that don't matter
     bool json = false;
+    bool is_one_of_several = false;
     std::string html_file;   // empty: don't write one
     std::string order_file;  // likewise; deleted if there is no linearization
 };

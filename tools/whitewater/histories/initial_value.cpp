@@ -13,9 +13,6 @@ namespace whitewater::tools {
 
 using namespace linearizability;
 
-namespace {
-
-// Returns an initial value as an argument of the shell.
 std::string as_argument(const std::string& value) {
     const auto is_plain = [](char c) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
@@ -27,8 +24,6 @@ std::string as_argument(const std::string& value) {
                              value.find('\'') == std::string::npos;
     return is_quotable ? '\'' + value + '\'' : "VALUE";
 }
-
-}  // namespace
 
 std::string hint_at(const std::string& value, std::string_view state) {
     return fmt::format(
@@ -44,8 +39,10 @@ std::string hint_at_start(const Log& log, StoreModel model, const Operation& cul
     const linearizability::Verdict verdict = until(
         deadline.explanation(), [&](const SearchBudget& search) { return judge(history, search); });
     if (verdict.judgement != linearizability::Judgement::ok) return {};
-    const bool is_nil = shown == "nil" || shown == "null" || (shown && shown->empty());
-    const std::string value = !shown ? "nil" : is_nil ? '"' + *shown + '"' : *shown;
+    DataStore store;
+    const bool needs_quotes = shown && (shown == "nil" || shown->empty() ||
+                                        text_of(initial_value(*shown, store)) != *shown);
+    const std::string value = !shown ? "nil" : needs_quotes ? '"' + *shown + '"' : *shown;
     return hint_at(value, fmt::format("every key held {}", describe(shown)));
 }
 

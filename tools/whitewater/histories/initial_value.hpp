@@ -15,6 +15,9 @@ namespace whitewater::tools {
 // must outlive it.
 linearizability::Datum initial_value(std::string_view text, linearizability::DataStore& store);
 
+// Returns a short value as an argument of the shell, and otherwise "VALUE".
+std::string as_argument(const std::string& value);
+
 // Returns a sentence that suggests `--init value`. `state` says what that means: "the lock was
 // held".
 std::string hint_at(const std::string& value, std::string_view state);

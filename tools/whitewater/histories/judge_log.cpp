@@ -8,9 +8,10 @@
 
 #include "kv/linearizability/models/transactions.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
-#include "sim/base/printable.hpp"
 #include "tools/whitewater/histories/deadline.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
+#include "tools/whitewater/histories/recording_hints.hpp"
+#include "tools/whitewater/histories/workloads.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -81,7 +82,11 @@ Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOpti
     for (const Edge& edge : found.violation->edges)
         verdict.edges.push_back(edge_text(history.value(), edge));
     const Operation& culprit = history.value().operations()[verdict.core.front()];
-    if (!log.initial) verdict.hint = hint_at_start(log, model, culprit, deadline);
+    verdict.hint = hint_at_failed_write(log, model, verdict.core.front(), deadline);
+    if (!log.initial && verdict.hint.empty())
+        verdict.hint = hint_at_start(log, model, culprit, deadline);
+    if (const std::string more = hint_at_knossos(log, culprit); !more.empty())
+        verdict.hint += (verdict.hint.empty() ? "" : " ") + more;
     return verdict;
 }
 
@@ -103,34 +108,38 @@ constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
     {"multi-register", judge_registers},
 }};
 
-// Chooses a model by the names of the operations.
-std::string suggested_model(const Log& log) {
-    if (!log.model.empty()) return log.model;
-    if (const auto store = suggested_store_model(log))
-        return *store == StoreModel::kv ? "kv" : "cas-register";
-    const std::string_view f = log.operations.front().f;
-    if (f == "acquire" || f == "release") return "mutex";
-    if (f == "enqueue" || f == "dequeue") return "queue";
-    if (f == "push" || f == "pop") return "stack";
-    return f == "txn" ? "multi-register" : "";
+// Elle's names for models that we have.
+std::string own_name_of(const std::string& model) {
+    return model == "list-append" || model == "rw-register" ? "multi-register" : model;
 }
 
-Diagnostic no_model_error(const Log& log) {
-    const auto is_unknown = [](const Logged& logged) {
-        constexpr std::string_view known =
-            " read get r write put w remove delete del append cas acquire release enqueue dequeue "
-            "push pop txn ";
-        return known.find(fmt::format(" {} ", logged.f)) == std::string_view::npos;
-    };
-    auto first = std::find_if(log.operations.begin(), log.operations.end(), is_unknown);
-    if (first == log.operations.end()) first = log.operations.begin();
-    return {
-        {log.file, first->call_line, first->call_column, 1},
-        fmt::format("no model has the operation '{}' of this history; one should "
-                    "have get, put, remove, append, and cas; or acquire and release; or enqueue "
-                    "and dequeue; or push and pop; or txn",
-                    printable(first->f)),
-        ""};
+Result<LogVerdict> judge_named(const Log& log, const std::string& model,
+                               const JudgeOptions& options) {
+    for (const auto& [name, judge] : judges) {
+        if (model != name) continue;
+        Result<LogVerdict> verdict = judge(log, options);
+        if (verdict) verdict.value().model = model;
+        return verdict;
+    }
+    if (const std::string refusal = refusal_of_model(model); !refusal.empty())
+        return about(log.file, refusal);
+    return about(log.file,
+                 fmt::format("there is no model '{}'; choose one of {}", model, model_names()));
+}
+
+Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
+    if (const std::optional<Log> plain =
+            log.model.empty() ? as_plain_operations(log) : std::nullopt) {
+        Result<LogVerdict> verdict = judge_named(*plain, "kv", options);
+        if (!verdict || verdict.value().judgement == Judgement::ok) return verdict;
+        std::optional<LogVerdict> of_lists = judge_lists(log);
+        if (!of_lists) return verdict;
+        of_lists->model = "kv";
+        return *of_lists;
+    }
+    const Result<std::string> model = suggested_model(log);
+    if (!model) return model.errors();
+    return judge_named(log, own_name_of(model.value()), options);
 }
 
 }  // namespace
@@ -144,25 +153,16 @@ std::string model_names() {
 
 Result<LogVerdict> judge_log(const Log& log, const std::string& model,
                              std::chrono::milliseconds budget, TimelineOf timeline_of) {
-    if (model.empty() && log.model.empty())
-        if (const std::optional<Log> plain = as_plain_operations(log))
-            return judge_log(*plain, "kv", budget, timeline_of);
-    const std::string wanted = model.empty() ? suggested_model(log) : model;
-    if (wanted.empty()) return no_model_error(log);
-    for (const auto& [name, judge] : judges) {
-        if (wanted != name) continue;
-        Result<LogVerdict> verdict = judge(log, {budget, timeline_of});
-        if (!verdict) return verdict;
-        verdict.value().model = wanted;
-        Timeline& timeline = verdict.value().timeline;
-        timeline.title = log.file;
-        if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
-        if (verdict.value().judgement == linearizability::Judgement::undecided)
-            timeline.sentence = "undecided within the budget";
-        return verdict;
-    }
-    return about(log.file,
-                 fmt::format("there is no model '{}'; choose one of {}", wanted, model_names()));
+    const JudgeOptions options{budget, timeline_of};
+    Result<LogVerdict> verdict =
+        model.empty() ? judge_unnamed(log, options) : judge_named(log, own_name_of(model), options);
+    if (!verdict) return log.located(verdict.errors().front());
+    Timeline& timeline = verdict.value().timeline;
+    timeline.title = log.file;
+    if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
+    if (verdict.value().judgement == Judgement::undecided)
+        timeline.sentence = "undecided within the budget";
+    return verdict;
 }
 
 }  // namespace whitewater::tools

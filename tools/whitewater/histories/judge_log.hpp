@@ -27,7 +27,7 @@ struct LogVerdict {
     std::vector<std::string> edges;  // why the core cannot be ordered, one sentence each
     linearizability::Timeline timeline;
     std::uint64_t steps = 0;
-    std::string advice;  // how to record a history that is easier to check
+    std::string advice;  // how to record a history that is easier to check, or which tool fits
 
     // If the history would be linearizable with another initial value: a sentence that says so.
     std::string hint;
@@ -53,6 +53,9 @@ struct JudgeOptions {
 Result<LogVerdict> judge_log(const linearizability::Log& log, const std::string& model,
                              std::chrono::milliseconds budget,
                              TimelineOf timeline_of = TimelineOf::everything);
+
+// Returns a violation that reads of lists show without a search, or nullopt.
+std::optional<LogVerdict> judge_lists(const linearizability::Log& log);
 
 // Each function returns an error if the log has an operation that the model doesn't know.
 Result<LogVerdict> judge_mutex(const linearizability::Log& log, const JudgeOptions& options);

@@ -99,6 +99,20 @@ std::string hint_at_start(const std::vector<ModelOperation<Model>>& operations,
     return {};
 }
 
+template <class Model>
+constexpr std::string_view better_tool{};
+template <>
+constexpr std::string_view better_tool<Queue> =
+    ". Jepsen's total-queue checker finds lost and repeated values at any length";
+template <>
+constexpr std::string_view better_tool<MultiRegister> =
+    ". Elle (or elle-cli) checks long histories of transactions without that";
+
+void mark_core(LogVerdict& verdict) {
+    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i)
+        verdict.timeline.bars[verdict.core[i]].part = i == 0 ? Bar::Part::culprit : Bar::Part::core;
+}
+
 template <class Model, CauseOf cause_of>
 Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     const auto operations = operations_for<Model>(log);
@@ -113,7 +127,8 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     verdict.judgement = found.judgement;
     verdict.path = "search";
     verdict.steps = found.steps;
-    verdict.advice = "record a shorter history, because this model tries out orders";
+    verdict.advice = fmt::format("record a shorter history, because this model tries out orders{}",
+                                 better_tool<Model>);
     std::vector<std::size_t> in_log;
     for (std::size_t i = 0; i < log.operations.size(); ++i)
         if (log.operations[i].ending != Ending::fail) in_log.push_back(i);
@@ -124,13 +139,25 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     if (verdict.core.empty()) return verdict;
     const Logged& culprit = log.operations[verdict.core.front()];
     explain(log, cause_of, deadline, verdict);
-    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i)
-        verdict.timeline.bars[verdict.core[i]].part = i == 0 ? Bar::Part::culprit : Bar::Part::core;
+    mark_core(verdict);
     if (!log.initial) verdict.hint = hint_at_start<Model>(operations.value(), culprit, deadline);
     return verdict;
 }
 
 }  // namespace
+
+std::optional<LogVerdict> judge_lists(const Log& log) {
+    Cause cause = lists_cause(log);
+    if (cause.empty()) return std::nullopt;
+    LogVerdict verdict;
+    verdict.judgement = Judgement::not_linearizable;
+    verdict.path = "lists";
+    verdict.core = std::move(cause.answers);
+    verdict.timeline.sentence = std::move(cause.sentence);
+    verdict.timeline.bars = bars_of(log);
+    mark_core(verdict);
+    return verdict;
+}
 
 Result<LogVerdict> judge_mutex(const Log& log, const JudgeOptions& options) {
     return judge_model<Mutex, lock_cause>(log, options);
@@ -142,6 +169,7 @@ Result<LogVerdict> judge_stack(const Log& log, const JudgeOptions& options) {
     return judge_model<Stack, stack_cause>(log, options);
 }
 Result<LogVerdict> judge_registers(const Log& log, const JudgeOptions& options) {
+    if (std::optional<LogVerdict> violation = judge_lists(log)) return std::move(*violation);
     return judge_model<MultiRegister, registers_cause>(log, options);
 }
 

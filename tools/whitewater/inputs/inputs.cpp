@@ -1,0 +1,150 @@
+// Recognizes each file by its content, and joins those that belong together.
+#include "tools/whitewater/inputs/inputs.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <utility>
+
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/histories/history.hpp"
+#include "tools/whitewater/inputs/folders.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using linearizability::Format;
+using linearizability::Log;
+using linearizability::NamedText;
+
+// A folder also holds settings and results, which may be JSON or EDN, too.
+bool is_recording(ByteView bytes) {
+    const std::string_view text = as_text(bytes);
+    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
+    if (sim::is_binary_trace(bytes) || text.starts_with(R"({"format":"whitewater-trace")"))
+        return true;
+    if (is_server_log(text)) return true;
+    const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
+    return is_history(text) && (has(":invoke") || has("\"invoke\"") || has("\"ClientId\""));
+}
+
+// Returns the folder of the report with this file, such as r for r/client-1/operations.json.
+std::string report_with(const std::string& file) {
+    std::error_code none;
+    const std::filesystem::path client =
+        std::filesystem::absolute(file, none).lexically_normal().parent_path();
+    return client.filename().string().starts_with("client-") ? client.parent_path() : "";
+}
+
+// Without times, files can only follow each other. That is wrong for one file per client.
+bool has_unknown_order(const Log& log) {
+    if (log.has_times || log.parts.empty()) return false;
+    std::map<std::uint32_t, std::string> file_of;  // by process
+    for (const linearizability::Logged& operation : log.operations)
+        for (const int line :
+             {operation.call_line, std::max(operation.call_line, operation.end_line)}) {
+            const std::string file = log.place_of(line).file;
+            if (file_of.try_emplace(operation.process, file).first->second != file) return false;
+        }
+    return true;
+}
+
+class InputsReader {
+  public:
+    InputsReader(std::optional<Format> format, Histories histories)
+        : format_(format), histories_(histories) {}
+
+    void add(const std::string& name) {
+        std::error_code none;
+        if (name == "-" || !std::filesystem::is_directory(name, none)) {
+            if (Result<Bytes> bytes = read_input(name); is_fine(bytes))
+                take(std::move(bytes.value()), name);
+            return;
+        }
+        const Result<Words> files = files_in_folder(name);
+        if (!is_fine(files)) return;
+        const std::size_t before = all_.files.size() + all_.errors.size();
+        for (const std::string& file : files.value()) {
+            Result<Bytes> bytes = read_input(file);
+            if (!is_fine(bytes)) continue;
+            if (is_recording(bytes.value()))
+                take(std::move(bytes.value()), file);
+            else
+                all_.skipped.push_back(file);
+        }
+        if (all_.files.size() + all_.errors.size() == before)
+            all_.errors.push_back(
+                about(name, "this folder has no trace, history, or log of a server"));
+    }
+
+    Inputs finish() {
+        for (const auto& [report, files] : joined_) take_history(files);
+        return std::move(all_);
+    }
+
+  private:
+    template <class T>
+    bool is_fine(const Result<T>& result) {
+        if (!result)
+            all_.errors.insert(all_.errors.end(), result.errors().begin(), result.errors().end());
+        return result.is_ok();
+    }
+
+    void take(Bytes bytes, const std::string& file) {
+        all_.files.push_back(file);
+        if (!format_ && is_server_log(as_text(bytes))) {
+            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs))
+                all_.errors.push_back(*problem);
+            return;
+        }
+        if (!format_ && !is_history(as_text(bytes))) return take_trace(bytes, file);
+        const NamedText text{as_text(all_.texts.emplace_back(std::move(bytes))), file};
+        if (histories_ == Histories::together)
+            joined_[""].push_back(text);
+        else if ((format_ ? format_ : linearizability::detect_format(text.text)) ==
+                 Format::etcd_report)
+            joined_[report_with(file)].push_back(text);
+        else
+            take_history({text});
+    }
+
+    void take_trace(ByteView bytes, const std::string& file) {
+        if (sim::is_unknown_file(bytes))
+            return all_.errors.push_back(
+                about(file,
+                      "this is not a trace of Whitewater, not a log of a Raft server, and not a "
+                      "history in a "
+                      "known format (jsonl, edn, json, porcupine, etcd, or etcd-report)"));
+        Result<sim::Trace> trace = sim::read_trace(bytes, file);
+        if (is_fine(trace)) all_.each.push_back({file, std::move(trace.value())});
+    }
+
+    void take_history(const std::vector<NamedText>& files) {
+        Result<Log> log = linearizability::read_logs_together(files, format_);
+        if (!is_fine(log)) return;
+        if (has_unknown_order(log.value()))
+            all_.errors.push_back(about(log.value().file,
+                                        "these have different clients and not every event has a "
+                                        "time, so nobody knows which operations overlapped"));
+        all_.each.push_back({log.value().file, std::move(log.value())});
+    }
+
+    const std::optional<Format> format_;
+    const Histories histories_;
+    std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
+    Inputs all_;
+};
+
+}  // namespace
+
+Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories) {
+    InputsReader reader(format, histories);
+    for (const std::string& name : names) reader.add(name);
+    return reader.finish();
+}
+
+}  // namespace whitewater::tools

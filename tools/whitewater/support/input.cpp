@@ -1,0 +1,159 @@
+// Reads a file up to the limit, unpacks it, and converts its text.
+#include "tools/whitewater/support/input.hpp"
+
+#include <fmt/format.h>
+#include <libdeflate.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+#include <memory>
+
+#include "kv/linearizability/readers/characters.hpp"
+#include "sim/trace/binary.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+enum class Encoding : std::uint8_t { utf8, utf16_little, utf16_big, utf32, gzip, binary };
+
+constexpr std::size_t telling_bytes = 64;
+
+// UTF-16 needs no byte order mark: our formats begin with ASCII, so each second byte is zero.
+Encoding encoding_of(ByteView bytes) {
+    using namespace std::string_view_literals;
+    const std::string_view start = as_text(bytes).substr(0, telling_bytes);
+    if (start.starts_with("\x1F\x8B")) return Encoding::gzip;
+    if (sim::is_binary_trace(bytes)) return Encoding::binary;
+    if (start.starts_with("\xFF\xFE\0\0"sv) || start.starts_with("\0\0\xFE\xFF"sv))
+        return Encoding::utf32;
+    const auto is_text_at = [start](std::size_t first) {
+        constexpr std::size_t tested = 8;
+        for (std::size_t i = 0; i < tested; ++i)
+            if (i >= start.size() || (start[i] == 0) == (i % 2 == first)) return false;
+        return true;
+    };
+    if (start.starts_with("\xFF\xFE") || is_text_at(0)) return Encoding::utf16_little;
+    if (start.starts_with("\xFE\xFF") || is_text_at(1)) return Encoding::utf16_big;
+    const bool has_zero = start.substr(0, start.find('\n')).find('\0') != std::string_view::npos;
+    return has_zero ? Encoding::binary : Encoding::utf8;
+}
+
+Diagnostic too_large_input(const std::string& name, const char* start = "this has") {
+    return about(name, fmt::format("{} more than {} GiB, which is the limit; record a shorter run",
+                                   start, max_input_bytes >> 30));
+}
+
+Result<Bytes> read_up_to_limit(std::FILE* file, const std::string& name) {
+    std::error_code unknown_size;  // of a pipe, for example
+    const std::uintmax_t size =
+        std::filesystem::file_size(file == stdin ? "/dev/stdin" : name, unknown_size);
+    Bytes bytes;
+    std::array<std::uint8_t, 1 << 16> block{};
+    while (const std::size_t got = std::fread(block.data(), 1, block.size(), file)) {
+        const ByteView part(block.data(), got);
+        if (bytes.empty() && encoding_of(part) == Encoding::binary && !sim::is_binary_trace(part))
+            return Bytes(part.begin(), part.end());
+        if (std::max<std::uint64_t>(unknown_size ? 0 : size, bytes.size() + got) > max_input_bytes)
+            return too_large_input(name);
+        if (bytes.empty() && !unknown_size) bytes.reserve(size);
+        bytes.insert(bytes.end(), part.begin(), part.end());
+    }
+    if (std::ferror(file) == 0) return bytes;
+    return about(name, fmt::format("cannot read the file: {}", std::strerror(errno)));
+}
+
+// A file may have several members, and ends with the size of the last one, modulo 4 GiB. If the
+// file was cut off, that size is nonsense, so the memory only grows as it is needed.
+Result<Bytes> unpacked(ByteView packed, const std::string& name) {
+    const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)>
+        unpacker(libdeflate_alloc_decompressor(), &libdeflate_free_decompressor);
+    if (unpacker == nullptr) throw std::bad_alloc();
+    constexpr std::uint64_t usual_ratio = 16;
+    Bytes bytes(std::min(usual_ratio * packed.size(), max_input_bytes));
+    std::size_t size = 0;
+    while (std::any_of(packed.begin(), packed.end(), [](std::uint8_t byte) { return byte != 0; })) {
+        std::size_t used = 0;
+        std::size_t made = 0;
+        const libdeflate_result result =
+            libdeflate_gzip_decompress_ex(unpacker.get(), packed.data(), packed.size(),
+                                          bytes.data() + size, bytes.size() - size, &used, &made);
+        if (result == LIBDEFLATE_SUCCESS) {
+            packed = packed.subspan(used);
+            size += made;
+            continue;
+        }
+        if (result != LIBDEFLATE_INSUFFICIENT_SPACE)
+            return about(
+                name,
+                "this gzip file is damaged or was cut off; pipe what zcat can read of it to '-'");
+        if (bytes.size() == max_input_bytes) return too_large_input(name);
+        if (packed.back() > max_input_bytes >> 24)
+            return too_large_input(name, "this was cut off, or unpacks to");
+        const std::size_t larger = std::min<std::uint64_t>(4 * bytes.size(), max_input_bytes);
+        bytes.resize(size);
+        bytes.shrink_to_fit();
+        bytes.resize(larger);
+    }
+    bytes.resize(size);
+    return bytes;
+}
+
+Bytes from_utf16(ByteView bytes, Encoding encoding) {
+    const std::size_t high = encoding == Encoding::utf16_big ? 0 : 1;
+    const auto unit = [&](std::size_t at) -> std::uint32_t {
+        return at + 1 < bytes.size() ? 256U * bytes[at + high] + bytes[at + 1 - high] : 0;
+    };
+    std::string text;
+    for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
+        std::uint32_t point = unit(at);
+        if (point >> 10 == 0x36 && unit(at + 2) >> 10 == 0x37) {
+            at += 2;
+            point = 0x10000 + ((point & 0x3FF) << 10) + (unit(at) & 0x3FF);
+        }
+        linearizability::append_utf8(text, point >> 11 == 0x1B ? 0xFFFD : point);
+    }
+    return {text.begin(), text.end()};
+}
+
+void tidy_text(Bytes& bytes) {
+    constexpr std::string_view mark = "\xEF\xBB\xBF";
+    constexpr std::uint8_t end_of_dos_file = 0x1A;
+    if (as_text(bytes).starts_with(mark)) bytes.erase(bytes.begin(), bytes.begin() + mark.size());
+    while (!bytes.empty() && (bytes.back() == 0 || bytes.back() == end_of_dos_file))
+        bytes.pop_back();
+    if (as_text(bytes).find('\n') == std::string_view::npos)
+        std::replace(bytes.begin(), bytes.end(), std::uint8_t{'\r'}, std::uint8_t{'\n'});
+}
+
+}  // namespace
+
+Result<Bytes> read_input(const std::string& name) {
+    std::FILE* file = name == "-" ? stdin : std::fopen(name.c_str(), "rb");
+    if (file == nullptr)
+        return about(name, fmt::format("cannot open the file: {}", std::strerror(errno)));
+    Result<Bytes> bytes = read_up_to_limit(file, name);
+    if (file != stdin) std::fclose(file);
+    return bytes ? decoded_input(std::move(bytes.value()), name) : bytes.errors();
+}
+
+Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
+    if (encoding_of(bytes) == Encoding::gzip) {
+        Result<Bytes> inner = unpacked(bytes, name);
+        if (!inner) return inner;
+        bytes = std::move(inner.value());
+    }
+    const Encoding encoding = encoding_of(bytes);
+    if (encoding == Encoding::utf32) return about(name, "this is UTF-32; save it as UTF-8");
+    if (encoding == Encoding::utf16_little || encoding == Encoding::utf16_big)
+        bytes = from_utf16(bytes, encoding);
+    if (encoding != Encoding::binary && encoding != Encoding::gzip) tidy_text(bytes);
+    return bytes;
+}
+
+}  // namespace whitewater::tools
