@@ -43,7 +43,10 @@ void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& ap
 void ServerView::follow(const Observation& said, const raft::TermRuns& applied_log) {
     switch (said.kind) {
         case ObservationKind::recovered:
-            *this = ServerView();
+            static_cast<ServerState&>(*this) = {};
+            log_.restart({});  // which keeps the runs for load_snapshot()
+            inherited_ = {};
+            writes_.clear();
             is_up = true;
             term = said.term;
             vote = said.peer;

@@ -98,6 +98,12 @@ void DurableState::recovered_entry(EntryId entry) {
     note_last_entry();
 }
 
+void DurableState::recovered_entries(const TermRuns& log, Index last) {
+    log_.extend_from(log, last);
+    covered_ = last;
+    last_written_ = last;
+}
+
 Index DurableState::last_in(Term term) const {
     if (term == term_) return last();
     return term == term_before_ ? last_in_term_before_ : Index{~std::uint64_t{0}};

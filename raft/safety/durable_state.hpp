@@ -43,6 +43,8 @@ class DurableState {
     void recovered(Term term, NodeId vote);
     void recovered_snapshot(Index last);
     void recovered_entry(EntryId entry);
+    // Does the same for the entries of `log` up to `last`. REQUIRES: their terms are below term().
+    void recovered_entries(const TermRuns& log, Index last);
 
     Term term() const { return term_; }
     NodeId vote() const { return vote_; }

@@ -27,6 +27,14 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     const TermRuns& covered = log_up_to(o.entry);
     const Index from = std::min(TermRuns::first_difference(s.log, covered), next(last));
     if (from <= s.log.last().index) remove_from(s, from);
+    // A restart must not take one step for each term that the cluster ever had.
+    if (s.is_recovering && s.log.last().index == Index{} && covered.base() == Index{}) {
+        const Index older = covered.last_before(std::min(o.entry.term, s.disk.term()));
+        if (older < last) {
+            s.log.extend_from(covered, older);
+            s.disk.recovered_entries(covered, older);
+        }
+    }
     while (s.log.last().index < last) {
         EntryId run = covered.end_of_run(next(s.log.last().index));
         if (run.term == Term{} || run.index >= last) run = o.entry;

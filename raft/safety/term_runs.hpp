@@ -1,6 +1,8 @@
 // A log as the checkers remember it: the terms of its entries, as runs of equal terms.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <vector>
 
 #include "raft/types.hpp"
@@ -12,17 +14,21 @@ namespace whitewater::raft {
 // only makes the last run longer.
 //
 // Also holds the term in which each index was committed, which has long runs, too.
+//
+// A server that restarts gets back nearly the runs that it had. So removed runs stay in memory
+// until others replace them, and extend_from() reuses those that it would only copy.
 class TermRuns {
   public:
     // Appends entries of `term` up to the index `last`. REQUIRES: last > this->last().index.
     void extend(Term term, Index last) {
-        if (runs_.empty() || runs_.back().term != term) runs_.push_back({next(last_), term});
+        if (size_ == 0 || runs_[size_ - 1].term != term) add_run(term);
         last_ = last;
     }
 
     // Appends what `other` has after the end of this log, up to `last`.
     // REQUIRES: other.base() <= this->last().index, and last <= other.last().index.
-    void extend_from(const TermRuns& other, Index last);
+    // Returns the number of runs that it had to copy.
+    std::size_t extend_from(const TermRuns& other, Index last);
 
     // Removes the entry at `from` and all after it.
     void truncate(Index from);
@@ -53,7 +59,7 @@ class TermRuns {
     }
 
     // Returns the last entry. Its term may be unknown (0) if nothing follows base().
-    EntryId last() const { return {runs_.empty() ? Term{} : runs_.back().term, last_}; }
+    EntryId last() const { return {size_ == 0 ? Term{} : runs_[size_ - 1].term, last_}; }
     // Returns the last index before the known part of the log.
     Index base() const { return base_; }
 
@@ -61,7 +67,7 @@ class TermRuns {
     std::size_t allocated() const { return runs_.size(); }
 
     // Returns the first index after both bases at which the logs differ. If one is a prefix of the
-    // other, that is one past its end. Cost: one lookup per term.
+    // other, that is one past its end. Cost: one lookup per term that they don't share.
     static Index first_difference(const TermRuns& a, const TermRuns& b);
 
     // Returns the last index whose term is less than `bound`, or base() if there is none.
@@ -72,14 +78,19 @@ class TermRuns {
     struct Run {
         Index first;
         Term term;
+        std::uint64_t hash = 0;  // of this run and all before it
     };
+    void add_run(Term term);
+    // Returns how many of the first `most` runs are equal to those of `other`.
+    std::size_t shared_runs(const TermRuns& other, std::size_t most) const;
     std::size_t run_of(Index index) const {
-        const std::size_t last = runs_.size() - 1;
+        const std::size_t last = size_ - 1;
         return runs_[last].first <= index ? last : earlier_run_of(index);
     }
     std::size_t earlier_run_of(Index index) const;
 
     std::vector<Run> runs_;  // by first index; neighbors differ in term
+    std::size_t size_ = 0;   // the runs from here on were removed
     Index base_;
     Index last_;
 };

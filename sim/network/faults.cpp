@@ -159,8 +159,8 @@ Network::Change Network::impose(const Fault& fault, std::uint64_t ordinal) {
     active->ordinal = ordinal;
     active->fault = fault;
     active->text_hash = hash_text(to_text(fault, message_kinds_));
+    add_blocked(*active);
     active_faults_.push_back(std::move(active));
-    update_blocked();
     return change;
 }
 
@@ -210,24 +210,26 @@ Network::Change Network::end_everything() {
 void Network::update_blocked() {
     blocked_.fill({});
     acts_on_messages_ = false;
-    const auto block = [this](const ActiveFault& active, NodeSet from, NodeSet to) {
+    for (const auto& active : active_faults_) add_blocked(*active);
+}
+
+void Network::add_blocked(const ActiveFault& active) {
+    const auto block = [&](NodeSet from, NodeSet to) {
         for (const NodeId id : from - active.healed)
             blocked_[id.value] = blocked_[id.value] | (to - active.healed);
     };
-    for (const auto& active : active_faults_) {
-        if (const auto* partition = std::get_if<Partition>(&active->fault)) {
-            for (const NodeId from : members(*partition))
-                block(*active, NodeSet::of(from), unreachable(*partition, from));
-            continue;
-        }
-        const auto& on = std::get<OnLinks>(active->fault);
-        if (!std::holds_alternative<Cut>(on.fault)) {
-            acts_on_messages_ = true;
-            continue;
-        }
-        block(*active, on.from, on.to);
-        if (on.direction == Direction::both_ways) block(*active, on.to, on.from);
+    if (const auto* partition = std::get_if<Partition>(&active.fault)) {
+        for (const NodeId from : members(*partition))
+            block(NodeSet::of(from), unreachable(*partition, from));
+        return;
     }
+    const auto& on = std::get<OnLinks>(active.fault);
+    if (!std::holds_alternative<Cut>(on.fault)) {
+        acts_on_messages_ = true;
+        return;
+    }
+    block(on.from, on.to);
+    if (on.direction == Direction::both_ways) block(on.to, on.from);
 }
 
 }  // namespace whitewater::sim

@@ -118,6 +118,7 @@ class Network {
     template <class Condition>
     void end_where(Condition condition, Change& change);
     void update_blocked();
+    void add_blocked(const ActiveFault& active);
 
     Key key_;
     NetworkSettings settings_;

@@ -72,9 +72,10 @@ bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const 
 std::vector<ConfigurationEntry> Checkers::configurations_without(EntryId entry) const {
     const EntryId end = committed_.last();
     std::vector<ConfigurationEntry> in_use{configuration_at(committed_, end.index)};
-    for (const ConfigurationEntry& each : configurations_)
-        if (each.id > end && each.id < entry && !holders_of(each.id).is_empty())
-            in_use.push_back(each);
+    auto later = configurations_.end();
+    while (later != configurations_.begin() && (later - 1)->id > end) --later;
+    for (; later != configurations_.end() && later->id < entry; ++later)
+        if (!holders_of(later->id).is_empty()) in_use.push_back(*later);
     return in_use;
 }
 

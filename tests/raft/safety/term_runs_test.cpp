@@ -88,6 +88,42 @@ TEST(TermRuns, AppendsEntriesOfAnotherLog) {
     }));
 }
 
+TEST(TermRuns, ReusesOnlyRunsThatTheOtherLogHas) {
+    ASSERT_TRUE(rc::check([] {
+        const auto [source, plain] = grown_at_random();
+        const auto index_from = [end = plain.last() + 1](std::uint64_t least) {
+            return *rc::gen::inRange<std::uint64_t>(least, end);
+        };
+        TermRuns copy = source;
+        copy.truncate({index_from(0) + 1});
+        copy.extend({*rc::gen::inRange<std::uint64_t>(1, 5)}, {plain.last() + 1});
+        const std::uint64_t kept = index_from(plain.base);
+        if (*rc::gen::arbitrary<bool>())
+            copy.restart({kept});
+        else
+            copy.truncate({kept + 1});
+        const TermRuns before = copy;
+        const std::uint64_t to = index_from(kept);
+        copy.extend_from(source, {to});
+        RC_ASSERT(copy.last().index.value == to);
+        for (std::uint64_t index = 0; index <= plain.last() + 1; ++index) {
+            const TermRuns& origin = kept < index && index <= to ? source : before;
+            RC_ASSERT(copy.term_at({index}) == origin.term_at({index}));
+        }
+    }));
+}
+
+TEST(TermRuns, CopiesOnlyNewRunsAfterARestart) {
+    TermRuns committed;
+    TermRuns log;
+    for (std::uint64_t i = 1; i <= 1000; ++i) {
+        committed.extend({i}, {2 * i});
+        log.restart({});
+        ASSERT_EQ(log.extend_from(committed, {2 * i}), 1U);
+        ASSERT_EQ(TermRuns::first_difference(log, committed), Index{2 * i + 1});
+    }
+}
+
 TEST(TermRuns, FindsTheFirstDifference) {
     ASSERT_TRUE(rc::check([] {
         const auto [a, plain_a] = grown_at_random();
