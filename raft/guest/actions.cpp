@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
+#include <new>
 #include <utility>
 
 #include "raft/guest/guest.hpp"
@@ -65,6 +67,36 @@ Envelope::Claim claim_of(const ww_message& message, const Promise& promise) {
     return may_promise && !is_told ? Envelope::Claim::unknown : Envelope::Claim::nothing;
 }
 
+// The last blocking save has marked the messages before it.
+void mark_sent_before_save(Call& call) {
+    for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
+        const auto* saving = std::get_if<Call::Saving>(&*earlier);
+        if (saving != nullptr && saving->blocks) return;
+        if (auto* sending = std::get_if<Call::Sending>(&*earlier))
+            sending->message.precedes_save = true;
+    }
+}
+
+Demand demand_of(std::uint64_t bytes) {
+    Demand demand;
+    demand.add(0, bytes);
+    return demand;
+}
+
+Demand demand_of(const ww_save& save) {
+    Demand demand;
+    const std::uint64_t entries = save.first_index == 0 ? 0 : save.entry_count;
+    demand.add(entries, save.snapshot.index == 0 ? 0 : save.snapshot.state.size);
+    demand.add(save.key_count, save.snapshot.index == 0 ? 0 : save.snapshot.metadata.size);
+    if (demand.actions > most_actions) return demand;
+    for (std::size_t i = 0; i < entries; ++i) demand.add(0, save.entries[i].data.size);
+    for (std::size_t i = 0; i < save.key_count; ++i) {
+        demand.add(0, save.keys[i].key.size);
+        demand.add(0, save.keys[i].value.size);
+    }
+    return demand;
+}
+
 }  // namespace
 
 // -- The C functions ------------------------------------------------------------------------------
@@ -72,72 +104,102 @@ Envelope::Claim claim_of(const ww_message& message, const Promise& promise) {
 // Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
 // the call returns. After a failure or leave(), the rest of the call has no effect.
 template <class Act>
-void Guest::perform(ww_harness* harness, const char* function, Act act) {
+void Guest::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
     Guest& guest = ours.owner;
     if (!ours.is_in_call)
         return guest.fail("adapter", "outside_of_call",
                           fmt::format("{}() was called outside of start() and step()", function));
-    if (guest.failure_ || guest.call_.leaves) return;
+    if (!guest.admit(demand) || guest.failure_ || guest.call_.leaves) return;
     try {
         act(guest);
     } catch (const ConsensusFailure& failure) {
         guest.failure_ = failure;
     } catch (const CheckFailure& failure) {
         guest.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
+    } catch (const std::bad_alloc&) {
+        guest.fail("too much", "memory",
+                   fmt::format("there is not enough memory for {}(); allow more, or let the "
+                               "server do less in one call",
+                               function));
     }
+}
+
+// Returns false if the call is beyond its limits. An adapter that goes on to twice as much is
+// probably in an endless loop. Only an exception can end that, even if it may crash the adapter.
+bool Guest::admit(Demand demand) {
+    Demand& sum = call_.demand;
+    const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
+    if (is_endless && failure_) throw ConsensusFailure(*failure_);
+    sum.add(demand.actions, demand.bytes);
+    if (sum.actions <= most_actions && sum.bytes <= most_bytes) return true;
+    if (failure_) return false;
+    const bool is_count = sum.actions > most_actions;
+    fail("too much", is_count ? "actions" : "bytes",
+         fmt::format("one call of the adapter exceeds the limit of {}; look for an endless loop or "
+                     "a wrong size, or spread the work over several calls",
+                     is_count ? fmt::format("{} actions", most_actions)
+                              : fmt::format("{} MiB", most_bytes >> 20)));
+    return false;
 }
 
 Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     struct_size = sizeof(ww_harness);
     save = [](ww_harness* h, const ww_save* given) {
-        Guest::perform(h, "save", [&](Guest& g) { g.save(complete(*given)); });
+        const ww_save whole = complete(*given);
+        Guest::perform(h, "save", demand_of(whole), [&](Guest& g) { g.save(whole); });
     };
     send = [](ww_harness* h, const ww_message* given) {
-        Guest::perform(h, "send", [&](Guest& g) { g.send(complete(*given)); });
+        const ww_message whole = complete(*given);
+        Demand demand = demand_of(whole.data.size);
+        if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
+        Guest::perform(h, "send", demand, [&](Guest& g) { g.send(whole); });
     };
     apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
-        Guest::perform(h, "apply", [&](Guest& g) { g.apply(index, view_of(command)); });
+        Guest::perform(h, "apply", demand_of(command.size),
+                       [&](Guest& g) { g.apply(index, view_of(command)); });
     };
     refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
-        Guest::perform(h, "refuse", [&](Guest& g) { g.refuse(id, {leader}); });
+        Guest::perform(h, "refuse", {}, [&](Guest& g) { g.refuse(id, {leader}); });
     };
     serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        Guest::perform(h, "serve_read", [&](Guest& g) { g.serve_read(id, {index}); });
+        Guest::perform(h, "serve_read", {}, [&](Guest& g) { g.serve_read(id, {index}); });
     };
     fail = [](ww_harness* h, const char* reason) {
-        Guest::perform(h, "fail", [&](Guest& g) {
+        Guest::perform(h, "fail", {}, [&](Guest& g) {
             const std::string why = reason == nullptr ? "it gave no reason" : reason;
             g.fail("failure", "reported", why);
             g.failure_->relation = why;
         });
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
-        Guest::perform(h, "take_snapshot", [&](Guest& g) {
+        Guest::perform(h, "take_snapshot", {}, [&](Guest& g) {
             if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
                 g.fail("adapter", "no_snapshots", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
             g.wanted_ = {index};
         });
     };
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
-        Guest::perform(h, "restore", [&](Guest& g) { g.restore({index}, view_of(given)); });
+        Guest::perform(h, "restore", demand_of(given.size),
+                       [&](Guest& g) { g.restore({index}, view_of(given)); });
     };
     report = [](ww_harness* h) {
-        Guest::perform(h, "report", [](Guest& g) {
+        Guest::perform(h, "report", {}, [](Guest& g) {
             if (g.server_ != nullptr) g.report();
         });
     };
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;
-        Guest::perform(h, "state", [&](Guest& g) { found = g.state_at({index}); });
+        Guest::perform(h, "state", {}, [&](Guest& g) { found = g.state_at({index}); });
         return bytes_of(found);
     };
     log = [](ww_harness* h, const char* line) {
         Guest& g = static_cast<Harness*>(h)->owner;
-        if (line != nullptr && g.harness_->is_in_call) g.note(line);
+        if (line != nullptr && g.harness_->is_in_call && g.admit(demand_of(std::strlen(line))))
+            g.note(line);
     };
     leave = [](ww_harness* h) {
-        Guest::perform(h, "leave", [](Guest& g) {
+        Guest::perform(h, "leave", {}, [](Guest& g) {
             g.note("it leaves the cluster");
             g.call_.leaves = true;
         });
@@ -168,10 +230,7 @@ void Guest::save(ww_save save) {
                         save.id == 0 || adapter_.needs(WW_NEEDS_BLOCKING_WRITES),
                         {first_change, call_.changes.size() - 1}};
     saves_.push_back({saving.write.token, save.id, disk_.log().last().index});
-    if (saving.blocks && !adapter_.needs(WW_NEEDS_SAVES_FIRST))
-        for (Call::Action& earlier : call_.actions)
-            if (auto* sending = std::get_if<Call::Sending>(&earlier))
-                sending->message.precedes_save = true;
+    if (saving.blocks && !adapter_.needs(WW_NEEDS_SAVES_FIRST)) mark_sent_before_save(call_);
     call_.actions.emplace_back(std::move(saving));
 }
 

@@ -42,6 +42,7 @@ void Call::clear() {
     changes.clear();
     applied.clear();
     status_count = 0;
+    demand = {0, 0};
 }
 
 }  // namespace whitewater::raft::guest

@@ -1,6 +1,7 @@
 // The actions of one call of an adapter, in the order in which it made them.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -12,6 +13,22 @@
 #include "raft/guest/whitewater.h"
 
 namespace whitewater::raft::guest {
+
+// The limits of one call. Each entry and key of a save counts as an action, too.
+inline constexpr std::uint64_t most_actions = 1'000'000;
+inline constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
+
+// What an adapter asks for.
+struct Demand {
+    std::uint64_t actions = 1;
+    std::uint64_t bytes = 0;
+
+    // Counts more. It caps each number, so no sum overflows.
+    void add(std::uint64_t more_actions, std::uint64_t more_bytes) {
+        actions += std::min(more_actions, most_actions + 1);
+        bytes += std::min(more_bytes, most_bytes + 1);
+    }
+};
 
 // The byte ranges refer to Call::bytes.
 struct Call {
@@ -67,6 +84,7 @@ struct Call {
     std::vector<Applied> applied;
     std::vector<Status> statuses;  // only the first `status_count` belong to this call
     std::size_t status_count = 0;
+    Demand demand{0, 0};  // including the actions that had no effect
     bool leaves = false;
 };
 

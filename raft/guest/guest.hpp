@@ -104,7 +104,8 @@ class Guest final : public Consensus {
 
     // -- actions.cpp: records what the adapter asks for during a call
     template <class Act>
-    static void perform(ww_harness* harness, const char* function, Act act);
+    static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
+    bool admit(Demand demand);
     void save(ww_save save);
     void send(const ww_message& message);
     void refuse(std::uint64_t id, NodeId leader);

@@ -58,7 +58,7 @@ void Guest::place_commands(Call::Part changes) {
 void Guest::play(const Call::Sending& sending) {
     Outgoing& message = effects_->messages.emplace_back(sending.message);
     for (const Save& save : saves_) {
-        if (save.id > sending.after_save) break;
+        if (sending.after_save == 0 || save.id > sending.after_save) break;
         if (save.id != 0) message.after = save.token;
     }
     message.bytes = copy_out(message.bytes);

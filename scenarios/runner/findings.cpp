@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <new>
 #include <utility>
 
 #include "raft/safety/old_signatures.hpp"
@@ -44,7 +45,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
         id += "." + failure.variant;
     else
         id = id_for(id + ".reported", failure.relation);
-    Finding finding = make_finding(Verdict::safety, id, failure.sentence);
+    const Verdict verdict = failure.name == "too much" ? Verdict::usage : Verdict::safety;
+    Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.name.starts_with("audit:")) finding.gravity = raft::Gravity::advice;
@@ -68,6 +70,9 @@ Finding finding_of(const CheckFailure& failure, Verdict verdict) {
 Finding finding_of(const std::exception& failure) {
     if (const auto* check = dynamic_cast<const CheckFailure*>(&failure))
         return finding_of(*check, Verdict::internal_error);
+    if (dynamic_cast<const std::bad_alloc*>(&failure) != nullptr)
+        return make_finding(Verdict::usage, "too_much.memory",
+                            "there is not enough memory for this run; allow more, or shorten it");
     return make_finding(Verdict::internal_error, "exception.uncaught", failure.what());
 }
 

@@ -44,6 +44,12 @@ TEST(HostileGuest, IsAFindingWithASeed) {
     }
 }
 
+TEST(HostileGuest, IsStoppedAtTheLimitOfItsActions) {
+    const CommandResult result = run_hostile("endless actions");
+    EXPECT_EQ(result.code, 2) << result.out << result.err;
+    EXPECT_NE(result.out.find("limit of 1000000 actions"), std::string::npos) << result.out;
+}
+
 TEST(HostileGuest, ThatDoesNothingElectsNobody) {
     const CommandResult result = run_hostile("refusal");
     EXPECT_EQ(result.code, 4) << result.out;
@@ -84,6 +90,20 @@ std::string program_that_answers(const std::string& answer) {
     const std::string name = R"(\005\000\000\000\000)" + zeros + "wrong";
     const std::string hello = R"(\026)" + zeros + "H" + version + name;
     return "printf '" + hello + "'; head -c 60 > /dev/null; " + answer;
+}
+
+TEST(HostileProgram, IsStoppedAtTheLimitsOfACall) {
+    const std::pair<const char*, const char*> cases[] = {
+        {R"(yes abbbN | tr -d '\n' | tr ab '\001\000')", "limit of 1000000 actions"},
+        {R"(printf '\000\000\000\100M')", "limit of 128 MiB"},
+    };
+    for (const auto& [answer, limit] : cases) {
+        const CommandResult result =
+            run_with({"--raft-command", program_that_answers(answer) + "; cat > /dev/null"});
+        EXPECT_EQ(result.code, 2) << answer << result.out << result.err;
+        EXPECT_NE(result.out.find(limit), std::string::npos) << result.out;
+        EXPECT_NE(result.out.find("0 passed, 3 failed"), std::string::npos) << result.out;
+    }
 }
 
 TEST(HostileProgram, IsAFindingWithASeed) {

@@ -67,6 +67,58 @@ class GuestTest : public ::testing::Test {
     Bytes message_;
 };
 
+TEST_F(GuestTest, RefusesACallWithTooManyActions) {
+    start();
+    const auto logging = [](std::uint64_t lines) {
+        return [lines](ww_harness& harness) {
+            for (std::uint64_t i = 0; i < lines; ++i) harness.log(&harness, "");
+        };
+    };
+    EXPECT_EQ(failure_of(logging(most_actions)), "");
+    EXPECT_EQ(failure_of(logging(most_actions)), "") << "each call counts by itself";
+    EXPECT_NE(failure_of(logging(most_actions + 1)).find("limit of 1000000 actions"),
+              std::string::npos);
+}
+
+// The sizes are wrong, so the guest would crash if it copied anything.
+TEST_F(GuestTest, RefusesACallWithTooMuchBeforeItCopiesThat) {
+    const ww_bytes huge{"", most_bytes + 1};
+    ww_entry entry{};
+    entry.data = huge;
+    const ww_key key{huge, {}};
+    const auto saving = [&](std::size_t entries, std::size_t keys) {
+        ww_save save{};
+        save.struct_size = sizeof save;
+        save.first_index = 1;
+        save.entries = &entry;
+        save.entry_count = entries;
+        save.keys = &key;
+        save.key_count = keys;
+        return [save](ww_harness& harness) { harness.save(&harness, &save); };
+    };
+    const std::function<void(ww_harness&)> acts[] = {
+        [&](ww_harness& harness) { harness.apply(&harness, 1, huge); },
+        [&](ww_harness& harness) {
+            harness.restore(&harness, 1, {"", SIZE_MAX});
+        },
+        [&](ww_harness& harness) {
+            ww_message message{};
+            message.struct_size = sizeof message;
+            message.to = 2;
+            message.data = huge;
+            harness.send(&harness, &message);
+        },
+        saving(1, 0),
+        saving(most_actions, 0),
+        saving(0, 1),
+    };
+    for (const auto& act : acts) {
+        guest_.reset();
+        start();
+        EXPECT_EQ(failure_of(act).find("too much: n1: one call of the adapter exceeds"), 0U);
+    }
+}
+
 TEST_F(GuestTest, DeliversEventsAndEndsWithACrash) {
     start();
     step(packet_from(2));

@@ -115,10 +115,7 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
                 fmt::format("answered with a list of {} numbers for {} members", given, members));
 }
 
-}  // namespace
-
-void execute_answer(Program& program, PipeServer& server) {
-    program.send();
+void execute_frames(Program& program, PipeServer& server) {
     ww_harness& harness = *server.harness;
     while (true) {
         FrameReader frame = program.next();
@@ -173,6 +170,18 @@ void execute_answer(Program& program, PipeServer& server) {
             default:
                 program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
         }
+    }
+}
+
+}  // namespace
+
+void execute_answer(Program& program, PipeServer& server) {
+    program.send();
+    try {
+        execute_frames(program, server);
+    } catch (...) {
+        program.stop();  // or the next run would read the rest of this answer
+        throw;
     }
 }
 

@@ -25,14 +25,20 @@ std::string_view text_in_front(ByteView bytes) {
     return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));
 }
 
+constexpr std::uint32_t largest_frame = 1U << 27;  // four bytes of text are more
+
+bool starts_too_large_frame(ByteView bytes) {
+    return load_le<std::uint32_t>(bytes.data()) > largest_frame && bytes.size() > 4 &&
+           bytes[4] >= 'A' && bytes[4] <= 'Z' && text_in_front(bytes.first(4)).size() < 4;
+}
+
 // Returns why no frame starts with these bytes, of which there are at least four; empty if one may.
 // Nobody may wait for the rest of a frame whose size is really a piece of text.
 std::string problem_with_frame(ByteView bytes) {
-    constexpr std::uint32_t largest = 1U << 27;  // four bytes of text are more
     constexpr std::size_t longest_quote = 200;
     const auto size = load_le<std::uint32_t>(bytes.data());
     const bool has_letter = bytes.size() == 4 || (bytes[4] >= 'A' && bytes[4] <= 'Z');
-    if (size > 0 && size <= largest && has_letter) return {};
+    if (size > 0 && size <= largest_frame && has_letter) return {};
     std::string_view text = text_in_front(bytes);
     const std::size_t line_end = text.rfind('\n');
     if (line_end != std::string_view::npos || text.size() >= 4)
@@ -97,6 +103,13 @@ FrameReader Program::ask(char letter) {
 FrameReader Program::next() {
     std::string problem;
     try {
+        if (starts_too_large_frame(child_->peek(4)))
+            throw ConsensusFailure{
+                "too much",
+                fmt::format("'{}' answered with a frame that exceeds the limit of "
+                            "128 MiB; look for a wrong size",
+                            command_),
+                "", "bytes"};
         problem = problem_with_frame(child_->peek(4));
         if (problem.empty()) problem = problem_with_frame(child_->peek(5));
         if (problem.empty()) {

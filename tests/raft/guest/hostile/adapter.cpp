@@ -55,6 +55,8 @@ __attribute__((noinline)) void go_wrong(Server& server) {
     if (goes_wrong("assertion")) __assert_fail("1 == 2", "hostile.c", 7, "go_wrong");
     while (goes_wrong("hang")) {
     }
+    if (goes_wrong("endless actions"))
+        for (;;) server.harness->refuse(server.harness, 2, 1);
     if (goes_wrong("refusal")) server.harness->refuse(server.harness, 12'345, 99);
     if (goes_wrong("failure")) server.harness->fail(server.harness, "no more memory");
     if (goes_wrong("receiver")) {
