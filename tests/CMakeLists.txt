@@ -85,6 +85,10 @@ endforeach()
 whitewater_script(output tools
   COMMAND ${tests}/tools/output/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/output)
 
+# No command ends with an internal error if its input is too large for its memory.
+whitewater_script(memory tools
+  COMMAND ${tests}/tools/output/memory ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/memory)
+
 # A campaign survives signals, and GNU parallel can spread it.
 whitewater_script(explore tools
   COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)

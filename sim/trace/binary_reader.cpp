@@ -26,6 +26,7 @@ class BinaryReader {
         if (!header) return header.errors();
         header_ = std::move(header.value());
         if (Problem problem = directory(); !problem.empty()) return error(problem);
+        if (Problem problem = make_room(); !problem.empty()) return error(problem);
         if (Problem problem = chunks(); !problem.empty()) return error(problem);
         if (const auto broken = violated_in_file(header_.trace)) return error(*broken);
         if (header_.format < trace_format_version) upgrade(header_.trace);
@@ -87,6 +88,39 @@ class BinaryReader {
         return {};
     }
 
+    // Checks the limits before anything is inflated. Vectors that grow step by step would need up
+    // to three times the memory. Each item takes three bytes or more, which bounds false claims.
+    Problem make_room() {
+        ChunkRange all;
+        std::uint64_t columns = 0;
+        for (const DirectoryEntry& entry : directory_) {
+            all.events += entry.range.events;
+            all.facts += entry.range.facts;
+            all.texts += entry.range.texts;
+            columns += entry.columns;
+        }
+        if (all.events > most_trace_events) return beyond_trace_limit("100 million events");
+        if (std::max(all.facts, all.texts) > most_trace_parts)
+            return beyond_trace_limit("200 million facts or texts");
+        if (columns > most_trace_bytes) return beyond_trace_limit("4 GiB when it is inflated");
+        const std::uint64_t items = std::min(columns, bytes_.size() * largest_expansion) / 3;
+        header_.trace.records.reserve(std::min({all.events, header_.events, items}));
+        header_.trace.facts.reserve(std::min({all.facts, header_.facts, items}));
+        header_.trace.texts.reserve(std::min({all.texts, header_.texts, items}));
+        return {};
+    }
+
+    // Checks the limits for what only the chunks tell.
+    Problem contents_so_far() {
+        const Trace& trace = header_.trace;
+        for (; counted_texts_ < trace.texts.size(); ++counted_texts_)
+            text_bytes_ += trace.texts[counted_texts_].text.size();
+        if (text_bytes_ > most_trace_text) return beyond_trace_limit("16 GiB of texts");
+        if (trace.details.size() > most_trace_parts)
+            return beyond_trace_limit("200 million details");
+        return {};
+    }
+
     // Returns "chunk 3 of 12 (events 131073 to 196608, bytes 1024 to 4095)"
     std::string name_of_chunk(std::size_t i) const {
         const DirectoryEntry& entry = directory_[i];
@@ -107,6 +141,7 @@ class BinaryReader {
                 return fmt::format("{} does not follow the one before it", name_of_chunk(i));
             if (const Problem problem = chunk(entry, state); !problem.empty())
                 return fmt::format("{} is damaged: {}", name_of_chunk(i), problem);
+            if (Problem problem = contents_so_far(); !problem.empty()) return problem;
             offset += entry.size;
             next += entry.range.events;
         }
@@ -140,6 +175,8 @@ class BinaryReader {
     const std::string& file_;
     TraceHeader header_;
     std::vector<DirectoryEntry> directory_;
+    std::size_t counted_texts_ = 0;
+    std::uint64_t text_bytes_ = 0;  // of those texts
 };
 
 }  // namespace

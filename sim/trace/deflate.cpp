@@ -4,6 +4,7 @@
 #include <libdeflate.h>
 
 #include <memory>
+#include <new>
 
 #include "sim/base/check.hpp"
 
@@ -19,7 +20,7 @@ constexpr int stored = 0;
 Bytes deflated_at(ByteView bytes, int level) {
     const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
         libdeflate_alloc_compressor(level), &libdeflate_free_compressor);
-    CHECK(compressor != nullptr, "no memory to compress {} bytes", bytes.size());
+    if (compressor == nullptr) throw std::bad_alloc();
     Bytes result(libdeflate_zlib_compress_bound(compressor.get(), bytes.size()));
     const std::size_t size = libdeflate_zlib_compress(compressor.get(), bytes.data(), bytes.size(),
                                                       result.data(), result.size());
@@ -43,7 +44,7 @@ std::optional<Bytes> inflated(ByteView bytes, std::uint64_t size) {
     if (expands_too_much(size, bytes.size())) return std::nullopt;
     const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)>
         decompressor(libdeflate_alloc_decompressor(), &libdeflate_free_decompressor);
-    CHECK(decompressor != nullptr, "no memory to inflate {} bytes", bytes.size());
+    if (decompressor == nullptr) throw std::bad_alloc();
     Bytes result(static_cast<std::size_t>(size));
     std::size_t used = 0;
     // The last argument is null, so the data must inflate to exactly the size of `result`.

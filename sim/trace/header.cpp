@@ -258,7 +258,15 @@ std::string findings_json(std::vector<TraceFinding> findings, Seq last) {
     return out;
 }
 
+std::string beyond_trace_limit(std::string_view limit) {
+    return fmt::format(
+        "this trace exceeds the limit of {}; record a shorter run, for example with "
+        "--max-events",
+        limit);
+}
+
 std::optional<std::vector<TraceFinding>> read_findings(std::string_view json) {
+    if (json.size() > longest_trace_line) return std::nullopt;
     const Json list = Json::parse(json, nullptr, false);
     if (!list.is_array()) return std::nullopt;
     FieldReader fields;
@@ -271,6 +279,7 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     const auto error = [&](std::string message) {
         return Diagnostic{place, std::move(message), {}};
     };
+    if (json.size() > longest_trace_line) return error(beyond_trace_limit("64 MiB in its header"));
     const Json header = Json::parse(json, nullptr, false);
     if (!header.is_object() || !header.contains("format") || header["format"] != format_name) {
         return error(
@@ -313,6 +322,9 @@ Result<TraceHeader> read_header(std::string_view json, const Place& place) {
     if (!fields.bad_key().empty())
         return error(fmt::format("the header's \"{}\" is missing or not what it should be",
                                  fields.bad_key()));
+    if (result.events > most_trace_events) return error(beyond_trace_limit("100 million events"));
+    if (std::max(result.facts, result.texts) > most_trace_parts)
+        return error(beyond_trace_limit("200 million facts or texts"));
     return result;
 }
 

@@ -16,6 +16,17 @@ namespace whitewater::sim {
 inline constexpr std::uint64_t trace_format_version = 4;
 inline constexpr std::uint64_t oldest_trace_format_version = 2;
 
+// The limits of a trace that we read. A run has at most as many events, unless --max-events allows
+// more. A binary trace stores equal texts once, but they count each time.
+inline constexpr std::uint64_t most_trace_events = 100'000'000;
+inline constexpr std::uint64_t most_trace_parts = 200'000'000;  // facts, details, or texts
+inline constexpr std::uint64_t most_trace_bytes = std::uint64_t{4} << 30;  // of inflated chunks
+inline constexpr std::uint64_t most_trace_text = std::uint64_t{16} << 30;
+inline constexpr std::uint64_t longest_trace_line = std::uint64_t{64} << 20;  // of JSON
+
+// Returns the error for a trace that has more than `limit`, such as "4 GiB".
+std::string beyond_trace_limit(std::string_view limit);
+
 struct TraceHeader {
     Trace trace;  // without records, facts, and texts
     std::uint64_t events = 0;
@@ -35,9 +46,9 @@ std::string header_json(const TraceHeader& head);
 std::string findings_json(std::vector<TraceFinding> findings, Seq last);
 std::optional<std::vector<TraceFinding>> read_findings(std::string_view json);
 
-// Reads a header. Returns an error if it is from another program or an unknown format version. The
-// counts are only claims, so don't reserve memory for them. `place` is the header's position, for
-// errors.
+// Reads a header. Returns an error if it is from another program or an unknown format version, or
+// claims more than the limits. The counts are only claims, so check them before you reserve memory.
+// `place` is the header's position, for errors.
 Result<TraceHeader> read_header(std::string_view json, const Place& place);
 
 }  // namespace whitewater::sim

@@ -23,9 +23,9 @@ std::string to_jsonl(const Trace& trace);
 // REQUIRES: 1 <= seq <= trace.records.size().
 std::string event_json(const Trace& trace, Seq seq);
 
-// Reads a trace; from_jsonl(to_jsonl(trace)) equals `trace` in every field. Only the last newline
-// may be missing. Errors name the line, for example of an unknown name or where the file is cut
-// off. Memory stays within a small multiple of the text. `file` is its name.
+// Reads a trace; from_jsonl(to_jsonl(trace)) equals `trace` in every field. A byte order mark,
+// CRLF, and blank lines don't matter. Errors name the line, for example of an unknown name or where
+// the file is cut off. Memory stays within a small multiple of the text. `file` is its name.
 Result<Trace> from_jsonl(std::string_view text, const std::string& file);
 
 }  // namespace whitewater::sim

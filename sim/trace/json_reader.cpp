@@ -197,16 +197,21 @@ class LineReader {
     DetailList details_;  // of the current line
 };
 
-// Splits a text into lines.
+// Splits a text into lines, and skips blank ones.
 class Lines {
   public:
-    explicit Lines(std::string_view text) : rest_(text) {}
+    explicit Lines(std::string_view text) : rest_(text) {
+        if (rest_.starts_with("\xEF\xBB\xBF")) rest_.remove_prefix(3);
+    }
 
-    bool at_end() const { return rest_.empty(); }
+    bool at_end() const { return rest_.find_first_not_of(blanks) == std::string_view::npos; }
     int number() const { return number_; }  // of the line last returned, from 1
     bool was_last_without_newline() const { return is_unfinished_; }
+    // REQUIRES: !at_end().
     std::string_view next() {
-        ++number_;
+        const std::string_view blank = rest_.substr(0, rest_.find_first_not_of(blanks));
+        number_ += 1 + static_cast<int>(std::count(blank.begin(), blank.end(), '\n'));
+        rest_.remove_prefix(blank.size());
         const std::size_t end = rest_.find('\n');
         is_unfinished_ = end == std::string_view::npos;
         const std::string_view line = rest_.substr(0, end);
@@ -215,6 +220,8 @@ class Lines {
     }
 
   private:
+    static constexpr std::string_view blanks = " \t\r\n";
+
     std::string_view rest_;
     int number_ = 0;
     bool is_unfinished_ = false;
@@ -231,15 +238,19 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
     const std::string_view first = lines.next();
     Result<TraceHeader> header = read_header(first, Place{file, 1, 0, 1});
     if (!header) {
-        if (lines.was_last_without_newline() &&
-            text.starts_with("{\"format\":\"whitewater-trace\""))
+        if (lines.was_last_without_newline() && first.size() <= longest_trace_line &&
+            first.starts_with("{\"format\":\"whitewater-trace\""))
             return error("the trace is cut off in the middle of its header");
         return header.errors();
     }
     Trace trace = std::move(header.value().trace);
+    constexpr std::size_t shortest_line = 20;
+    trace.records.reserve(
+        std::min<std::size_t>(header.value().events, text.size() / shortest_line));
     LineReader reader(trace);
     while (!lines.at_end()) {
         const std::string_view line = lines.next();
+        if (line.size() > longest_trace_line) return error(beyond_trace_limit("64 MiB in a line"));
         const Json json = Json::parse(line, nullptr, false);
         if (json.is_discarded())
             return error(lines.was_last_without_newline()

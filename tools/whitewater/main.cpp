@@ -1,15 +1,22 @@
 // The entry point: runs the subcommand that the first word names.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdint>
+#include <cstdio>
+#include <cstdlib>
 #include <exception>
+#include <filesystem>
+#include <new>
 #include <string>
 #include <string_view>
+#include <system_error>
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -108,9 +115,55 @@ int dispatch(const Words& words) {
     return unknown(first);
 }
 
+// Returns the message for a command that runs out of memory. It names the largest file of the
+// command line that the command doesn't write.
+std::string lack_of_memory(const Words& words) {
+    constexpr std::array<std::string_view, 5> outputs = {"-o", "--output", "--html", "--order",
+                                                         "--trace"};
+    std::string input;
+    std::uintmax_t largest = 0;
+    for (std::size_t i = 1; i < words.size(); ++i) {
+        std::error_code error;
+        if (std::count(outputs.begin(), outputs.end(), words[i - 1]) > 0 ||
+            (words[i] != "-" && !std::filesystem::exists(words[i], error)))
+            continue;
+        std::uintmax_t size = std::filesystem::file_size(words[i], error);
+        if (error) size = 0;  // a folder or a pipe
+        if (!input.empty() && size <= largest) continue;
+        input = words[i];
+        largest = size;
+    }
+    return fmt::format(
+        "{}: there is not enough memory for this; allow more (see 'ulimit -v'), or give less "
+        "input. tools/docs/limits.md says how much to expect",
+        input.empty() ? "whitewater" : input);
+}
+
+std::string out_of_memory_message;  // made while there is memory
+std::terminate_handler usual_termination = nullptr;
+
+// Memory can also run out where no exception may pass, as in the destructor of a JSON value.
+void terminate_program() {
+    try {
+        if (const std::exception_ptr thrown = std::current_exception())
+            std::rethrow_exception(thrown);
+    } catch (const std::bad_alloc&) {
+        std::fprintf(stderr, "%s\n", out_of_memory_message.c_str());
+        std::_Exit(exit_code(scenarios::Verdict::usage));
+    } catch (...) {
+        usual_termination();
+    }
+    usual_termination();
+}
+
 int run_program(const Words& words) {
     try {
+        out_of_memory_message = printable(lack_of_memory(words));
+        usual_termination = std::set_terminate(terminate_program);
         return dispatch(words);
+    } catch (const std::bad_alloc&) {
+        print_err("{}\n", out_of_memory_message);
+        return exit_code(scenarios::Verdict::usage);
     } catch (const std::exception& failure) {
         print_err("whitewater: internal error: {}\n", failure.what());
         return exit_code(scenarios::Verdict::internal_error);

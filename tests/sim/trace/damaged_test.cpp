@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "sim/trace/binary.hpp"
@@ -135,6 +136,63 @@ TEST(DamagedTrace, RefusesADirectoryWithCountsThatAreTooLarge) {
     put_u32(bytes, bytes.size() - trace_tail_size, 0xFFFFFFFFU);
     EXPECT_EQ(error_reading(bytes),
               "x.trace: the trace's directory is damaged: it is larger than the file\n");
+}
+
+TEST(LargeTrace, IsRefusedByWhatItsDirectoryClaims) {
+    const std::pair<std::size_t, const char*> cases[] = {{12, "4 GiB when it is inflated"},
+                                                         {20, "100 million events"},
+                                                         {48, "200 million facts"},
+                                                         {52, "200 million facts or texts"}};
+    for (const auto& [field, limit] : cases) {
+        Bytes bytes = to_binary(small_trace(), 5);
+        put_u32(bytes, bytes.size() - trace_tail_size - directory_entry_size + field, 0xFFFFFFFFU);
+        sign_directory(bytes);
+        EXPECT_NE(error_reading(bytes).find(std::string("exceeds the limit of ") + limit),
+                  std::string::npos)
+            << error_reading(bytes);
+    }
+}
+
+TEST(LargeTrace, IsRefusedByItsHeaderOrALongLine) {
+    const auto error = [](const std::string& text) { return error_of(from_jsonl(text, "x")); };
+    const auto claiming = [](std::uint64_t events) {
+        return header_json(TraceHeader{small_trace(), events}) + "\n";
+    };
+    EXPECT_NE(error(claiming(most_trace_events)).find("cut off"), std::string::npos);
+    EXPECT_NE(error(claiming(most_trace_events + 1)).find("limit of 100 million events"),
+              std::string::npos);
+    const std::string line(longest_trace_line + 1, '[');
+    EXPECT_EQ(error(claiming(1) + line).find("x:2: this trace exceeds the limit of 64 MiB"), 0U);
+    EXPECT_EQ(error(line).find("x:1: this trace exceeds the limit of 64 MiB"), 0U);
+}
+
+// The file is small, because all events have the same text.
+TEST(LargeTrace, IsRefusedIfItsTextsExpandTooMuch) {
+    const std::string text(std::size_t{1} << 20, 'v');
+    Trace trace = small_trace();
+    trace.facts.clear();
+    trace.texts.clear();
+    trace.details.clear();
+    trace.findings.clear();
+    trace.records.clear();
+    const std::string_view kept = trace.keep(text);
+    for (Seq seq = 1; seq <= most_trace_text / text.size() + 1; ++seq) {
+        trace.records.push_back({.seq = seq, .kind = Kind::boot});
+        trace.texts.emplace_back(seq, kept);
+    }
+    EXPECT_NE(error_reading(to_binary(trace)).find("limit of 16 GiB of texts"), std::string::npos);
+}
+
+TEST(TraceFile, MayBeSavedByAnEditor) {
+    std::string text = "\xEF\xBB\xBF\r\n";
+    for (const char c : to_jsonl(small_trace()))
+        text += c == '\n' ? " \r\n\r\n" : std::string(1, c);
+    const Result<Trace> read = read_trace(as_bytes(text), "x");
+    ASSERT_TRUE(read) << error_of(read);
+    EXPECT_EQ(difference(read.value(), small_trace()), "");
+    EXPECT_EQ(error_of(read_trace(as_bytes(text + "?\n"), "x")),
+              fmt::format("x:{}: this line is not JSON\n",
+                          std::count(text.begin(), text.end(), '\n') + 1));
 }
 
 TEST(DamagedTrace, RefusesAStateThatContradictsTheChunksBefore) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <optional>
 
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -53,7 +54,23 @@ bool is_locked(const std::string& name) {
     return is_taken;
 }
 
+// An event of a journal takes 13 bytes or more, so the events stay below the limit of a trace.
+std::optional<Diagnostic> size_error(const Words& names) {
+    constexpr std::uintmax_t most_bytes = std::uintmax_t{1} << 30;
+    std::uintmax_t bytes = 0;
+    for (const std::string& name : names) {
+        std::error_code unknown;
+        if (const std::uintmax_t size = fs::file_size(name, unknown); !unknown) bytes += size;
+        if (bytes > most_bytes)
+            return about(name,
+                         "with this one, the journals exceed the limit of 1 GiB; cut the last "
+                         "journals short with 'head -c', or lower the setting 'journal'");
+    }
+    return std::nullopt;
+}
+
 Result<MergedTrace> merge_files(const Words& names) {
+    if (const auto error = size_error(names)) return *error;
     const auto since_1970 = std::chrono::system_clock::now().time_since_epoch();
     const Time now{std::chrono::duration_cast<std::chrono::microseconds>(since_1970).count()};
     std::vector<JournalFile> files;

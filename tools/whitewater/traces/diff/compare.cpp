@@ -13,7 +13,6 @@ namespace whitewater::tools {
 using linearizability::ProbeTable;
 using sim::Kind;
 using sim::Record;
-using sim::Seq;
 using sim::Trace;
 
 namespace {
@@ -21,9 +20,11 @@ namespace {
 // An event of A, of B, or of both.
 struct Pair {
     Time time;  // the earlier of the two times
-    Seq order = 0;
     std::uint32_t a = 0;
     std::uint32_t b = 0;
+
+    // Returns the lower of the two numbers.
+    std::uint32_t order() const { return a == 0 || b == 0 ? a + b : std::min(a, b); }
 };
 
 // Returns the events of both traces, sorted by time. Causes come before their effects.
@@ -34,9 +35,9 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
     for (std::uint32_t i = 0; i < b.records.size(); ++i) in_b.insert(names_b.names[i], i);
     std::vector<bool> is_paired(b.records.size(), false);
     std::vector<Pair> pairs;
-    pairs.reserve(a.records.size());
+    pairs.reserve(a.records.size() + b.records.size());
     for (const Record& record : a.records) {
-        Pair pair{record.time, record.seq, static_cast<std::uint32_t>(record.seq), 0};
+        Pair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
         const std::uint32_t at =
             in_b.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
         if (at != ProbeTable::absent && !is_paired[at]) {
@@ -44,15 +45,15 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
             is_paired[at] = true;
             pair.b = at + 1;
             pair.time = std::min(pair.time, other.time);
-            pair.order = std::min(pair.order, other.seq);
         }
         pairs.push_back(pair);
     }
     for (const Record& record : b.records)
         if (!is_paired[record.seq - 1])
-            pairs.push_back({record.time, record.seq, 0, static_cast<std::uint32_t>(record.seq)});
+            pairs.push_back({record.time, 0, static_cast<std::uint32_t>(record.seq)});
+    in_b = {};
     std::stable_sort(pairs.begin(), pairs.end(), [](const Pair& one, const Pair& other) {
-        return one.time != other.time ? one.time < other.time : one.order < other.order;
+        return one.time != other.time ? one.time < other.time : one.order() < other.order();
     });
     return pairs;
 }
@@ -75,7 +76,9 @@ class Comparer {
     }
 
     Comparison compare() {
-        for (const Pair& pair : paired(a_, b_, names_a_, names_b_)) {
+        const std::vector<Pair> pairs = paired(a_, b_, names_a_, names_b_);
+        result_.differences.reserve(pairs.size());
+        for (const Pair& pair : pairs) {
             if (is_same(pair)) {
                 ++result_.same;
                 is_same_a_[pair.a] = true;

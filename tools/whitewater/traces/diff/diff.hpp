@@ -19,8 +19,8 @@ struct Difference {
         only_b
     };
     Kind kind{};
-    sim::Seq a = 0;  // the event's number; 0: not in this trace
-    sim::Seq b = 0;
+    std::uint32_t a = 0;  // the event's number; 0: not in this trace
+    std::uint32_t b = 0;
     // The root difference that may have led to this one, as an index into Comparison::roots.
     // `from_scenario` if the scenarios themselves differ here.
     std::uint32_t root = 0;
