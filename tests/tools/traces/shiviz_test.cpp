@@ -136,6 +136,16 @@ TEST(ShiViz, LogHasTheDeliveryOfEachMessage) {
     EXPECT_NEAR(counts["deliver"], counts["send"], 2) << "a few messages are in flight at the end";
 }
 
+// ShiViz reads its two settings from the first two lines, and matches whole lines of the rest.
+TEST(ShiViz, LogCanBeUploaded) {
+    TraceBuilder run;
+    run.event(TraceKind::invoke, client(1)).op = OperationId{1};
+    run.text("put x\xE2\x80\xA8y");
+    const std::string log = shiviz(run.trace(), {});
+    EXPECT_EQ(log.find(std::string(shiviz_expression) + "\n\n1 "), 0U) << log;
+    EXPECT_EQ(log.find("\xE2\x80\xA8"), std::string::npos) << "it ends a line in JavaScript";
+}
+
 TEST(ShiViz, LogStaysValidWithHostileText) {
     TraceBuilder run;
     run.event(TraceKind::invoke, client(1)).op = OperationId{1};

@@ -127,8 +127,9 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
         case Format::shiviz:
             filter.with_arrivals = true;
             write_shiviz(trace, filter, out);
-            remark =
-                fmt::format("paste this regular expression into ShiViz:\n{}\n", shiviz_expression);
+            remark = fmt::format(
+                "upload the file to ShiViz, or paste it with this regular expression:\n{}\n",
+                shiviz_expression);
             break;
         case Format::perfetto:
             if (filter.detail == EventFilter::Detail::standard)

@@ -130,14 +130,14 @@ export function perfetto(model: Model): string {
   return JSON.stringify({ traceEvents: out });
 }
 
-// Writes one event with its vector clock per pair of lines. In ShiViz, use the regular expression
-//   (?<event>.*)\n(?<host>\S*) (?<clock>{.*})
+// Writes one event with its vector clock per pair of lines. ShiViz reads its settings from the first
+// two lines of an uploaded file, and the defaults for empty ones fit.
 export function shiviz(model: Model): string {
   const { run } = model;
   const { events } = run.trace;
   const clocks = new Map<number, Map<number, number>>();
   const sent = new Map<number, Map<number, number>>();
-  const lines: string[] = [];
+  const lines = ['', ''];
   for (let seq = 1; seq <= run.last; ++seq) {
     const node = events.node[seq];
     if (node === 0) continue;

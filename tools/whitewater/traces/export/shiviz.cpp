@@ -91,6 +91,14 @@ std::string one_word(std::string_view name) {
     return word;
 }
 
+// JavaScript also ends lines at U+2028 and U+2029, so the rest of a text could pass for an event.
+std::string one_line(std::string text) {
+    for (const std::string_view end : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
+        for (std::size_t at = text.find(end); at != std::string::npos; at = text.find(end, at))
+            text.replace(at, end.size(), "   ");
+    return text;
+}
+
 }  // namespace
 
 void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& out) {
@@ -99,9 +107,9 @@ void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& 
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);
     Clocks clocks(trace, wanted);
     TextBuffer buffer(out);
-    buffer.text() += fmt::format(
-        "# {}, seed {}: paste this regular expression into ShiViz (it skips these lines)\n# {}\n\n",
-        printable(trace.scenario_file), trace.seed, shiviz_expression);
+    // ShiViz takes the first line of an uploaded file for the expression, and the second for what
+    // separates several runs.
+    buffer.text() += fmt::format("{}\n\n", shiviz_expression);
     for (const Record& record : trace.records) {
         const Clock& clock = clocks.pass(record);
         if (!wanted[record.seq - 1]) continue;
@@ -116,7 +124,7 @@ void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& 
                            clock[host]);
             separator = ',';
         }
-        fmt::format_to(std::back_inserter(line), "}} {}\n", formatter.describe(record));
+        fmt::format_to(std::back_inserter(line), "}} {}\n", one_line(formatter.describe(record)));
         buffer.flush_if_large();
     }
 }
