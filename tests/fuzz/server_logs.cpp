@@ -9,12 +9,15 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;
     const std::string_view text = as_text(ByteView{data, size});
+    tools::is_server_log(text);
     tools::ServerLogs logs;
     if (const auto problem = tools::add_server_log(text, "fuzzed.log", logs)) {
         CHECK(!problem->message.empty() && problem->place.file == "fuzzed.log" &&
               problem->place.line > 0 && problem->place.column > 0);
         return 0;
     }
+    for (const tools::IgnoredInLogs& each : logs.doubts)
+        CHECK(each.count > 0 && each.line > 0 && !each.what.empty());
     const tools::ServerLogVerdict verdict = tools::judge_server_logs(logs);
     for (const raft::Violation& each : verdict.findings.all()) CHECK(!each.sentence.empty());
     const auto by_server = [](const tools::ServerEvent& a, const tools::ServerEvent& b) {

@@ -81,11 +81,8 @@ void expect_refused(const std::string& text, const std::string& place, const std
 }
 
 TEST(ServerLogFiles, AreRefusedWithLineAndColumn) {
-    expect_refused("{\"node\":1,", "2:11", "");
-    expect_refused("12", "2:1", "each line should be one JSON object");
-    expect_refused("{\"node\":1}", "2:1", "\"event\" is missing");
     expect_refused("{\"event\":\"leader\",\"term\":1}", "2:1", "\"node\" is missing");
-    expect_refused("{\"node\":1,\"event\":\"comit\"}", "2:19", "there is no event \"comit\"");
+    expect_refused("12:00 {\"node\":1,\"event\":\"leader\"}", "2:7", "\"term\" is missing");
     expect_refused("{\"node\":1,\"event\":\"leader\"}", "2:1", "\"term\" is missing");
     expect_refused("{\"node\":1,\"event\":\"leader\",\"term\":-1}", "2:35",
                    "\"term\" should be a whole number from 0 on");

@@ -86,6 +86,16 @@ TEST(ServerLogs, FindALeaderWithoutACommittedEntry) {
     EXPECT_EQ(broken({committed, line(2, "leader", 2) + append(2, 2, 2, 2)}), "");
 }
 
+TEST(ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
+    const std::string committed = append(1, 1, 1, 1) + at(1, "commit", 1, 1);
+    const std::string leads = line(2, "leader", 3) + line(2, "follower", 4);
+    const std::string right = append(2, 4, 1, 1);
+    EXPECT_EQ(broken({committed, append(2, 2, 1, 2) + leads + right}), "leader_completeness ");
+    EXPECT_EQ(
+        broken({committed, append(2, 2, 1, 2) + append(2, 2, 1, 1) + leads + append(2, 4, 1, 4)}),
+        "");
+}
+
 TEST(ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
     const std::string one = append(1, 2, 1, 1) + at(1, "commit", 2, 1);
     EXPECT_EQ(broken({one, append(2, 2, 1, 2) + at(2, "commit", 2, 1)}), "state_machine_safety ");

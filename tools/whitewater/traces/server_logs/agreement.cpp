@@ -2,11 +2,15 @@
 #include "tools/whitewater/traces/server_logs/agreement.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
 
 namespace whitewater::tools {
 
 using raft::Check;
 using raft::EntryId;
+using raft::Index;
 using raft::Term;
 
 namespace {
@@ -31,6 +35,7 @@ void Agreement::add_leader(const ServerEvent& event) {
 
 // Log Matching: an index and a term identify an entry, its data, and the entry before it.
 void Agreement::add_entry(const ServerEvent& event, Term parent) {
+    appends_.emplace_back(event.server, event.entry.index, appends_.size(), event.entry.term);
     const auto [found, is_new] =
         entries_.emplace(event.entry, KnownEntry{&event, parent, event.data});
     if (is_new) return;
@@ -67,6 +72,9 @@ void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
 // All servers commit and apply the same entry at an index, and then have the same state.
 void Agreement::state_machine_safety(const CommittedEntry& known, const CommittedEntry& entry) {
     if (known.event->server != entry.event->server) verdict_.count(Check::state_machine_safety);
+    if (!differ(known.entry.term, entry.entry.term) && !hashes_differ(known.data, entry.data) &&
+        !hashes_differ(known.state, entry.state))
+        return;
     const std::string first = verdict_.name(*known.event);
     const std::string second = verdict_.name(*entry.event);
     if (differ(known.entry.term, entry.entry.term)) {
@@ -79,7 +87,7 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
                      {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} applied different data at index {}.", first, second,
                                  entry.entry.index.value));
-    } else if (hashes_differ(known.state, entry.state)) {
+    } else {
         verdict_.add(Check::state_machine_safety, "different_states",
                      {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} had different states after applying index {}.", first,
@@ -87,35 +95,52 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
     }
 }
 
-void Agreement::add_leadership(const ServerEvent& elected, const raft::TermRuns& log) {
-    leaderships_.push_back({&elected, log});
+void Agreement::add_leadership(const ServerEvent& elected, Index base, Index last) {
+    leaderships_.push_back({&elected, base, last, appends_.size()});
 }
 
 void Agreement::finish() {
+    find_needed_entries();
+    std::sort(appends_.begin(), appends_.end());
     for (const Leadership& each : leaderships_) leader_completeness(each);
 }
 
 // A leader has everything that was committed in earlier terms, and it never removes that. By Log
 // Matching, it is enough to compare the last such entry that the known part of its log reaches.
-void Agreement::leader_completeness(const Leadership& leader) {
-    auto after = committed_.upper_bound(leader.log.last().index);
-    for (; after != committed_.begin(); --after) {
-        const CommittedEntry& committed = std::prev(after)->second;
-        if (committed.entry.index <= leader.log.base()) return;
-        const EntryId own{leader.log.term_at(committed.entry.index), committed.entry.index};
-        const bool is_known = own.term != Term{} && committed.entry.term != Term{};
-        if (committed.by >= leader.elected->term || !is_known) continue;
-        verdict_.count(Check::leader_completeness);
-        if (own == committed.entry) return;
-        verdict_.add(
-            Check::leader_completeness, "at_election", {{leader.elected}, {committed.entry, own}},
-            fmt::format("{} led term {} without {}, which had been committed in term {} or "
-                        "earlier ({}). It had {} instead.",
-                        verdict_.name(*leader.elected), leader.elected->term.value,
-                        text(committed.entry), committed.by.value, verdict_.place(*committed.event),
-                        text(own)));
-        return;
+void Agreement::find_needed_entries() {
+    std::vector<std::pair<Term, Index>> commits;
+    for (const auto& [index, each] : committed_)
+        if (each.entry.term != Term{}) commits.emplace_back(each.by, index);
+    std::sort(commits.begin(), commits.end());
+    std::multimap<Term, Leadership*> by_term;
+    for (Leadership& each : leaderships_) by_term.emplace(each.elected->term, &each);
+    std::set<Index> earlier;
+    auto commit = commits.begin();
+    for (const auto& [term, leader] : by_term) {
+        for (; commit != commits.end() && commit->first < term; ++commit)
+            earlier.insert(earlier.end(), commit->second);
+        const auto after = earlier.upper_bound(leader->last);
+        if (after != earlier.begin() && *std::prev(after) > leader->base)
+            leader->needed = &committed_.at(*std::prev(after));
     }
+}
+
+void Agreement::leader_completeness(const Leadership& leader) {
+    if (leader.needed == nullptr) return;
+    const CommittedEntry& committed = *leader.needed;
+    const Append end{leader.elected->server, committed.entry.index, leader.appends, Term{}};
+    const Append& latest = *std::prev(std::lower_bound(appends_.begin(), appends_.end(), end));
+    const EntryId own{std::get<Term>(latest), committed.entry.index};
+    if (own.term == Term{}) return;
+    verdict_.count(Check::leader_completeness);
+    if (own == committed.entry) return;
+    verdict_.add(Check::leader_completeness, "at_election",
+                 {{leader.elected}, {committed.entry, own}},
+                 fmt::format("{} led term {} without {}, which had been committed in term {} or "
+                             "earlier ({}). It had {} instead.",
+                             verdict_.name(*leader.elected), leader.elected->term.value,
+                             text(committed.entry), committed.by.value,
+                             verdict_.place(*committed.event), text(own)));
 }
 
 }  // namespace whitewater::tools

@@ -1,12 +1,13 @@
 // The facts on which all servers must agree, whatever the order of their events.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <vector>
 
-#include "raft/safety/term_runs.hpp"
 #include "tools/whitewater/traces/server_logs/verdict_builder.hpp"
 
 namespace whitewater::tools {
@@ -23,8 +24,8 @@ class Agreement {
     void add_entry(const ServerEvent& event, raft::Term parent);
     // A server knows that `entry` is committed, because it advanced its commit index or applied it.
     void add_committed(const ServerEvent& event, raft::EntryId entry);
-    // A leadership ended. `log` is the known part of the leader's log at that time.
-    void add_leadership(const ServerEvent& elected, const raft::TermRuns& log);
+    // A leadership ended. The leader had appended all entries after `base` up to `last`.
+    void add_leadership(const ServerEvent& elected, raft::Index base, raft::Index last);
 
     // Compares the leaders' logs with what is committed. Call it once, after all events.
     void finish();
@@ -44,8 +45,15 @@ class Agreement {
     };
     struct Leadership {
         const ServerEvent* elected;
-        raft::TermRuns log;
+        raft::Index base;
+        raft::Index last;
+        std::size_t appends;                     // the number of those before its end
+        const CommittedEntry* needed = nullptr;  // the last entry up to `last` that it must have
     };
+    // Server, index, the number of earlier appends, and the entry's term.
+    using Append = std::tuple<std::uint32_t, raft::Index, std::size_t, raft::Term>;
+
+    void find_needed_entries();
     void state_machine_safety(const CommittedEntry& known, const CommittedEntry& entry);
     void leader_completeness(const Leadership& leader);
 
@@ -54,6 +62,7 @@ class Agreement {
     std::map<raft::EntryId, KnownEntry> entries_;
     std::map<raft::Index, CommittedEntry> committed_;
     std::vector<Leadership> leaderships_;
+    std::vector<Append> appends_;  // a copy of the log for each leadership would take more
 };
 
 }  // namespace whitewater::tools

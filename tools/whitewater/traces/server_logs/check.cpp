@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenarios/failure/words.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/base/printable.hpp"
@@ -17,8 +18,10 @@ using scenarios::Verdict;
 
 namespace {
 
-Verdict verdict_of(const ServerLogVerdict& judged) {
+// The judge assumes nothing about what was ignored, so that can't undo a violation.
+Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty()) return Verdict::safety;
+    if (!logs.doubts.empty()) return Verdict::undecided;
     return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
 }
 
@@ -56,6 +59,46 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
     return list;
 }
 
+std::string place_of(const IgnoredInLogs& ignored, const ServerLogs& logs) {
+    return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
+}
+
+void print_ignored(const ServerLogs& logs) {
+    std::vector<std::string> parts;
+    if (logs.lines.count > 0)
+        parts.push_back(fmt::format("{} (first: {})", counted(logs.lines.count, "line"),
+                                    place_of(logs.lines, logs)));
+    if (logs.fields.count > 0)
+        parts.push_back(fmt::format("{} (first: '{}' in {})", counted(logs.fields.count, "field"),
+                                    printable(logs.fields.name), place_of(logs.fields, logs)));
+    if (parts.empty()) parts.emplace_back("nothing");
+    print_out("  read as server logs; ignored {}\n", fmt::format("{}", fmt::join(parts, ", ")));
+    for (const IgnoredInLogs& each : logs.doubts)
+        print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(each, logs),
+                  printable(each.what), printable(scenarios::shell_word(each.name)));
+}
+
+// It has the same form as for a history.
+nlohmann::ordered_json ignored_json(const ServerLogs& logs) {
+    nlohmann::ordered_json first = nlohmann::ordered_json::array();
+    const auto add = [&](const IgnoredInLogs& ignored) {
+        if (ignored.count == 0) return;
+        first.push_back({{"kind", ignored.is_field ? "field" : "line"},
+                         {"name", ignored.name},
+                         {"count", ignored.count},
+                         {"file", logs.files[ignored.file]},
+                         {"line", ignored.line},
+                         {"matters", !ignored.what.empty()}});
+    };
+    add(logs.lines);
+    add(logs.fields);
+    for (const IgnoredInLogs& each : logs.doubts) add(each);
+    return {{"lines", logs.lines.count},
+            {"operations", 0},
+            {"fields", logs.fields.count},
+            {"first", first}};
+}
+
 void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     const std::string what =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
@@ -66,20 +109,22 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
             print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
                       gravity_and_event(each));
     } else {
-        print_out("{}  {}\n", name_of(verdict_of(judged)), what);
+        print_out("{}  {}\n", name_of(verdict_of(logs, judged)), what);
     }
+    print_ignored(logs);
     print_out("  {}\n", coverage(judged));
     print_wrapped(advice_lines(advice_of(judged)));
 }
 
 void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     using Json = nlohmann::ordered_json;
-    const Verdict verdict = verdict_of(judged);
+    const Verdict verdict = verdict_of(logs, judged);
     Json line;
     line["files"] = logs.files;
     line["format"] = "server_log";
     line["servers"] = logs.servers.size();
     line["events"] = logs.events.size();
+    line["ignored"] = ignored_json(logs);
     line["verdict"] = name_of(verdict);
     line["exit"] = exit_code(verdict);
     line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);
@@ -100,7 +145,7 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
 Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on, ResultFormat format) {
     const ServerLogVerdict judged = judge_server_logs(logs, fail_on);
     format == ResultFormat::json ? print_json(logs, judged) : print_text(logs, judged);
-    return verdict_of(judged);
+    return verdict_of(logs, judged);
 }
 
 }  // namespace whitewater::tools

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/safety/evidence.hpp"
+#include "raft/safety/term_runs.hpp"
 #include "tools/whitewater/traces/server_logs/agreement.hpp"
 
 namespace whitewater::tools {
@@ -27,7 +28,9 @@ class ServerFollower {
         : logs_(logs), verdict_(verdict), agreement_(agreement) {}
 
     void take(const ServerEvent& e) {
-        if (e.kind == Kind::start) return start(e);
+        // A missing event may have been a start, after which the least is known.
+        if (e.follows_gap) start({});
+        if (e.kind == Kind::start) return start(e.term);
         monotonic_term(e);
         if (elected_ != nullptr && elected_->term != e.term) end_leadership();
         switch (e.kind) {
@@ -57,17 +60,18 @@ class ServerFollower {
     }
 
     void end_leadership() {
-        if (elected_ != nullptr && log_) agreement_.add_leadership(*elected_, *log_);
+        if (elected_ != nullptr && log_)
+            agreement_.add_leadership(*elected_, log_->base(), log_->last().index);
         elected_ = nullptr;
     }
 
   private:
     // A restart may lose whatever was not on disk: the end of the log, a vote, and a term.
-    void start(const ServerEvent& e) {
+    void start(Term term) {
         end_leadership();
         log_.reset();
         commit_ = {};
-        term_ = e.term;
+        term_ = term;
         if (vote_ != nullptr && !vote_->is_durable) vote_ = nullptr;
     }
 

@@ -1,12 +1,14 @@
-// Reads server logs: one JSON object per line.
+// Reads the events of server logs, and notes what it ignores.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
-#include "kv/linearizability/readers/parse_data.hpp"
 #include "sim/base/hash.hpp"
+#include "tools/whitewater/traces/server_logs/lines.hpp"
+#include "tools/whitewater/traces/server_logs/names.hpp"
 #include "tools/whitewater/traces/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
@@ -17,47 +19,66 @@ using linearizability::Datum;
 using Kind = ServerEvent::Kind;
 using Problem = std::optional<Diagnostic>;
 
-constexpr std::array<std::pair<std::string_view, Kind>, 12> kinds = {{
-    {"start", Kind::start},
-    {"follower", Kind::other_role},
-    {"pre_candidate", Kind::other_role},
-    {"candidate", Kind::other_role},
-    {"learner", Kind::other_role},
-    {"leader", Kind::leader},
-    {"vote", Kind::vote},
-    {"append", Kind::append},
-    {"truncate", Kind::truncate},
-    {"commit", Kind::commit},
-    {"apply", Kind::apply},
-    {"snapshot", Kind::snapshot},
-}};
+// Returns a hash of the value. The order of the fields of an object doesn't matter.
+std::uint64_t hash_of_value(const Datum& datum) {
+    if (datum.items.empty()) return hash_text(to_text(datum));
+    auto hash = static_cast<std::uint64_t>(datum.kind);
+    if (datum.kind != Datum::Kind::map) {
+        for (const Datum& item : datum.items) hash = combine(mix(hash), hash_of_value(item));
+        return hash;
+    }
+    for (std::size_t i = 0; i + 1 < datum.items.size(); i += 2)
+        hash += combine(mix(hash_of_value(datum.items[i])), hash_of_value(datum.items[i + 1]));
+    return hash;
+}
 
-std::string_view first_line(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-    return text.substr(0, text.find('\n'));
+// Returns the name of a server, or an empty text. The number 1 means n1. Some IDs need all 64 bits.
+std::string server_name(const Datum& datum) {
+    if (datum.kind == Datum::Kind::text) return std::string(datum.text);
+    const std::string text = to_text(datum);
+    return text.find_first_not_of("-0123456789") == std::string::npos ? "n" + text : "";
+}
+
+// Returns the field that holds the name of an event in place of "event", or null.
+const Datum* misnamed_event_key(const Datum& object) {
+    if (object.find("node") == nullptr) return nullptr;
+    for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
+        const std::string_view key = object.items[i].text;
+        const bool is_role = key == "role" || key == "state" || key == "from" || key == "to";
+        const std::optional<Kind> kind = server_event_named(object.items[i + 1].text);
+        if (!is_role && kind && (kind == Kind::start || object.find("term") != nullptr))
+            return &object.items[i];
+    }
+    return nullptr;
 }
 
 // Reads the lines of one file.
 class Reader {
   public:
-    Reader(const std::string& file, ServerLogs& logs) : file_(file), logs_(logs) {
+    Reader(const std::string& file, ServerLogs& logs, const std::vector<std::string>& ignore)
+        : file_(file), logs_(logs), ignore_(ignore) {
         logs.files.push_back(file);
     }
 
     Problem read(std::string_view text) {
-        for (int number = 1; !text.empty(); ++number) {
-            const std::size_t end = text.find('\n');
-            const std::string_view line = text.substr(0, end);
-            const bool is_cut_off = end == std::string_view::npos;
-            text.remove_prefix(is_cut_off ? text.size() : end + 1);
+        if (text.size() > most_log_bytes) return too_long("1 GiB");
+        const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+        if (lines > most_log_lines) return too_long("20 million lines");
+        if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+        const bool has_last_newline = text.ends_with('\n');
+        for (line_ = 1; !text.empty(); ++line_) {
+            const std::string_view line = take_log_line(text);
             if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
-            const auto data = read_data(line, linearizability::Syntax::json, file_, number);
-            if (!data && is_cut_off) return std::nullopt;
-            if (!data) return data.errors().front();
-            if (data.value().empty()) continue;
-            if (data.value().size() != 1 || data.value()[0].kind != Datum::Kind::map)
-                return wrong(data.value()[0], "each line should be one JSON object");
-            if (Problem problem = take(data.value()[0])) return problem;
+            const std::size_t events = logs_.events.size();
+            LineObjects objects(line, line_);
+            for (Datum object; objects.next(object);) {
+                if (objects.is_damaged()) doubt_damage();
+                if (Problem problem = take_object(object, objects.text())) return problem;
+            }
+            const bool is_cut_off = text.empty() && !has_last_newline;
+            if (objects.is_damaged() && !is_cut_off) doubt_damage();
+            const bool is_ignored = logs_.events.size() == events || objects.is_damaged();
+            if (is_ignored && logs_.lines.count++ == 0) logs_.lines = this_line("");
         }
         return std::nullopt;
     }
@@ -67,11 +88,92 @@ class Reader {
         return Diagnostic{{file_, datum.line, datum.column, 1}, std::move(message), ""};
     }
 
-    Problem take(const Datum& object) {
+    Problem too_long(const char* limit) const {
+        return Diagnostic{{file_, 0, 0, 1},
+                          fmt::format("this log exceeds the limit of {}; leave out the lines of "
+                                      "other loggers, or check a part of it, which may begin at "
+                                      "any line",
+                                      limit),
+                          ""};
+    }
+
+    std::uint32_t file() const { return static_cast<std::uint32_t>(logs_.files.size() - 1); }
+
+    IgnoredInLogs this_line(std::string_view name, std::string what = "") const {
+        return {1, file(), line_, std::string(name), std::move(what)};
+    }
+    IgnoredInLogs this_field(std::string_view name, std::string what = "") const {
+        return {1, file(), line_, std::string(name), std::move(what), true};
+    }
+
+    // Notes something that could change the verdict. Returns false if it may be ignored.
+    bool doubt(IgnoredInLogs ignored) {
+        constexpr std::size_t most_doubts = 20;
+        if (std::find(ignore_.begin(), ignore_.end(), ignored.name) != ignore_.end()) return false;
+        std::vector<IgnoredInLogs>& doubts = logs_.doubts;
+        const auto is_same = [&](const IgnoredInLogs& each) { return each.name == ignored.name; };
+        if (const auto same = std::find_if(doubts.begin(), doubts.end(), is_same);
+            same != doubts.end())
+            ++same->count;
+        else if (doubts.size() < most_doubts)
+            doubts.push_back(std::move(ignored));
+        return true;
+    }
+
+    // The line may have been an event of any server of this file.
+    void doubt_damage() {
+        if (last_gap_ != line_ && doubt(this_line(damaged_lines, "what may be a damaged event")))
+            last_gap_ = line_;
+    }
+
+    void doubt_event(const Datum& object, std::string_view name, const std::string& what) {
+        if (!doubt(this_line(name, what))) return;
+        const Datum* const node = object.find("node");
+        const auto found = logs_.positions.find(node == nullptr ? "" : server_name(*node));
+        if (found != logs_.positions.end()) last_event_.erase(found->second);
+        if (node == nullptr) last_gap_ = line_;
+    }
+
+    // Other loggers also write JSON, and some call their message "event".
+    Problem take_object(const Datum& object, std::string_view text) {
+        const Datum* const name = object.find("event");
+        if (name == nullptr) {
+            if (const Datum* const key = misnamed_event_key(object))
+                doubt_event(object, key->text,
+                            fmt::format("the field \"{}\", which may mean \"event\"", key->text));
+            else if (resembles_event(text))
+                doubt_damage();
+            return std::nullopt;
+        }
+        const std::optional<Kind> kind = server_event_named(name->text);
+        const bool is_ours = object.find("node") != nullptr || object.find("term") != nullptr;
+        if (kind && is_ours) return take(object, *kind);
+        if (kind || is_ours)
+            doubt_event(object, text_of(*name),
+                        fmt::format(fmt::runtime(kind ? "the event {} without \"node\""
+                                                      : "the unknown event {}"),
+                                    to_text(*name)));
+        return std::nullopt;
+    }
+
+    void count_other_fields(const Datum& object, Kind kind) {
+        for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
+            const std::string_view name = object.items[i].text;
+            if (is_field_of(kind, name)) continue;
+            if (logs_.fields.count++ == 0) logs_.fields = this_field(name);
+            const std::string_view meant = field_meant_by(kind, name);
+            if (meant.empty() || object.items[i + 1].is_nil()) continue;
+            if (const Datum* const given = object.find(meant); given == nullptr || given->is_nil())
+                doubt(this_field(
+                    name, fmt::format("the field \"{}\", which may mean \"{}\"", name, meant)));
+        }
+    }
+
+    Problem take(const Datum& object, Kind kind) {
         ServerEvent event;
-        event.file = static_cast<std::uint32_t>(logs_.files.size() - 1);
-        event.line = object.line;
-        if (Problem problem = take_kind(object, event)) return problem;
+        event.kind = kind;
+        event.file = file();
+        event.line = line_;
         if (Problem problem = take_server(object, "node", event.server)) return problem;
         if (Problem problem = take_file(object, event)) return problem;
         if (Problem problem = take_numbers(object, event)) return problem;
@@ -84,40 +186,24 @@ class Reader {
         }
         event.data = hash_of(object.find("data"));
         event.state = hash_of(object.find("state"));
+        count_other_fields(object, kind);
+        const auto [last, is_first] = last_event_.try_emplace(event.server, line_);
+        event.follows_gap = is_first || std::exchange(last->second, line_) <= last_gap_;
         logs_.events.push_back(event);
         return std::nullopt;
     }
 
-    Problem take_kind(const Datum& object, ServerEvent& event) const {
-        const Datum* name = object.find("event");
-        if (name == nullptr) return wrong(object, "\"event\" is missing");
-        for (const auto& [known, kind] : kinds) {
-            if (name->kind != Datum::Kind::text || name->text != known) continue;
-            event.kind = kind;
-            return std::nullopt;
-        }
-        std::string names;
-        for (const auto& [known, kind] : kinds)
-            names += fmt::format("{}{}", names.empty() ? "" : ", ", known);
-        return wrong(*name,
-                     fmt::format("there is no event {}; choose one of {}", to_text(*name), names));
-    }
-
-    // Reads the name of a server. The number 1 means n1.
     Problem take_server(const Datum& object, const char* key, std::uint32_t& server) {
         const Datum* datum = object.find(key);
         if (datum == nullptr) return wrong(object, fmt::format("\"{}\" is missing", key));
-        const bool is_number = datum->kind == Datum::Kind::integer;
-        if (!is_number && (datum->kind != Datum::Kind::text || datum->text.empty()))
+        const std::string name = server_name(*datum);
+        if (name.empty())
             return wrong(*datum,
                          fmt::format("\"{}\" should be the name or number of a server", key));
-        const std::string name =
-            is_number ? fmt::format("n{}", datum->integer) : std::string(datum->text);
-        const auto found =
-            std::find_if(logs_.servers.begin(), logs_.servers.end(),
-                         [&](const LoggedServer& each) { return each.name == name; });
-        server = static_cast<std::uint32_t>(found - logs_.servers.begin());
-        if (found == logs_.servers.end()) logs_.servers.push_back({name, std::nullopt});
+        const auto [found, is_new] =
+            logs_.positions.try_emplace(name, static_cast<std::uint32_t>(logs_.servers.size()));
+        server = found->second;
+        if (is_new) logs_.servers.push_back({name, std::nullopt});
         return std::nullopt;
     }
 
@@ -163,26 +249,22 @@ class Reader {
 
     static std::optional<std::uint64_t> hash_of(const Datum* datum) {
         if (datum == nullptr || datum->is_nil()) return std::nullopt;
-        return hash_text(to_text(*datum));
+        return hash_of_value(*datum);
     }
 
     const std::string& file_;
     ServerLogs& logs_;
+    const std::vector<std::string>& ignore_;
+    int line_ = 0;
+    int last_gap_ = 0;                         // the last line that may be an event of any server
+    std::map<std::uint32_t, int> last_event_;  // its line, by server; none after an unknown event
 };
 
 }  // namespace
 
-// A trace and a history have neither of these fields in their first line.
-bool is_server_log(std::string_view text) {
-    const std::string_view line = first_line(text);
-    const auto has = [line](std::string_view key) { return line.find(key) != line.npos; };
-    return line.empty() || (line.starts_with("{") && !line.starts_with("{\"format\":") &&
-                            has("\"event\"") && has("\"node\""));
-}
-
 std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& file,
-                                         ServerLogs& logs) {
-    return Reader(file, logs).read(text);
+                                         ServerLogs& logs, const std::vector<std::string>& ignore) {
+    return Reader(file, logs, ignore).read(text);
 }
 
 }  // namespace whitewater::tools

@@ -1,7 +1,9 @@
 // The events that the servers of any Raft logged, as tools/docs/histories.md describes them.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,6 +30,7 @@ struct ServerEvent {
 
     Kind kind{};
     bool is_durable = false;      // of a vote: a restart must not forget it
+    bool follows_gap = false;     // the event before it, of the same server, may be missing
     std::uint32_t server = 0;     // position in ServerLogs::servers
     std::uint32_t candidate = 0;  // of a vote: likewise
     std::uint32_t file = 0;       // position in ServerLogs::files
@@ -43,19 +46,41 @@ struct LoggedServer {
     std::optional<std::uint32_t> file;  // with its events; nullopt if it occurs only in votes
 };
 
+// How often the reader ignored something, and where it first did.
+struct IgnoredInLogs {
+    std::uint64_t count = 0;
+    std::uint32_t file = 0;
+    int line = 0;
+    std::string name;       // of a field or an event, or `damaged_lines`; empty for other lines
+    std::string what{};     // of a doubt: for example, `the unknown event "comit"`
+    bool is_field = false;  // otherwise, a whole line
+};
+
+// The name of lines that look like events, but can't be read.
+inline constexpr std::string_view damaged_lines = "damaged-lines";
+
+// The limits of one file.
+inline constexpr std::size_t most_log_bytes = std::size_t{1} << 30;
+inline constexpr std::size_t most_log_lines = 20'000'000;
+
 // The logs of one cluster. Only events of the same server are in order.
 struct ServerLogs {
     std::vector<std::string> files;
     std::vector<LoggedServer> servers;
     std::vector<ServerEvent> events;
+    std::map<std::string, std::uint32_t> positions;  // in `servers`, by name
+    IgnoredInLogs lines;                             // that are neither blank nor events
+    IgnoredInLogs fields;                            // of events
+    std::vector<IgnoredInLogs> doubts;  // the first few of those that could change the verdict
 };
 
-// Returns true if the text begins like a server log, or if it is blank.
+// Returns true if the text is blank, or if it has an event and is neither a history nor a trace.
 bool is_server_log(std::string_view text);
 
-// Adds the events of a file to `logs`. Returns the first mistake, or nullopt. Ignores a last line
-// that was cut off.
+// Adds the events of a file to `logs`. Returns the first mistake, or nullopt. The names in `ignore`
+// cause no doubts, and neither does a last line that was cut off.
 std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& file,
-                                         ServerLogs& logs);
+                                         ServerLogs& logs,
+                                         const std::vector<std::string>& ignore = {});
 
 }  // namespace whitewater::tools

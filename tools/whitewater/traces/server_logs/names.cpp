@@ -1,0 +1,124 @@
+// Looks up names, and compares unknown ones with ours by their words and their spelling.
+#include "tools/whitewater/traces/server_logs/names.hpp"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <string>
+#include <utility>
+
+namespace whitewater::tools {
+
+namespace {
+
+using Kind = ServerEvent::Kind;
+using WordList = std::initializer_list<std::string_view>;
+
+constexpr std::array<std::pair<std::string_view, Kind>, 12> kinds = {{
+    {"start", Kind::start},
+    {"follower", Kind::other_role},
+    {"pre_candidate", Kind::other_role},
+    {"candidate", Kind::other_role},
+    {"learner", Kind::other_role},
+    {"leader", Kind::leader},
+    {"vote", Kind::vote},
+    {"append", Kind::append},
+    {"truncate", Kind::truncate},
+    {"commit", Kind::commit},
+    {"apply", Kind::apply},
+    {"snapshot", Kind::snapshot},
+}};
+
+// A field's name in lower case and without separators: "entryterm" for "Entry-Term".
+class Spelling {
+  public:
+    explicit Spelling(std::string_view name) {
+        for (const char c : name) {
+            if (c >= 'A' && c <= 'Z') letters_ += static_cast<char>(c - 'A' + 'a');
+            if (c >= 'a' && c <= 'z') letters_ += c;
+        }
+    }
+
+    bool is(WordList words) const {
+        return std::find(words.begin(), words.end(), letters_) != words.end();
+    }
+    bool has(WordList words) const {
+        return std::any_of(words.begin(), words.end(), [this](std::string_view word) {
+            return letters_.find(word) != std::string::npos;
+        });
+    }
+    bool ends_with(WordList words) const {
+        return std::any_of(words.begin(), words.end(),
+                           [this](std::string_view word) { return letters_.ends_with(word); });
+    }
+
+    // Returns true if at most one letter is added, missing, wrong, or swapped with the next.
+    bool is_typo_of(std::string_view word) const {
+        std::string_view own = letters_;
+        while (!own.empty() && !word.empty() && own.front() == word.front()) {
+            own.remove_prefix(1);
+            word.remove_prefix(1);
+        }
+        while (!own.empty() && !word.empty() && own.back() == word.back()) {
+            own.remove_suffix(1);
+            word.remove_suffix(1);
+        }
+        if (own.size() == 2 && word.size() == 2) return own[0] == word[1] && own[1] == word[0];
+        return own.size() <= 1 && word.size() <= 1;
+    }
+
+  private:
+    std::string letters_;
+};
+
+// Returns true for names that resemble ours, but describe the program or measure something.
+bool is_of_logger(const Spelling& name) {
+    return name.is({"date", "stage", "stats", "raftstate", "nodestate", "serverstate"}) ||
+           name.has({"build", "version", "config", "trace", "request"}) ||
+           name.is({"githash", "commithash"}) ||
+           name.ends_with({"size", "len", "length", "count", "bytes", "time", "duration", "ms",
+                           "us", "ns", "type", "kind", "dir", "path", "id", "index"});
+}
+
+}  // namespace
+
+std::optional<Kind> server_event_named(std::string_view name) {
+    for (const auto& [known, kind] : kinds)
+        if (known == name) return kind;
+    return std::nullopt;
+}
+
+bool is_field_of(Kind kind, std::string_view name) {
+    if (name == "node" || name == "event" || name == "term") return true;
+    if (name == "for" || name == "durable") return kind == Kind::vote;
+    if (name == "entry_term" || name == "data") return kind == Kind::append || kind == Kind::apply;
+    if (name == "state") return kind == Kind::apply;
+    return name == "index" && kind >= Kind::append;
+}
+
+std::string_view field_meant_by(Kind kind, std::string_view name) {
+    if (kind != Kind::vote && kind != Kind::append && kind != Kind::apply) return {};
+    const Spelling word(name);
+    if (is_of_logger(word)) return {};
+    if (kind == Kind::vote) {
+        const bool is_meant = word.is_typo_of("durable") ||
+                              word.has({"durab", "persist", "sync", "disk", "flushed", "stable"}) ||
+                              word.is({"saved", "stored", "written"});
+        return is_meant ? "durable" : "";
+    }
+    if (word.is_typo_of("entryterm") || word.is({"logterm", "eterm", "termofentry", "indexterm"}))
+        return "entry_term";
+    const bool is_checksum =
+        word.is_typo_of("checksum") || word.is({"sum", "sha", "md"}) ||
+        word.has({"checksum", "cksum", "hash", "digest", "crc", "fingerprint"});
+    if (word.is_typo_of("data") || word.is({"value", "val", "body", "op", "operation", "entry"}) ||
+        word.ends_with({"data", "payload", "command", "cmd", "content", "contents"}) ||
+        (is_checksum &&
+         (kind == Kind::append || word.has({"data", "entry", "payload", "command"}))))
+        return "data";
+    const bool is_state = is_checksum || word.is_typo_of("state") || word.ends_with({"state"}) ||
+                          word.is({"statemachine", "fsm", "store"});
+    return kind == Kind::apply && is_state ? "state" : "";
+}
+
+}  // namespace whitewater::tools
