@@ -18,7 +18,7 @@ namespace whitewater::raft::guest {
 inline constexpr std::uint64_t most_actions = 1'000'000;
 inline constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
 
-// What an adapter asks for.
+// The size of the work that an adapter asks for.
 struct Demand {
     std::uint64_t actions = 1;
     std::uint64_t bytes = 0;

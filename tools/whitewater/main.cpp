@@ -5,7 +5,6 @@
 #include <array>
 #include <csignal>
 #include <cstdint>
-#include <cstdio>
 #include <cstdlib>
 #include <exception>
 #include <filesystem>
@@ -16,7 +15,6 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
-#include "sim/base/printable.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -148,7 +146,7 @@ void terminate_program() {
         if (const std::exception_ptr thrown = std::current_exception())
             std::rethrow_exception(thrown);
     } catch (const std::bad_alloc&) {
-        std::fprintf(stderr, "%s\n", out_of_memory_message.c_str());
+        print_err("{}\n", out_of_memory_message);
         std::_Exit(exit_code(scenarios::Verdict::usage));
     } catch (...) {
         usual_termination();
@@ -158,7 +156,7 @@ void terminate_program() {
 
 int run_program(const Words& words) {
     try {
-        out_of_memory_message = printable(lack_of_memory(words));
+        out_of_memory_message = lack_of_memory(words);
         usual_termination = std::set_terminate(terminate_program);
         return dispatch(words);
     } catch (const std::bad_alloc&) {
