@@ -34,6 +34,14 @@ std::string resemblance(std::string_view text) {
 
 }  // namespace
 
+bool is_text_trace(ByteView bytes) {
+    const std::string_view text = content_of(bytes);
+    if (!text.starts_with("{")) return false;
+    const std::string_view line = text.substr(0, text.find('\n'));
+    const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+    return has(R"("format":"whitewater-trace")") || has(R"("format": "whitewater-trace")");
+}
+
 bool is_unknown_file(ByteView bytes) {
     const std::string_view text = content_of(bytes);
     return !text.empty() && !is_binary_trace(bytes) && !text.starts_with("{") &&

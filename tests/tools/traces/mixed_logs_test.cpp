@@ -135,7 +135,7 @@ TEST(MixedLogs, HaveValuesAsData) {
 TEST(MixedLogs, AreNeverHistoriesOrTraces) {
     const std::string ours = event(1, "leader", 1);
     EXPECT_TRUE(is_server_log("starting\n" + ours));
-    EXPECT_FALSE(is_server_log("starting\n"));
+    EXPECT_FALSE(is_server_log("starting\n" + event(1, "serving", 1)));
     for (const char* other : {
              R"({"e":"invoke","p":0,"f":"get","node":"n1","event":"leader"})",
              R"([{"type":"invoke","process":0,"f":"read","node":"n1","event":"start"}])",

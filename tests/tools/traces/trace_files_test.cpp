@@ -1,6 +1,8 @@
 // Commands that read trace files: conversions, errors, and damaged files.
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "sim/trace/binary.hpp"
 #include "sim/trace/json.hpp"
 #include "tests/support/project_file.hpp"
@@ -59,6 +61,21 @@ TEST(TraceCommand, PrintsTheRegularExpressionForShiViz) {
     EXPECT_NE(result.err.find("(?<host>"), std::string::npos) << result.err;
     EXPECT_EQ(result.out.find(" send "), std::string::npos) << result.out;
     EXPECT_NE(result.out.find(" vote "), std::string::npos) << result.out;
+}
+
+TEST(TraceCommand, ReadsTextThatOtherProgramsHaveSaved) {
+    const std::string text = sim::to_jsonl(trace_of_run(lossy_run, 3));
+    const std::string clean = file_of("clean", text);
+    const std::size_t end = text.find('\n');
+    const std::string sorted = nlohmann::json::parse(text.substr(0, end)).dump() + text.substr(end);
+    std::string wide = "\xFF\xFE";
+    for (const char c : text) wide += c == '\n' ? std::string("\r\0\n\0", 4) : std::string{c, 0};
+    for (const std::string& saved : {sorted, wide, "\xEF\xBB\xBF\n" + text + "\n"}) {
+        const std::string file = file_of("saved", saved);
+        EXPECT_EQ(result_of(trace_command, {file, "--to", "jsonl"}).out, text);
+        EXPECT_EQ(result_of(diff_command, {clean, file}).code, 0);
+        EXPECT_EQ(result_of(check_command, {file}).code, 0);
+    }
 }
 
 // A command that reads a trace, and the words before the file name.

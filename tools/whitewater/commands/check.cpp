@@ -131,7 +131,7 @@ int check_command(const Words& words) {
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
     const bool is_together = parsed.options.count("together") != 0;
     Inputs all = read_inputs(parsed.files, options.format,
-                             is_together ? Histories::together : Histories::apart);
+                             is_together ? Histories::together : Histories::apart, options.ignore);
     if (!all.errors.empty()) return report_errors(all.errors);
     if (const auto problem = output_error(parsed, all)) return report_errors({*problem});
     if (const auto problem = kind_error(all, options)) return report_errors({*problem});

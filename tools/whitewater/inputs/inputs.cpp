@@ -25,8 +25,7 @@ using linearizability::NamedText;
 bool is_recording(ByteView bytes) {
     const std::string_view text = as_text(bytes);
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
-    if (sim::is_binary_trace(bytes) || text.starts_with(R"({"format":"whitewater-trace")"))
-        return true;
+    if (sim::is_binary_trace(bytes) || sim::is_text_trace(bytes)) return true;
     if (is_server_log(text)) return true;
     const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
     return is_history(text) && (has(":invoke") || has("\"invoke\"") || has("\"ClientId\""));
@@ -55,8 +54,8 @@ bool has_unknown_order(const Log& log) {
 
 class InputsReader {
   public:
-    InputsReader(std::optional<Format> format, Histories histories)
-        : format_(format), histories_(histories) {}
+    InputsReader(std::optional<Format> format, Histories histories, const Words& ignore)
+        : format_(format), histories_(histories), ignore_(ignore) {}
 
     void add(const std::string& name) {
         std::error_code none;
@@ -96,8 +95,9 @@ class InputsReader {
 
     void take(Bytes bytes, const std::string& file) {
         all_.files.push_back(file);
+        if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
         if (!format_ && is_server_log(as_text(bytes))) {
-            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs))
+            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, ignore_))
                 all_.errors.push_back(*problem);
             return;
         }
@@ -135,14 +135,16 @@ class InputsReader {
 
     const std::optional<Format> format_;
     const Histories histories_;
+    const Words& ignore_;
     std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
     Inputs all_;
 };
 
 }  // namespace
 
-Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories) {
-    InputsReader reader(format, histories);
+Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories,
+                   const Words& ignore) {
+    InputsReader reader(format, histories, ignore);
     for (const std::string& name : names) reader.add(name);
     return reader.finish();
 }

@@ -8,6 +8,7 @@
 #include "scenarios/runner/overrides.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -46,7 +47,7 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
 }
 
 Result<sim::Trace> load_trace(const std::string& file) {
-    const Result<Bytes> bytes = read_file(file);
+    const Result<Bytes> bytes = read_input(file);
     if (!bytes) return bytes.errors();
     return sim::read_trace(bytes.value(), file);
 }

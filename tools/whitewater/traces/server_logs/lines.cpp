@@ -74,9 +74,12 @@ bool is_of_other_format(std::string_view line) {
 bool has_event(std::string_view line) {
     if (!contains(line, "\"event\"") || !contains(line, "\"node\"")) return false;
     LineObjects objects(line, 1);
-    for (Datum object; objects.next(object);)
-        if (object.find("event") != nullptr && object.find("node") != nullptr) return true;
-    return objects.is_damaged();
+    for (Datum object; objects.next(object);) {
+        const Datum* const name = object.find("event");
+        if (name != nullptr && server_event_named(name->text) && object.find("node") != nullptr)
+            return true;
+    }
+    return objects.is_damaged() && resembles_event(line);
 }
 
 }  // namespace

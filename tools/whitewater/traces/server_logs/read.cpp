@@ -19,19 +19,6 @@ using linearizability::Datum;
 using Kind = ServerEvent::Kind;
 using Problem = std::optional<Diagnostic>;
 
-// Returns a hash of the value. The order of the fields of an object doesn't matter.
-std::uint64_t hash_of_value(const Datum& datum) {
-    if (datum.items.empty()) return hash_text(to_text(datum));
-    auto hash = static_cast<std::uint64_t>(datum.kind);
-    if (datum.kind != Datum::Kind::map) {
-        for (const Datum& item : datum.items) hash = combine(mix(hash), hash_of_value(item));
-        return hash;
-    }
-    for (std::size_t i = 0; i + 1 < datum.items.size(); i += 2)
-        hash += combine(mix(hash_of_value(datum.items[i])), hash_of_value(datum.items[i + 1]));
-    return hash;
-}
-
 // Returns the name of a server, or an empty text. The number 1 means n1. Some IDs need all 64 bits.
 std::string server_name(const Datum& datum) {
     if (datum.kind == Datum::Kind::text) return std::string(datum.text);
@@ -61,9 +48,8 @@ class Reader {
     }
 
     Problem read(std::string_view text) {
-        if (text.size() > most_log_bytes) return too_long("1 GiB");
         const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-        if (lines > most_log_lines) return too_long("20 million lines");
+        if (lines > most_log_lines) return too_long();
         if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
         const bool has_last_newline = text.ends_with('\n');
         for (line_ = 1; !text.empty(); ++line_) {
@@ -88,12 +74,10 @@ class Reader {
         return Diagnostic{{file_, datum.line, datum.column, 1}, std::move(message), ""};
     }
 
-    Problem too_long(const char* limit) const {
+    Problem too_long() const {
         return Diagnostic{{file_, 0, 0, 1},
-                          fmt::format("this log exceeds the limit of {}; leave out the lines of "
-                                      "other loggers, or check a part of it, which may begin at "
-                                      "any line",
-                                      limit),
+                          "this log exceeds the limit of 20 million lines; leave out the lines of "
+                          "other loggers, or check a part of it, which may begin at any line",
                           ""};
     }
 
@@ -249,7 +233,7 @@ class Reader {
 
     static std::optional<std::uint64_t> hash_of(const Datum* datum) {
         if (datum == nullptr || datum->is_nil()) return std::nullopt;
-        return hash_of_value(*datum);
+        return hash_text(to_text(*datum));
     }
 
     const std::string& file_;

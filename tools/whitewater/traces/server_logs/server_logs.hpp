@@ -59,8 +59,7 @@ struct IgnoredInLogs {
 // The name of lines that look like events, but can't be read.
 inline constexpr std::string_view damaged_lines = "damaged-lines";
 
-// The limits of one file.
-inline constexpr std::size_t most_log_bytes = std::size_t{1} << 30;
+// The limit of one file.
 inline constexpr std::size_t most_log_lines = 20'000'000;
 
 // The logs of one cluster. Only events of the same server are in order.
@@ -74,7 +73,8 @@ struct ServerLogs {
     std::vector<IgnoredInLogs> doubts;  // the first few of those that could change the verdict
 };
 
-// Returns true if the text is blank, or if it has an event and is neither a history nor a trace.
+// Returns true if the text is blank, or if it has a known event and is neither a history nor a
+// trace.
 bool is_server_log(std::string_view text);
 
 // Adds the events of a file to `logs`. Returns the first mistake, or nullopt. The names in `ignore`
