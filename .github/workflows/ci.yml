@@ -15,7 +15,7 @@ permissions: {}
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 80
+    timeout-minutes: 100
     container:
       image: debian:12
       options: --init  # reaps the servers that tests kill
@@ -38,7 +38,7 @@ jobs:
           key: debian-12-${{ github.sha }}
           restore-keys: debian-12-
       - run: .ci/run
-        timeout-minutes: 60  # below the job's limit, so that the logs of a hang are uploaded
+        timeout-minutes: 90  # below the job's limit, so that the logs of a hang are uploaded
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -25,6 +25,14 @@ std::optional<std::uint32_t> process_of(const Datum& datum) {
     return static_cast<std::uint32_t>(datum.integer);
 }
 
+std::optional<std::int64_t> time_in(const Datum& datum) {
+    if (datum.kind == Datum::Kind::integer) return datum.integer;
+    const std::string text = text_of(datum);
+    std::int64_t time = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), time);
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(time) : std::nullopt;
+}
+
 std::string too_many_operations_text() {
     return fmt::format(
         "this history has more than {} million operations, which is the limit; "

@@ -132,6 +132,9 @@ class LogBuilder {
     std::int64_t last_index_ = -1;
 };
 
+// Returns a whole number of 64 bits. It may be in quotes, as JSON for JavaScript has it.
+std::optional<std::int64_t> time_in(const Datum& datum);
+
 // Returns the number of a process, or nullopt if `datum` is not a whole number from 0 on.
 std::optional<std::uint32_t> process_of(const Datum& datum);
 

@@ -87,9 +87,10 @@ class JepsenMaps {
     Problem take_time(const Fields& fields) {
         if (fields.time == nullptr)
             return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
-        if (fields.time->kind != Datum::Kind::integer)
+        const std::optional<std::int64_t> time = time_in(*fields.time);
+        if (!time)
             return builder_.wrong(*fields.time, ":time should be a whole number of nanoseconds");
-        event_.time = fields.time->integer;
+        event_.time = *time;
         event_.has_time = true;
         return std::nullopt;
     }

@@ -127,10 +127,11 @@ class JsonLines {
     }
 
     Problem take_rest(const Datum& object, LoggedEvent& event) {
-        if (const Datum* time = object.find("t")) {
-            if (time->kind != Datum::Kind::integer)
+        if (const Datum* time = object.find("t"); time != nullptr && !time->is_nil()) {
+            const std::optional<std::int64_t> number = time_in(*time);
+            if (!number)
                 return builder_.wrong(*time, "\"t\" should be a whole number of microseconds");
-            event.time = time->integer;
+            event.time = *number;
             event.has_time = true;
         }
         if (const Datum* success = object.find("r")) {

@@ -125,6 +125,7 @@ TEST(SavedHistory, GivesTheSameResultAsOtherProgramsSaveIt) {
 }
 
 TEST(SavedHistory, HasAnErrorThatNamesWhatAnEditorChanged) {
+    EXPECT_TRUE(ends_with(checked("```json\n" + put_and_get("", "")), 2, {"before line 2"}));
     EXPECT_TRUE(
         ends_with(checked(put_and_get("", ",\"v\":\u201C1\u201D")), 2, {":4:", "smart quotes"}));
     EXPECT_TRUE(ends_with(checked(put_and_get("", ",\u00A0\"v\":1")), 2, {":4:", "non-breaking"}));

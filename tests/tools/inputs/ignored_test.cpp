@@ -95,7 +95,8 @@ std::string report_with(const std::string& options, const std::string& found) {
         text +=
             fmt::format(
                 R"({{"ClientId":1,"Input":{{"Type":"txn","Txn":{{"OperationsOnSuccess":[{{"Type":)"
-                R"("put-operation","Put":{{"Key":"a","Value":{{"Value":"{0}"}}}}}}]}}}},"Call":{0}000,)"
+                R"("put-operation","Put":{{"Key":"a","Value":{{"Value":"{0}"}}}}}}]}}}},)"
+ R"("Call":{0}000,)"
                 R"("Output":{{"Txn":{{}},"Revision":{0}}},"Return":{0}500}})",
                 revision) +
             '\n';

@@ -40,9 +40,8 @@ std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Dia
     }
     const std::string name = is_range ? "seeds" : "seed";
     const Result<Seeds> seeds = parse_seeds("--" + name, given[name].as<std::string>());
-    // People take the number for a count. With --print, they can only mean one seed.
-    if (seeds && is_range && seeds.value().last > 1 && given.count("print") == 0 &&
-        number(given[name].as<std::string>()))
+    // People take the number for a count.
+    if (seeds && is_range && seeds.value().last > 1 && number(given[name].as<std::string>()))
         print_err("--seeds {0} runs only seed {0}; for {0} seeds, write --seeds 1..{0}\n",
                   seeds.value().last);
     if (seeds) return seeds.value();

@@ -22,6 +22,7 @@ po::options_description explore_options() {
     add("swarm",
         "draw a cluster, settings, faults, and a load for each seed; the steps and settings of a "
         "FILE stay");
+    add("seed", text("N"), "run only this seed");
     add("seeds", text("A..B"), "run these seeds (default: from 1 on)");
     add("for", text("TIME"),
         "stop after this much real time: 30s, 10m, 2h (default without --seeds: 60s)");
