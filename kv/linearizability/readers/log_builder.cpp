@@ -30,7 +30,8 @@ std::optional<std::int64_t> time_in(const Datum& datum) {
     const std::string text = text_of(datum);
     std::int64_t time = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), time);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(time) : std::nullopt;
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(time)
+                                                                    : std::nullopt;
 }
 
 std::string too_many_operations_text() {

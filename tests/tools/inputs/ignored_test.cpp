@@ -96,7 +96,7 @@ std::string report_with(const std::string& options, const std::string& found) {
             fmt::format(
                 R"({{"ClientId":1,"Input":{{"Type":"txn","Txn":{{"OperationsOnSuccess":[{{"Type":)"
                 R"("put-operation","Put":{{"Key":"a","Value":{{"Value":"{0}"}}}}}}]}}}},)"
- R"("Call":{0}000,)"
+                R"("Call":{0}000,)"
                 R"("Output":{{"Txn":{{}},"Revision":{0}}},"Return":{0}500}})",
                 revision) +
             '\n';

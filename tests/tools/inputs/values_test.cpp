@@ -32,7 +32,8 @@ TEST(ValuesOfHistories, DifferIfAQuoteIsPartOfAText) {
 }
 
 TEST(ValuesOfHistories, HaveTimesOf64Bits) {
-    EXPECT_TRUE(ends_with(checked(edn_pair("0", "read", "nil :time \"1000\"", "1 :time 2e3")), 3, {"at 0.000002s"}));
+    EXPECT_TRUE(ends_with(checked(edn_pair("0", "read", "nil :time \"1000\"", "1 :time 2e3")), 3,
+                          {"at 0.000002s"}));
     for (const std::string start : {"1766000000000", "-1766000000000"})
         EXPECT_TRUE(ends_with(
             checked(fmt::format(R"({{"t":{0}010000,"p":1,"e":"{1}","f":"get","k":"x","v":"1"}})"

@@ -33,16 +33,21 @@ bool is_recording(ByteView bytes) {
     return is_history(text) && (has(":invoke") || has("\"invoke\"") || has("\"ClientId\""));
 }
 
-// Says what the file isn't, and which of its first lines is in the way, such as a title or a comment.
+// Says what the file isn't, and which of its first lines is in the way, such as a title or a
+// comment.
 Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
     for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
         text.remove_prefix(text.find('\n') + 1);
         if (is_recording(as_bytes(text.substr(0, text.find('\n')))))
-            return {{file, 1, 0, 1}, fmt::format("this is no event; remove all before line {}", line + 1), ""};
+            return {{file, 1, 0, 1},
+                    fmt::format("this is no event; remove all before line {}", line + 1),
+                    ""};
     }
-    return about(file, "this is not a trace of Whitewater, not a log of a Raft server, and not a history in a "
-                "known format (jsonl, edn, json, porcupine, etcd, or etcd-report)");
+    return about(
+        file,
+        "this is not a trace of Whitewater, not a log of a Raft server, and not a history in a "
+        "known format (jsonl, edn, json, porcupine, etcd, or etcd-report)");
 }
 
 // Returns the folder of the report with this file, such as r for r/client-1/operations.json.
@@ -127,7 +132,8 @@ class InputsReader {
     }
 
     void take_trace(ByteView bytes, const std::string& file) {
-        if (sim::is_unknown_file(bytes)) return all_.errors.push_back(unknown_file(as_text(bytes), file));
+        if (sim::is_unknown_file(bytes))
+            return all_.errors.push_back(unknown_file(as_text(bytes), file));
         Result<sim::Trace> trace = sim::read_trace(bytes, file);
         if (is_fine(trace)) all_.each.push_back({file, std::move(trace.value())});
     }
