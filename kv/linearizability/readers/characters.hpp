@@ -1,6 +1,7 @@
 // Characters and numbers as EDN and JSON write them.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -15,6 +16,16 @@ inline bool is_digit(char c) {
 }
 inline bool is_control(char c) {
     return c >= 0 && c < ' ';
+}
+// Returns true if a string may contain the character as it is.
+inline bool is_plain_in_string(char c) {
+    static constexpr std::array<bool, 256> is_plain = [] {
+        std::array<bool, 256> all{};
+        for (std::size_t each = ' '; each < all.size(); ++each)
+            all[each] = each != '"' && each != '\\';
+        return all;
+    }();
+    return is_plain[static_cast<unsigned char>(c)];
 }
 // Returns true for words that were meant as numbers: 12, -3, 1.0, and even 1x.
 inline bool looks_like_a_number(std::string_view word) {

@@ -179,7 +179,7 @@ void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& opera
 std::optional<std::uint32_t> LogBuilder::called_operation(const LoggedEvent& event) const {
     if (event.id.empty()) {
         const auto open = open_.find(event.process);
-        return open == open_.end() ? std::nullopt : std::optional(open->second);
+        return open == open_.end() ? std::nullopt : open->second;
     }
     return by_id_.find(event.id, log_.operations);
 }
@@ -192,11 +192,14 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
                                         line_text(log_.operations[*earlier].call_line),
                                         event.id.empty() ? " and has not ended" : ""));
     if (event.id.empty())
-        open_.emplace(event.process, index);
+        open_[event.process] = index;
     else
         by_id_.add(event.id, log_.operations);
+    const fmt::format_int number(event.id.empty() ? index : 0);
     Logged operation;
-    operation.id = event.id.empty() ? log_.store->keep(fmt::format_int(index).str()) : event.id;
+    operation.id = event.id.empty()
+                       ? log_.store->keep(std::string_view(number.data(), number.size()))
+                       : event.id;
     operation.process = event.process;
     operation.f = event.f;
     operation.key = event.key;
@@ -245,7 +248,7 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.end_time = microseconds(event);
     operation.end_line = event.line;
     operation.end_column = event.column;
-    if (event.id.empty()) open_.erase(event.process);
+    if (event.id.empty()) open_[event.process].reset();
     if (!event.other_fields.empty()) note_other_fields(event, operation);
     const bool says_false = event.value.kind == Datum::Kind::boolean && event.value.integer == 0;
     if (says_false && ending == Ending::ok && operation.f == "cas" && !event.is_mismatch)

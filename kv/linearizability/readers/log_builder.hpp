@@ -121,7 +121,8 @@ class LogBuilder {
     std::optional<Diagnostic> cut_off_;
     std::size_t calls_ = 0;
     int lines_until_next_file_ = 0;
-    std::map<std::uint32_t, std::uint32_t> open_;  // by process: its open operation without an ID
+    // By process: its open operation without an ID.
+    std::map<std::uint32_t, std::optional<std::uint32_t>> open_;
     IdIndex by_id_;
     std::vector<LoggedEvent> collected_;
     std::vector<std::int64_t> times_;  // by event number, if the events were sorted

@@ -119,6 +119,7 @@ bool DataParser::fail_at(const Datum& datum, std::string_view message) {
 bool DataParser::skip_blanks() {
     while (!is_at_end()) {
         const char c = peek();
+        if (c > ',' && c <= '~' && c != ';') return true;  // as nearly all do
         if (is_space(c) || (syntax_ == Syntax::edn && c == ',')) {
             take();
         } else if (c == '\xEF' && text_.substr(at_).starts_with(byte_order_mark)) {

@@ -1,26 +1,15 @@
 // Parses the strings of EDN and JSON, with their escapes.
-#include <array>
 #include <charconv>
 
 #include "kv/linearizability/readers/characters.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 
 namespace whitewater::linearizability {
-namespace {
-
-// Returns true if a string may contain the character as it is.
-constexpr std::array<bool, 256> is_plain = [] {
-    std::array<bool, 256> all{};
-    for (std::size_t c = ' '; c < all.size(); ++c) all[c] = c != '"' && c != '\\';
-    return all;
-}();
-
-}  // namespace
 
 bool DataParser::read_string(Datum& datum) {
     datum.kind = Datum::Kind::text;
     const std::size_t start = at_;
-    while (!is_at_end() && is_plain[static_cast<unsigned char>(text_[at_])]) ++at_;
+    while (!is_at_end() && is_plain_in_string(text_[at_])) ++at_;
     if (peek() != '"') return read_escapes(datum, start);
     datum.text = text_.substr(start, at_ - start);
     ++at_;

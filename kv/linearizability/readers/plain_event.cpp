@@ -31,11 +31,10 @@ class PlainLine {
         event.column = 1;
         if (!skip('{')) return false;
         do {
-            Datum name;
+            std::string_view name;
             Datum value;
-            if (peek() != '"' || !take_string(name) || !skip_mark(':') || !take_value(value))
-                return false;
-            const char field = field_named(name.text);
+            if (!take_name(name) || !skip_mark(':') || !take_value(value)) return false;
+            const char field = field_named(name);
             if (field == '\0' ? !add_other_field(name, value, event)
                               : !store_field(field, value, event))
                 return false;
@@ -64,12 +63,12 @@ class PlainLine {
     }
 
     // Returns false if the line has this field twice.
-    static bool add_other_field(const Datum& name, const Datum& value, LoggedEvent& event) {
+    static bool add_other_field(std::string_view name, const Datum& value, LoggedEvent& event) {
         constexpr std::size_t max_fields = 32;
         std::vector<Datum>& fields = event.other_fields;
         for (std::size_t i = 0; i < fields.size(); i += 2)
-            if (fields[i].text == name.text) return false;
-        fields.push_back(name);
+            if (fields[i].text == name) return false;
+        fields.emplace_back().text = name;
         fields.push_back(value);
         return fields.size() < 2 * max_fields;
     }
@@ -92,15 +91,19 @@ class PlainLine {
         return false;
     }
 
-    bool take_string(Datum& value) {
+    bool take_name(std::string_view& text) {
+        if (peek() != '"') return false;
         const std::size_t start = at_ + 1;
         std::size_t end = start;  // a local variable stays in a register
-        for (; end < line_.size() && line_[end] != '"'; ++end)
-            if (line_[end] == '\\' || is_control(line_[end])) return false;
+        while (end < line_.size() && is_plain_in_string(line_[end])) ++end;
         at_ = end;
-        value.kind = Datum::Kind::text;
-        value.text = {line_.data() + start, end - start};
+        text = {line_.data() + start, end - start};
         return skip('"');
+    }
+
+    bool take_string(Datum& value) {
+        value.kind = Datum::Kind::text;
+        return take_name(value.text);
     }
 
     bool take_number(Datum& value) {

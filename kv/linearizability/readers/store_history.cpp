@@ -159,7 +159,7 @@ class Translation {
 
     void end(OperationId id, const Logged& logged) {
         const Time now = moment(logged.end_time, logged.end_line);
-        const Kind kind = *kind_named(logged.f);
+        const Kind kind = history_.operations()[id.value - 1].request.kind;
         if (*logged.ending == Ending::info) return history_.abandon(id, now);
         if (*logged.ending == Ending::fail) {
             const bool observed = log_.format == Format::etcd && logged.is_mismatch;

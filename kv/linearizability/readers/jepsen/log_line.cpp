@@ -48,12 +48,12 @@ std::optional<std::size_t> start_by_tabs(std::string_view line) {
 }  // namespace
 
 bool is_history_txt(std::string_view line) {
-    const std::size_t end = line.find_first_not_of("0123456789");
-    const std::size_t process = line.starts_with(":nemesis") ? line.find_first_of(" \t") : end;
-    if (process == 0 || process == not_in_line) return false;
-    const std::size_t type = line.find_first_not_of(" \t", process);
-    if (type == not_in_line) return false;
-    const std::string_view rest = line.substr(type);
+    constexpr std::string_view nemesis = ":nemesis";
+    std::size_t at = line.starts_with(nemesis) ? nemesis.size() : 0;
+    while (at < line.size() && is_digit(line[at])) ++at;
+    if (at == 0) return false;
+    while (at < line.size() && is_space(line[at])) ++at;
+    const std::string_view rest = line.substr(at);
     return rest.starts_with(":invoke") || rest.starts_with(":ok") || rest.starts_with(":fail") ||
            rest.starts_with(":info");
 }

@@ -14,6 +14,7 @@ using Problem = std::optional<Diagnostic>;
 
 // Removes the code with which a terminal returns to its usual color.
 std::string_view without_color(std::string_view line) {
+    if (!line.ends_with('m')) return line;
     for (const std::string_view reset : {"\x1B[m", "\x1B[0m", "\x1B[0;39m"})
         if (line.ends_with(reset)) line.remove_suffix(reset.size());
     return line;
@@ -71,7 +72,7 @@ class LogLines {
         may_go_on_ = event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
         if (Problem problem = take_value(parser, line, event)) return problem;
-        event.is_mismatch &= is_prefix_of_etcd_test(line.substr(0, start));
+        event.is_mismatch = event.is_mismatch && is_prefix_of_etcd_test(line.substr(0, start));
         return builder_.add(event);
     }
 
