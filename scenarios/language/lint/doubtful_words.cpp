@@ -78,10 +78,12 @@ class WordsCheck {
         const std::size_t used =
             first_characters(text, static_cast<std::size_t>(end.column) - 1).size();
         const std::string_view rest = std::string_view(text).substr(used);
-        if (!line.is_blank() && rest.starts_with('#'))
+        const bool hides_outcome = line.comment.size() > 1 && line.comment[1] != ' ' &&
+                                   line.comment.find("->") != std::string::npos;
+        if (!line.is_blank() && (rest.starts_with('#') || hides_outcome))
             warn({number, end.column, columns_of(rest)},
                  "'#' starts a comment, so the rest of this line is ignored; put a value with '#' "
-                 "in double quotes, or a space before the comment");
+                 "in double quotes, or spaces around it");
         if (printable_lines(rest) != rest)
             warn(end, "this comment has a control character, which can hide text; delete it");
     }

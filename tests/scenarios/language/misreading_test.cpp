@@ -49,6 +49,7 @@ TEST(Misreading, ARoleIsNoLabelForTheNodesAfterIt) {
 TEST(Misreading, AHashInAWordHidesTheRestOfTheLine) {
     expect_warning("c1 put tag a#b -> refused\n", "1:13", "the rest of this line is ignored");
     expect_warning("c1 put ü C# -> ok\n", "1:11", "the rest of this line is ignored");
+    expect_warning("c1 put tag a #b -> ok\n", "1:13", "the rest of this line is ignored");
     expect_warning("option color a#b\nheal\n", "1:15", "the rest of this line is ignored");
     expect_only_error("c1 put color #fff -> ok\n", "1:13", "'#' starts a comment");
     expect_only_error("c1 put tag a#1 -> ok\n", "1:13", "in double quotes");
