@@ -18,9 +18,10 @@ using scenarios::Verdict;
 
 namespace {
 
-// The judge assumes nothing about what was ignored, so that can't undo a violation.
+// The judge assumes nothing about ignored lines, so those can't undo a violation.
 Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
-    if (!judged.findings.is_empty()) return Verdict::safety;
+    if (!judged.findings.is_empty())
+        return logs.excuses.empty() ? Verdict::safety : Verdict::undecided;
     if (!logs.doubts.empty()) return Verdict::undecided;
     return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
 }
@@ -59,11 +60,18 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
     return list;
 }
 
+std::vector<IgnoredInLogs> doubts_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    std::vector<IgnoredInLogs> doubts = logs.doubts;
+    if (!judged.findings.is_empty())
+        doubts.insert(doubts.end(), logs.excuses.begin(), logs.excuses.end());
+    return doubts;
+}
+
 std::string place_of(const IgnoredInLogs& ignored, const ServerLogs& logs) {
     return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
 }
 
-void print_ignored(const ServerLogs& logs) {
+void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
     std::vector<std::string> parts;
     if (logs.lines.count > 0)
         parts.push_back(fmt::format("{} (first: {})", counted(logs.lines.count, "line"),
@@ -73,13 +81,13 @@ void print_ignored(const ServerLogs& logs) {
                                     printable(logs.fields.name), place_of(logs.fields, logs)));
     if (parts.empty()) parts.emplace_back("nothing");
     print_out("  read as server logs; ignored {}\n", fmt::format("{}", fmt::join(parts, ", ")));
-    for (const IgnoredInLogs& each : logs.doubts)
+    for (const IgnoredInLogs& each : doubts_of(logs, judged))
         print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(each, logs),
                   printable(each.what), printable(scenarios::shell_word(each.name)));
 }
 
 // It has the same form as for a history.
-nlohmann::ordered_json ignored_json(const ServerLogs& logs) {
+nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     nlohmann::ordered_json first = nlohmann::ordered_json::array();
     const auto add = [&](const IgnoredInLogs& ignored) {
         if (ignored.count == 0) return;
@@ -92,7 +100,7 @@ nlohmann::ordered_json ignored_json(const ServerLogs& logs) {
     };
     add(logs.lines);
     add(logs.fields);
-    for (const IgnoredInLogs& each : logs.doubts) add(each);
+    for (const IgnoredInLogs& each : doubts_of(logs, judged)) add(each);
     return {{"lines", logs.lines.count},
             {"operations", 0},
             {"fields", logs.fields.count},
@@ -103,15 +111,12 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     const std::string what =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
                     counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
-    if (!judged.findings.is_empty()) {
-        print_out("FAILED  {}\n", what);
-        for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
-            print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
-                      gravity_and_event(each));
-    } else {
-        print_out("{}  {}\n", name_of(verdict_of(logs, judged)), what);
-    }
-    print_ignored(logs);
+    const Verdict verdict = verdict_of(logs, judged);
+    print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), what);
+    for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
+        print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
+                  gravity_and_event(each));
+    print_ignored(logs, judged);
     print_out("  {}\n", coverage(judged));
     print_wrapped(advice_lines(advice_of(judged)));
 }
@@ -124,7 +129,7 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["format"] = "server_log";
     line["servers"] = logs.servers.size();
     line["events"] = logs.events.size();
-    line["ignored"] = ignored_json(logs);
+    line["ignored"] = ignored_json(logs, judged);
     line["verdict"] = name_of(verdict);
     line["exit"] = exit_code(verdict);
     line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);

@@ -71,12 +71,16 @@ bool is_of_other_format(std::string_view line) {
     return false;
 }
 
+// The event may be misnamed or wrapped, so that the reader can only say that.
 bool has_event(std::string_view line) {
-    if (!contains(line, "\"event\"") || !contains(line, "\"node\"")) return false;
+    if (!contains(line, "node")) return false;
     LineObjects objects(line, 1);
     for (Datum object; objects.next(object);) {
         const Datum* const name = object.find("event");
         if (name != nullptr && server_event_named(name->text) && object.find("node") != nullptr)
+            return true;
+        if (name == nullptr &&
+            (misnamed_event_key(object) != nullptr || resembles_event(objects.text())))
             return true;
     }
     return objects.is_damaged() && resembles_event(line);

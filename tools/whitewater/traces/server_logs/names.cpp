@@ -11,6 +11,7 @@ namespace whitewater::tools {
 
 namespace {
 
+using linearizability::Datum;
 using Kind = ServerEvent::Kind;
 using WordList = std::initializer_list<std::string_view>;
 
@@ -88,6 +89,30 @@ std::optional<Kind> server_event_named(std::string_view name) {
     return std::nullopt;
 }
 
+const Datum* misnamed_event_key(const Datum& object) {
+    if (object.find("node") == nullptr) return nullptr;
+    for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
+        const std::string_view key = object.items[i].text;
+        const bool is_role = key == "role" || key == "state" || key == "from" || key == "to";
+        const std::optional<Kind> kind = server_event_named(object.items[i + 1].text);
+        if (!is_role && kind && (kind == Kind::start || object.find("term") != nullptr))
+            return &object.items[i];
+    }
+    return nullptr;
+}
+
+bool may_name_a_group(std::string_view name) {
+    return Spelling(name).has(
+        {"group", "shard", "range", "region", "partition", "tablet", "cluster"});
+}
+
+bool may_void_a_vote(std::string_view name, const Datum& value) {
+    const Spelling word(name);
+    if (value.kind != Datum::Kind::boolean) return false;
+    return value.integer == 0 ? word.has({"grant", "accept", "success"}) || word.is({"ok", "voted"})
+                              : word.has({"prevote", "reject", "denied"}) || word.is({"pre"});
+}
+
 bool is_field_of(Kind kind, std::string_view name) {
     if (name == "node" || name == "event" || name == "term") return true;
     if (name == "for" || name == "durable") return kind == Kind::vote;
@@ -117,7 +142,7 @@ std::string_view field_meant_by(Kind kind, std::string_view name) {
          (kind == Kind::append || word.has({"data", "entry", "payload", "command"}))))
         return "data";
     const bool is_state = is_checksum || word.is_typo_of("state") || word.ends_with({"state"}) ||
-                          word.is({"statemachine", "fsm", "store"});
+                          word.is({"statemachine", "fsm", "rsm", "sm", "store", "kv", "db"});
     return kind == Kind::apply && is_state ? "state" : "";
 }
 

@@ -26,17 +26,9 @@ std::string server_name(const Datum& datum) {
     return text.find_first_not_of("-0123456789") == std::string::npos ? "n" + text : "";
 }
 
-// Returns the field that holds the name of an event in place of "event", or null.
-const Datum* misnamed_event_key(const Datum& object) {
-    if (object.find("node") == nullptr) return nullptr;
-    for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
-        const std::string_view key = object.items[i].text;
-        const bool is_role = key == "role" || key == "state" || key == "from" || key == "to";
-        const std::optional<Kind> kind = server_event_named(object.items[i + 1].text);
-        if (!is_role && kind && (kind == Kind::start || object.find("term") != nullptr))
-            return &object.items[i];
-    }
-    return nullptr;
+// Loggers write one number with and without quotes, so "1" is n1, too.
+std::string identity_of(const std::string& name) {
+    return name.find_first_not_of("0123456789") == std::string::npos ? "n" + name : name;
 }
 
 // Reads the lines of one file.
@@ -91,10 +83,11 @@ class Reader {
     }
 
     // Notes something that could change the verdict. Returns false if it may be ignored.
-    bool doubt(IgnoredInLogs ignored) {
+    bool doubt(IgnoredInLogs ignored) { return note(std::move(ignored), logs_.doubts); }
+
+    bool note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& doubts) {
         constexpr std::size_t most_doubts = 20;
         if (std::find(ignore_.begin(), ignore_.end(), ignored.name) != ignore_.end()) return false;
-        std::vector<IgnoredInLogs>& doubts = logs_.doubts;
         const auto is_same = [&](const IgnoredInLogs& each) { return each.name == ignored.name; };
         if (const auto same = std::find_if(doubts.begin(), doubts.end(), is_same);
             same != doubts.end())
@@ -113,7 +106,8 @@ class Reader {
     void doubt_event(const Datum& object, std::string_view name, const std::string& what) {
         if (!doubt(this_line(name, what))) return;
         const Datum* const node = object.find("node");
-        const auto found = logs_.positions.find(node == nullptr ? "" : server_name(*node));
+        const auto found =
+            logs_.positions.find(node == nullptr ? "" : identity_of(server_name(*node)));
         if (found != logs_.positions.end()) last_event_.erase(found->second);
         if (node == nullptr) last_gap_ = line_;
     }
@@ -145,12 +139,25 @@ class Reader {
             const std::string_view name = object.items[i].text;
             if (is_field_of(kind, name)) continue;
             if (logs_.fields.count++ == 0) logs_.fields = this_field(name);
+            note_excuse(kind, name, object.items[i + 1]);
             const std::string_view meant = field_meant_by(kind, name);
             if (meant.empty() || object.items[i + 1].is_nil()) continue;
             if (const Datum* const given = object.find(meant); given == nullptr || given->is_nil())
                 doubt(this_field(
                     name, fmt::format("the field \"{}\", which may mean \"{}\"", name, meant)));
         }
+    }
+
+    void note_excuse(Kind kind, std::string_view name, const Datum& value) {
+        const auto excuse = [&](std::string_view why) {
+            note(this_field(name, fmt::format("the field \"{}\", which may mean {}", name, why)),
+                 logs_.excuses);
+        };
+        if (kind == Kind::vote && may_void_a_vote(name, value)) excuse("that this is no vote");
+        if (!may_name_a_group(name)) return;
+        const std::string group = to_text(value);
+        if (logs_.groups.try_emplace(std::string(name), group).first->second != group)
+            excuse("that these are several Rafts");
     }
 
     Problem take(const Datum& object, Kind kind) {
@@ -184,8 +191,8 @@ class Reader {
         if (name.empty())
             return wrong(*datum,
                          fmt::format("\"{}\" should be the name or number of a server", key));
-        const auto [found, is_new] =
-            logs_.positions.try_emplace(name, static_cast<std::uint32_t>(logs_.servers.size()));
+        const auto [found, is_new] = logs_.positions.try_emplace(
+            identity_of(name), static_cast<std::uint32_t>(logs_.servers.size()));
         server = found->second;
         if (is_new) logs_.servers.push_back({name, std::nullopt});
         return std::nullopt;

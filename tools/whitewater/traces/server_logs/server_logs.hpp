@@ -70,7 +70,9 @@ struct ServerLogs {
     std::map<std::string, std::uint32_t> positions;  // in `servers`, by name
     IgnoredInLogs lines;                             // that are neither blank nor events
     IgnoredInLogs fields;                            // of events
-    std::vector<IgnoredInLogs> doubts;  // the first few of those that could change the verdict
+    std::vector<IgnoredInLogs> doubts;   // the first few of those that could change the verdict
+    std::vector<IgnoredInLogs> excuses;  // likewise, of those that could explain a violation
+    std::map<std::string, std::string> groups;  // the first value of each field such as "group"
 };
 
 // Returns true if the text is blank, or if it has a known event and is neither a history nor a
