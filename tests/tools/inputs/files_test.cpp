@@ -76,6 +76,29 @@ TEST(SavedHistory, MayBeInAFolder) {
     EXPECT_TRUE(ends_with(result_of(check_command, {folder}), 2, {"broken.edn:3:"}));
 }
 
+// Checks a folder with a good history in h-9.edn, and this file.
+CommandResult folder_with(const std::string& name, const std::string& text, Words options = {}) {
+    const fs::path folder = temporary_file("folder");
+    fs::remove_all(folder);
+    fs::create_directories((folder / name).parent_path());
+    write_bytes(folder / "h-9.edn", as_bytes(edn_write("1")));
+    write_bytes(folder / name, as_bytes(text));
+    options.push_back(folder);
+    return result_of(check_command, options);
+}
+
+TEST(SavedHistory, IsNotSkippedInAFolderBecauseItCannotBeRead) {
+    EXPECT_TRUE(ends_with(folder_with("b.edn", "Run 2\n" + edn_read("2")), 2, {"before line 2"}));
+    EXPECT_TRUE(ends_with(folder_with("b.edn.xz", "\xFD\x37zXZ"), 2, {"compressed with xz"}));
+    EXPECT_TRUE(ends_with(folder_with("n1.log", R"({"node":1,"evt":"leader","term":1})"), 8));
+    EXPECT_TRUE(ends_with(folder_with("test.clj", "(def r {:type :invoke})"), 0, {"skipped 1"}));
+}
+
+TEST(SavedHistory, FollowsThoseWithSmallerNumbersInAFolder) {
+    EXPECT_TRUE(
+        ends_with(folder_with("h-10.edn", edn_pair("0", "read", "nil", "1"), {"--together"}), 0));
+}
+
 TEST(SavedHistory, MayComeFromStandardInput) {
     ASSERT_NE(std::freopen(file_of("in", edn_read("2")).c_str(), "rb", stdin), nullptr);
     EXPECT_TRUE(ends_with(result_of(check_command, {"-"}), 3));

@@ -23,14 +23,17 @@ using linearizability::Format;
 using linearizability::Log;
 using linearizability::NamedText;
 
+bool has_call(std::string_view text) {
+    const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
+    return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
+}
+
 // A folder also holds settings and results, which may be JSON or EDN, too.
 bool is_recording(ByteView bytes) {
     const std::string_view text = as_text(bytes);
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
     if (sim::is_binary_trace(bytes) || sim::is_text_trace(bytes)) return true;
-    if (is_server_log(text)) return true;
-    const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
-    return is_history(text) && (has(":invoke") || has("\"invoke\"") || has("\"ClientId\""));
+    return is_server_log(text) || (is_history(text) && has_call(text));
 }
 
 // Says what the file isn't, and which of its first lines is in the way, such as a title or a
@@ -88,11 +91,13 @@ class InputsReader {
         const std::size_t before = all_.files.size() + all_.errors.size();
         for (const std::string& file : files.value()) {
             Result<Bytes> bytes = read_input(file);
-            if (!is_fine(bytes)) continue;
-            if (is_recording(bytes.value()))
-                take(std::move(bytes.value()), file);
-            else
+            // A history that can't be read must be an error, or its violation would go unnoticed.
+            const bool is_suspect =
+                is_named_like_a_recording(file) && (!bytes || has_call(as_text(bytes.value())));
+            if (!is_suspect && (!bytes || !is_recording(bytes.value())))
                 all_.skipped.push_back(file);
+            else if (is_fine(bytes))
+                take(std::move(bytes.value()), file);
         }
         if (all_.files.size() + all_.errors.size() == before)
             all_.errors.push_back(

@@ -11,6 +11,7 @@
 #include <cstring>
 #include <filesystem>
 #include <memory>
+#include <optional>
 
 #include "kv/linearizability/readers/characters.hpp"
 #include "sim/trace/binary.hpp"
@@ -45,8 +46,20 @@ Encoding encoding_of(ByteView bytes) {
 }
 
 Diagnostic too_large_input(const std::string& name, const char* start = "this has") {
-    return about(name, fmt::format("{} more than {} GiB, which is the limit; record a shorter run",
-                                   start, max_input_bytes >> 30));
+    return about(
+        name, fmt::format("{} more than {} GiB, which is the limit", start, max_input_bytes >> 30));
+}
+
+// Returns the name of the program that has packed the bytes, if we can't unpack them.
+std::optional<std::string_view> foreign_packer(ByteView bytes) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 4> marks = {
+        {{"\x28\xB5\x2F\xFD", "zstd"},
+         {"\xFD\x37zXZ", "xz"},
+         {"BZh9", "bzip2"},
+         {"PK\x03\x04", "zip"}}};
+    for (const auto& [mark, packer] : marks)
+        if (as_text(bytes).starts_with(mark)) return packer;
+    return std::nullopt;
 }
 
 Result<Bytes> read_up_to_limit(std::FILE* file, const std::string& name) {
@@ -94,7 +107,7 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
                 "this gzip file is damaged or was cut off; pipe what zcat can read of it to '-'");
         if (bytes.size() == max_input_bytes) return too_large_input(name);
         if (packed.back() > max_input_bytes >> 24)
-            return too_large_input(name, "this was cut off, or unpacks to");
+            return too_large_input(name, "this gzip file was cut off, or unpacks to");
         const std::size_t larger = std::min<std::uint64_t>(4 * bytes.size(), max_input_bytes);
         bytes.resize(size);
         bytes.shrink_to_fit();
@@ -148,6 +161,8 @@ Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
         if (!inner) return inner;
         bytes = std::move(inner.value());
     }
+    if (const auto packer = foreign_packer(bytes))
+        return about(name, fmt::format("this is compressed with {}: unpack it first", *packer));
     const Encoding encoding = encoding_of(bytes);
     if (encoding == Encoding::utf32) return about(name, "this is UTF-32; save it as UTF-8");
     if (encoding == Encoding::utf16_little || encoding == Encoding::utf16_big)
