@@ -44,6 +44,13 @@ const Datum* Datum::find(std::string_view key) const {
     return nullptr;
 }
 
+bool is_same_value(const Datum& a, const Datum& b) {
+    const bool is_written_alike =
+        a.kind == b.kind && a.integer == b.integer && a.text == b.text &&
+        std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), is_same_value);
+    return is_written_alike || to_text(a) == to_text(b);
+}
+
 std::string text_of(const Datum& datum) {
     return datum.kind == Datum::Kind::text ? std::string(datum.text) : to_text(datum);
 }

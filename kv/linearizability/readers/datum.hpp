@@ -62,6 +62,9 @@ std::string to_text(const Datum& datum);
 // Returns a text without its quotes, and other values as above.
 std::string text_of(const Datum& datum);
 
+// Returns true if both have the same text. This is quicker than comparing the texts.
+bool is_same_value(const Datum& a, const Datum& b);
+
 // Copies of sequences, which never move.
 template <class T>
 class StableCopies {

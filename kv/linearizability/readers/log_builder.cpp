@@ -90,9 +90,9 @@ Diagnostic LogBuilder::why_empty() const {
 }
 
 void LogBuilder::note_time(const LoggedEvent& event) {
+    if (event.type == LoggedEvent::Type::disturbance) return;  // it must not affect the verdict
     if (!event.has_time) {
-        if (event.type != LoggedEvent::Type::disturbance && !line_without_time_)
-            line_without_time_ = event.line;
+        if (!line_without_time_) line_without_time_ = event.line;
         return;
     }
     if (latest_line_ > 0 && event.time < latest_time_) {
@@ -166,6 +166,23 @@ std::string LogBuilder::handle_of(const LoggedEvent& event) const {
 std::string LogBuilder::line_text(int line) const {
     const Place place = log_.place_of(line);
     return fmt::format("line {}{}", place.line, log_.parts.empty() ? "" : " of " + place.file);
+}
+
+// The key and the value of an operation are those of its call, whatever its end says.
+void LogBuilder::note_contradictions(const LoggedEvent& end, const Logged& operation) {
+    const bool is_ours = log_.format == Format::json_lines;
+    const auto doubt = [&](std::string_view name, std::string_view why) {
+        ignore({Ignored::Kind::field, name, Doubt::of_any_verdict, why}, end.line);
+    };
+    if (end.has_key && !operation.has_key) doubt(is_ours ? "k" : "key", "is missing in the call");
+    const bool is_false = end.value.kind == Datum::Kind::boolean && end.value.integer == 0;
+    if (is_false && operation.f == "cas" && !end.is_mismatch)
+        doubt(is_ours ? "v" : "value", "is false, which may mean that the cas had no effect");
+    if (is_ours || end.value.kind != operation.argument.kind) return;
+    const std::string_view f = operation.f;
+    const bool writes = f == "write" || f == "put" || f == "enqueue" || f == "push";
+    if (writes && !is_same_value(end.value, operation.argument))
+        doubt("value", "differs from that of the call");
 }
 
 void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& operation) {
@@ -250,11 +267,7 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.end_column = event.column;
     if (event.id.empty()) open_[event.process].reset();
     if (!event.other_fields.empty()) note_other_fields(event, operation);
-    const bool says_false = event.value.kind == Datum::Kind::boolean && event.value.integer == 0;
-    if (says_false && ending == Ending::ok && operation.f == "cas" && !event.is_mismatch)
-        ignore({Ignored::Kind::field, log_.format == Format::json_lines ? "v" : "value",
-                Doubt::of_any_verdict, "is false, which may mean that the cas had no effect"},
-               event.line);
+    if (ending == Ending::ok) note_contradictions(event, operation);
     return std::nullopt;
 }
 

@@ -108,6 +108,7 @@ class LogBuilder {
     std::optional<std::uint32_t> called_operation(const LoggedEvent& event) const;
     std::string handle_of(const LoggedEvent& event) const;
     std::string line_text(int line) const;
+    void note_contradictions(const LoggedEvent& end, const Logged& operation);
     void note_other_fields(const LoggedEvent& event, const Logged& operation);
     std::optional<Diagnostic> place_by_time();
     std::optional<Diagnostic> place_simultaneous(std::vector<const LoggedEvent*> events);

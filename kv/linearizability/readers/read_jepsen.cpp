@@ -89,7 +89,8 @@ class JepsenMaps {
             return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
         const std::optional<std::int64_t> time = time_in(*fields.time);
         if (!time)
-            return builder_.wrong(*fields.time, ":time should be a whole number of nanoseconds");
+            return builder_.wrong(*fields.time,
+                                  ":time should be a whole number of nanoseconds, below 2^63");
         event_.time = *time;
         event_.has_time = true;
         return std::nullopt;

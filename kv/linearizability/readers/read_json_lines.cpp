@@ -130,7 +130,8 @@ class JsonLines {
         if (const Datum* time = object.find("t"); time != nullptr && !time->is_nil()) {
             const std::optional<std::int64_t> number = time_in(*time);
             if (!number)
-                return builder_.wrong(*time, "\"t\" should be a whole number of microseconds");
+                return builder_.wrong(*time,
+                                      "\"t\" should be a whole number of microseconds, below 2^63");
             event.time = *number;
             event.has_time = true;
         }

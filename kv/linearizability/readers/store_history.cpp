@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <set>
 #include <utility>
 
 namespace whitewater::linearizability {
@@ -58,9 +59,9 @@ std::string_view operations_of(StoreModel model) {
     return "get, put, and append";
 }
 
-Value value_of(const Datum& datum) {
-    if (datum.is_nil()) return std::nullopt;
-    return text_of(datum);
+void add_texts(const Datum& datum, std::set<std::string_view>& texts) {
+    if (datum.kind == Datum::Kind::text) texts.insert(datum.text);
+    for (const Datum& item : datum.items) add_texts(item, texts);
 }
 
 bool is_of_jepsen(const Log& log) {
@@ -105,6 +106,26 @@ class Translation {
     }
 
   private:
+    // The number 1.0 equals 1, unless the log also has the text "1.0".
+    std::string text_for(const Datum& datum) {
+        std::string text = text_of(datum);
+        if (datum.kind != Datum::Kind::name || text == datum.text) return text;
+        if (!texts_) {
+            texts_.emplace();
+            for (const Logged& logged : log_.operations) {
+                add_texts(logged.argument, *texts_);
+                add_texts(logged.result, *texts_);
+            }
+        }
+        return texts_->contains(datum.text) ? std::string(datum.text) : text;
+    }
+    // Does the same, but copies no text. Other values are written to `memory`.
+    std::string_view text_for(const Datum& datum, std::string& memory) {
+        if (datum.kind == Datum::Kind::text) return datum.text;
+        return memory = text_for(datum);
+    }
+    Value value_of(const Datum& datum) { return datum.is_nil() ? Value() : text_for(datum); }
+
     void fail_in_call(const Logged& logged, std::string message) {
         error_ = Diagnostic{
             {log_.file, logged.call_line, logged.call_column, 1}, std::move(message), ""};
@@ -131,14 +152,14 @@ class Translation {
                                                     logged.f, operations_of(model_)));
         if (must_name_key() && !logged.has_key)
             return fail_in_call(logged, fmt::format("this {} has no key", logged.f));
-        Request request;
+        RequestView request;
         request.kind = *kind;
         request.key = logged.key;
         const Datum* argument = &logged.argument;
         if (has_keys_in_values_ && !logged.has_key) {
             if (!argument->is_list_of(2))
                 return fail_in_call(logged, "with the model kv, a value should be [key value]");
-            request.key = text_of(argument->items[0]);
+            request.key = key_ = text_of(argument->items[0]);
             argument = &argument->items[1];
         }
         if (!has_keys_in_values_ && !logged.has_key) request.key = "the register";
@@ -146,14 +167,14 @@ class Translation {
             if (!argument->is_list_of(2)) return fail_in_call(logged, "a cas needs [expected new]");
             const Datum& expected = argument->items[0];
             request.expects_none = expected.is_nil();
-            if (!expected.is_nil()) request.expected = text_of(expected);
+            if (!expected.is_nil()) request.expected = text_for(expected, expected_);
             argument = &argument->items[1];
         }
         const bool writes = *kind == Kind::put || *kind == Kind::append || *kind == Kind::cas;
         if (writes && argument->is_nil())
             return fail_in_call(logged, fmt::format("this {} has no value", logged.f));
-        if (writes) request.argument = text_of(*argument);
-        history_.invoke(id, client(logged.process), std::move(request),
+        if (writes) request.argument = text_for(*argument, value_);
+        history_.invoke(id, client(logged.process), request,
                         moment(logged.call_time, logged.call_line));
     }
 
@@ -181,13 +202,16 @@ class Translation {
         if (has_keys_in_values_ && !logged.has_key) {
             if (!result->is_list_of(2))
                 return fail_in_end(logged, "with the model kv, a value should be [key value]");
-            if (text_of(result->items[0]) != text_of(logged.argument.items[0]))
+            if (text_of(result->items[0]) != history_.operations()[id.value - 1].request.key)
                 return fail_in_end(logged, fmt::format("this has the key {}, but its call has {}",
                                                        to_text(result->items[0]),
                                                        to_text(logged.argument.items[0])));
             result = &result->items[1];
         }
-        history_.complete(id, Response::read(value_of(*result)), now);
+        ResponseView response;
+        response.outcome = Outcome::ok;
+        if (!result->is_nil()) response.value = text_for(*result, value_);
+        history_.complete(id, response, now);
     }
 
     const Log& log_;
@@ -195,6 +219,8 @@ class Translation {
     const bool has_keys_in_values_;
     History history_;
     std::optional<Diagnostic> error_;
+    std::string key_, expected_, value_;               // of the current event
+    std::optional<std::set<std::string_view>> texts_;  // all in the log, once they are needed
 };
 
 }  // namespace

@@ -65,6 +65,52 @@ TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayChangeARequest) {
         ends_with(checked("{\"meta\":{\"initial\":\"1\"}}\n" + put_and_get("", R"(,"v":"1")")), 8));
 }
 
+TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeAPartOfTheKey) {
+    const auto tables = [](const std::string& second) {
+        return checked(edn_pair("0 :table 1", "write", "1", "1") +
+                       edn_pair("0 :table " + second, "read", "nil", "1"));
+    };
+    EXPECT_TRUE(ends_with(tables("1"), 0));
+    EXPECT_TRUE(ends_with(tables("2"), 8, {"'table' in line 3"}));
+    EXPECT_TRUE(
+        ends_with(checked(edn_write("1") + edn_read("1 :key 2")), 8, {"missing in the call"}));
+}
+
+TEST(IgnoredInput, MakesTheVerdictUndecidedIfItContradictsTheRest) {
+    EXPECT_TRUE(
+        ends_with(checked(edn_pair("0", "write", "1", "2") + edn_read("2")), 8, {"differs from"}));
+    EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("1 :result 2")), 8, {"'result'"}));
+    EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("2 :stale? true")), 8, {"'stale?'"}));
+}
+
+TEST(IgnoredInput, DoesNotReorderTheClientsIfItIsOfTheNemesis) {
+    EXPECT_TRUE(ends_with(checked(edn_pair("0 :time 5", "write", "1", "1") +
+                                  edn_pair("1 :time 5", "read", "nil", "nil") +
+                                  "{:type :info, :process :nemesis, :f :kill, :time 1}\n"),
+                          3));
+}
+
+TEST(IgnoredInput, MayExcuseAViolationInLogsOfServers) {
+    const auto leaders = [](const char* second, const Words& options = {}) {
+        return checked(fmt::format(R"({{"node":1,"event":"leader","term":1,"group":1}})"
+                                   "\n"
+                                   R"({{"event":"leader","term":1,{}}})"
+                                   "\n",
+                                   second),
+                       options);
+    };
+    EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":1)"), 1));
+    EXPECT_TRUE(
+        ends_with(leaders(R"("node":2,"group":2)"), 8, {"election_safety", "several Rafts"}));
+    EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":2)", {"--ignore", "group"}), 1));
+    EXPECT_TRUE(ends_with(leaders(R"("node":"1","group":2)"), 0, {"1 server,"}));
+    EXPECT_TRUE(ends_with(checked(R"({"node":1,"event":"vote","term":1,"for":2,"granted":false})"
+                                  "\n"
+                                  R"({"node":1,"event":"vote","term":1,"for":3})"
+                                  "\n"),
+                          8, {"no vote"}));
+}
+
 TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeATimeThatGoesBack) {
     EXPECT_TRUE(ends_with(checked(put_and_get(R"(,"time":9)", R"(,"time":10,"v":"1")")), 0));
     EXPECT_TRUE(

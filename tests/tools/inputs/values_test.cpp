@@ -13,6 +13,8 @@ int code_of_read(const std::string& written, const std::string& found) {
 TEST(ValuesOfHistories, AreEqualInAnyOrderIfTheyAreMapsOrSets) {
     EXPECT_EQ(code_of_read("{:a 1, :b #{10 9}}", "{:b #{9 10}, :a 1}"), 0);
     EXPECT_EQ(code_of_read("{:a 1, :b 2}", "{:a 2, :b 1}"), 3);
+    EXPECT_EQ(code_of_read("#{1 2}", "#{2 1}"), 0);
+    EXPECT_EQ(code_of_read("[1 2]", "[2 1]"), 3);
     EXPECT_EQ(code_of_read("[1 2 3]", "[2 1 3]"), 3);
     EXPECT_TRUE(ends_with(checked(edn_pair("0", "enqueue", "#{1 2}", "nil") +
                                   edn_pair("0", "dequeue", "nil", "#{2 1}")),
@@ -23,6 +25,7 @@ TEST(ValuesOfHistories, AreEqualIfTheyAreTheSameNumber) {
     for (const char* same : {"1500.0", "1.5e3", "15000E-1", "1500.00M"})
         EXPECT_EQ(code_of_read("1500", same), 0) << same;
     EXPECT_EQ(code_of_read("0.050", "5e-2"), 0);
+    EXPECT_EQ(code_of_read("\"1.0\"", "1.0"), 0);
     EXPECT_EQ(code_of_read("0.5", "0.05"), 3);
     EXPECT_EQ(code_of_read("18446744073709551615", "18446744073709551614"), 3);
 }

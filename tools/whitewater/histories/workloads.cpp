@@ -35,10 +35,15 @@ constexpr std::array<ForeignWorkload, 8> foreign_workloads = {{
      "transactions such as [[:append x 1] [:r x nil]]"},
 }};
 
-// Returns what a read found or a write wrote, without the key before it.
-const Datum& without_key(const Logged& operation, const Datum& value) {
-    const bool has_key_in_value = !operation.has_key && operation.argument.is_list_of(2);
-    return has_key_in_value && value.is_list_of(2) ? value.items[1] : value;
+// Returns true if every value is [key value].
+bool has_keys_in_values(const Log& log) {
+    return std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& each) {
+        return !each.has_key && (each.argument.is_list_of(2) || each.f == "cas");
+    });
+}
+
+const Datum& last_of_pair(const Datum& value) {
+    return value.is_list_of(2) ? value.items[1] : value;
 }
 
 bool is_collection(const Datum& value) {
@@ -48,10 +53,12 @@ bool is_collection(const Datum& value) {
 // Returns the first read of a collection if all reads find one, and no write writes one. Such a
 // history is not that of a register, whatever its operations are called.
 const Logged* read_of_collection(const Log& log) {
+    const bool has_keys = has_keys_in_values(log);
     const Logged* first = nullptr;
     for (const Logged& each : log.operations) {
         const bool reads = each.f == "read" || each.f == "get" || each.f == "r";
-        const Datum& value = without_key(each, reads ? each.result : each.argument);
+        const Datum& whole = reads ? each.result : each.argument;
+        const Datum& value = has_keys ? last_of_pair(whole) : whole;
         if (value.is_nil() || (reads && each.ending != Ending::ok)) continue;
         if (!reads && is_collection(value) && is_known_operation(each.f)) return nullptr;
         if (reads && !is_collection(value)) return nullptr;
@@ -88,7 +95,7 @@ Result<std::string> model_of_store(const Log& log, StoreModel model) {
     if (read == nullptr) return std::string(model == StoreModel::kv ? "kv" : "cas-register");
     const bool appends = std::any_of(log.operations.begin(), log.operations.end(),
                                      [](const Logged& each) { return each.f == "append"; });
-    const bool is_map = without_key(*read, read->result).kind == Datum::Kind::map;
+    const bool is_map = last_of_pair(read->result).kind == Datum::Kind::map;
     Diagnostic error = unsupported(log, *read, is_map ? "bank" : appends ? "list" : "set");
     error.message += ". If it is a register, add --model ";
     error.message += model == StoreModel::kv ? "kv" : "cas-register";

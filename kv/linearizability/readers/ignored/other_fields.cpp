@@ -55,43 +55,53 @@ bool says_success(const Datum& value) {
     return std::find(words.begin(), words.end(), text_of(value)) != words.end();
 }
 
+bool is_read_operation(const Logged& operation) {
+    constexpr std::array<std::string_view, 5> reads = {"read", "get", "r", "dequeue", "pop"};
+    return std::find(reads.begin(), reads.end(), operation.f) != reads.end();
+}
+
 // Returns true if the operation should have found something, and its end doesn't show that it did.
 bool shows_nothing(const Logged& operation) {
-    constexpr std::array<std::string_view, 5> reads = {"read", "get", "r", "dequeue", "pop"};
     const Datum& result = operation.result;
     if (operation.f == "txn") return to_text(result) == to_text(operation.argument);
-    if (std::find(reads.begin(), reads.end(), operation.f) == reads.end()) return false;
+    if (!is_read_operation(operation)) return false;
     return result.is_nil() || (result.is_list_of(2) && result.items[1].is_nil());
 }
 
-Ignored of_call(Ignored field, FieldMeaning meaning) {
-    const bool is_argument = meaning == FieldMeaning::argument || meaning == FieldMeaning::value;
-    field.doubt = is_argument ? Doubt::of_any_verdict : Doubt::of_violation;
-    field.why = "may change what the request means";
-    return field;
+// Returns true for a field such as "result" beside a read that shows another value of its kind.
+bool contradicts_read(std::string_view name, const Datum& value, const Logged& operation) {
+    const bool is_named_like_it = name == "value" || name == "val" || name == "result";
+    return is_named_like_it && is_read_operation(operation) &&
+           value.kind == operation.result.kind && !says_success(value) &&
+           to_text(value) != to_text(operation.result);
 }
 
-Ignored of_success(Ignored field, FieldMeaning meaning, const Datum& value,
+Ignored of_success(const Ignored& field, FieldMeaning meaning, const Datum& value,
                    const Logged& operation) {
-    const bool is_false = value.kind == Datum::Kind::boolean && value.integer == 0;
+    const auto doubt = [&field](Doubt which, std::string_view why) {
+        return Ignored{field.kind, field.name, which, why};
+    };
+    const bool is_boolean = value.kind == Datum::Kind::boolean;
+    const bool is_false = is_boolean && value.integer == 0;
+    const bool is_zero = value.kind == Datum::Kind::integer && value.integer == 0;
     const bool is_result = meaning == FieldMeaning::result || meaning == FieldMeaning::value;
-    if (meaning == FieldMeaning::error) {
-        if (is_false || text_of(value) == "0") return field;
-        field.doubt = Doubt::of_violation;
-        field.why = "may mean that the operation failed, although it ends with ok";
-    } else if (shows_nothing(operation)) {
-        if (meaning == FieldMeaning::argument) return field;
-        if (meaning != FieldMeaning::value && (is_false || says_success(value))) return field;
-        field.doubt = is_result ? Doubt::of_any_verdict : Doubt::of_violation;
-        field.why = "may be what the operation read";
-    } else if (!operation.is_mismatch && !says_success(value)) {
-        const bool is_cas = operation.f == "cas";
-        if (!is_false && !(is_cas && meaning == FieldMeaning::result)) return field;
-        if (!is_cas && !is_result) return field;
-        field.doubt = is_result ? Doubt::of_any_verdict : Doubt::of_violation;
-        field.why = "may mean that the operation had no effect";
-    }
-    return field;
+    const Doubt by_name = is_result ? Doubt::of_any_verdict : Doubt::of_violation;
+    if (meaning == FieldMeaning::argument || operation.is_mismatch) return field;
+    if (meaning == FieldMeaning::error)
+        return is_false || is_zero
+                   ? field
+                   : doubt(Doubt::of_violation,
+                           "may mean that the operation failed, although it ends with ok");
+    if (meaning == FieldMeaning::unknown && is_boolean && is_read_operation(operation))
+        return doubt(Doubt::of_violation, "may change what the answer means");
+    const bool is_status = meaning != FieldMeaning::value && (is_false || says_success(value));
+    if ((shows_nothing(operation) && !is_status) || contradicts_read(field.name, value, operation))
+        return doubt(by_name, "may be what the operation read");
+    const bool denies =
+        operation.f == "cas"
+            ? is_false || is_zero || (meaning == FieldMeaning::result && !says_success(value))
+            : is_false && is_result && !is_read_operation(operation);
+    return denies ? doubt(by_name, "may mean that the operation had no effect") : field;
 }
 
 // Orders times that are written alike, as numbers or as dates.
@@ -125,7 +135,16 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
         field.why = "may be the time, and then the lines are not in the order of the events";
         return field;
     }
-    if (!operation.ending) return of_call(field, about.meaning);
+    if (!operation.ending) {
+        // A field whose value varies may be a part of the key.
+        const std::string before = std::exchange(about.latest, to_text(value));
+        const bool is_argument = about.meaning == FieldMeaning::argument ||
+                                 about.meaning == FieldMeaning::value ||
+                                 (!before.empty() && before != about.latest);
+        field.doubt = is_argument ? Doubt::of_any_verdict : Doubt::of_violation;
+        field.why = "may change what the request means";
+        return field;
+    }
     if (operation.ending != Ending::ok) return field;
     return of_success(field, about.meaning, value, operation);
 }

@@ -38,7 +38,7 @@ class OtherFields {
     struct Known {
         std::string name;
         FieldMeaning meaning;
-        std::string latest{};  // of a time
+        std::string latest{};  // its value on the latest call or, if it is a time, on any event
     };
 
     Known& known(std::string_view name);
