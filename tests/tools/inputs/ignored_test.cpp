@@ -103,7 +103,7 @@ TEST(IgnoredInput, MayExcuseAViolationInLogsOfServers) {
     EXPECT_TRUE(
         ends_with(leaders(R"("node":2,"group":2)"), 8, {"election_safety", "several Rafts"}));
     EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":2)", {"--ignore", "group"}), 1));
-    EXPECT_TRUE(ends_with(leaders(R"("node":"1","group":2)"), 0, {"1 server,"}));
+    EXPECT_TRUE(ends_with(leaders(R"("node":"1","group":2)"), 7, {"1 server,"}));
     EXPECT_TRUE(ends_with(checked(R"({"node":1,"event":"vote","term":1,"for":2,"granted":false})"
                                   "\n"
                                   R"({"node":1,"event":"vote","term":1,"for":3})"

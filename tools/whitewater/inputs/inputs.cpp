@@ -28,12 +28,17 @@ bool has_call(std::string_view text) {
     return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
 }
 
-// A folder also holds settings and results, which may be JSON or EDN, too.
-bool is_recording(ByteView bytes) {
-    const std::string_view text = as_text(bytes);
+// A folder also holds settings, results, and sources, which may be JSON or EDN, too. But a history
+// that can't be read must be an error, or its violation would go unnoticed.
+bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes) {
+    if (!bytes) return is_named_like_a_recording(file);
+    const std::string_view text = as_text(bytes.value());
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
-    if (sim::is_binary_trace(bytes) || sim::is_text_trace(bytes)) return true;
-    return is_server_log(text) || (is_history(text) && has_call(text));
+    if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
+        is_server_log(text))
+        return true;
+    return has_call(text) &&
+           (is_named_like_a_recording(file) || linearizability::read_log_in_place(text, file));
 }
 
 // Says what the file isn't, and which of its first lines is in the way, such as a title or a
@@ -42,7 +47,8 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
     for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
         text.remove_prefix(text.find('\n') + 1);
-        if (is_recording(as_bytes(text.substr(0, text.find('\n')))))
+        const std::string_view next = text.substr(0, text.find('\n'));
+        if (has_call(next) && is_history(next))
             return {{file, 1, 0, 1},
                     fmt::format("this is no event; remove all before line {}", line + 1),
                     ""};
@@ -91,10 +97,7 @@ class InputsReader {
         const std::size_t before = all_.files.size() + all_.errors.size();
         for (const std::string& file : files.value()) {
             Result<Bytes> bytes = read_input(file);
-            // A history that can't be read must be an error, or its violation would go unnoticed.
-            const bool is_suspect =
-                is_named_like_a_recording(file) && (!bytes || has_call(as_text(bytes.value())));
-            if (!is_suspect && (!bytes || !is_recording(bytes.value())))
+            if (!is_worth_taking(file, bytes))
                 all_.skipped.push_back(file);
             else if (is_fine(bytes))
                 take(std::move(bytes.value()), file);

@@ -102,9 +102,9 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
             continue;
         }
         if (result != LIBDEFLATE_INSUFFICIENT_SPACE)
-            return about(
-                name,
-                "this gzip file is damaged or was cut off; pipe what zcat can read of it to '-'");
+            return about(name,
+                         "this gzip file is damaged or was cut off; unless it is a trace, pipe "
+                         "what zcat can read of it to '-'");
         if (bytes.size() == max_input_bytes) return too_large_input(name);
         if (packed.back() > max_input_bytes >> 24)
             return too_large_input(name, "this gzip file was cut off, or unpacks to");

@@ -130,8 +130,8 @@ export function perfetto(model: Model): string {
   return JSON.stringify({ traceEvents: out });
 }
 
-// Writes one event with its vector clock per pair of lines. ShiViz reads its settings from the first
-// two lines of an uploaded file, and the defaults for empty ones fit.
+// Writes one event with its vector clock per pair of lines. ShiViz reads its settings from the
+// first two lines of an uploaded file, and the defaults for empty ones fit.
 export function shiviz(model: Model): string {
   const { run } = model;
   const { events } = run.trace;
