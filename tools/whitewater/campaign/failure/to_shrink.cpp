@@ -12,6 +12,7 @@
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/trace_of_folder.hpp"
@@ -108,10 +109,11 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     if (!files) return files.errors();
     if (files.value().size() != 1) return about(word, "name one scenario at a time");
     const ScenarioFile& file = files.value().front();
-    const Result<Bytes> bytes = read_file(file.path);
+    const Result<Bytes> bytes = read_input(file.path);
     if (!bytes) return bytes.errors();
-    const bool is_trace =
-        sim::is_binary_trace(bytes.value()) || as_text(bytes.value()).starts_with(R"({"format":)");
+    const bool is_trace = sim::is_binary_trace(bytes.value()) ||
+                          sim::is_text_trace(bytes.value()) ||
+                          as_text(bytes.value()).starts_with(R"({"format":)");
     Result<FailureFile> failure = FailureFile{};
     if (is_trace) {
         failure = read_from_trace(bytes.value(), file.name, seeds);
