@@ -20,7 +20,7 @@ TEST(UnwrittenValues, PointAtTheValueAndSuggestACorrection) {
 void expect_unwritten(const std::string& line, const std::string& message) {
     const auto found =
         warnings("c1 put x 1\nc1 put city \"New York\"\nc1 append list a\n" + line + "\n");
-    ASSERT_EQ(found.size(), 1u) << line;
+    ASSERT_EQ(found.size(), 1U) << line;
     EXPECT_EQ(found[0], "4:" + std::string(message).insert(message.find(' '), " warning:"));
 }
 
@@ -55,7 +55,7 @@ TEST(UnwrittenValues, AnythingCanBeInAKeyThatIsAppendedTo) {
     EXPECT_TRUE(warnings("c1 append x a\nc1 append x b\nc1 get x -> ab\n"
                          "expect store of n1 holds x = abab\n")
                     .empty());
-    EXPECT_EQ(warnings("c1 append x a\nexpect log of n1 holds ab\n").size(), 1u);
+    EXPECT_EQ(warnings("c1 append x a\nexpect log of n1 holds ab\n").size(), 1U);
 }
 
 TEST(UnwrittenValues, LoadsWriteTheirOwnKeysAndValues) {
@@ -63,12 +63,12 @@ TEST(UnwrittenValues, LoadsWriteTheirOwnKeysAndValues) {
     EXPECT_TRUE(warnings(load + "expect committed v1.3\nexpect store of n1 lacks k5\n"
                                 "c1 get z -> v1.12\n")
                     .empty());
-    EXPECT_EQ(warnings(load + "expect store of n1 lacks k6\n").size(), 1u);
-    EXPECT_EQ(warnings(load + "expect store of n1 lacks k2\n").size(), 1u);
-    EXPECT_EQ(warnings(load + "expect committed x1\n").size(), 1u);
+    EXPECT_EQ(warnings(load + "expect store of n1 lacks k6\n").size(), 1U);
+    EXPECT_EQ(warnings(load + "expect store of n1 lacks k2\n").size(), 1U);
+    EXPECT_EQ(warnings(load + "expect committed x1\n").size(), 1U);
     const std::string reads = "load c1 get 100% on 5 keys every 5ms\nstop load\n";
-    EXPECT_EQ(warnings(reads + "expect store of n1 lacks x\n").size(), 1u);
-    EXPECT_EQ(warnings(reads + "expect committed v1.3\n").size(), 1u);
+    EXPECT_EQ(warnings(reads + "expect store of n1 lacks x\n").size(), 1U);
+    EXPECT_EQ(warnings(reads + "expect committed v1.3\n").size(), 1U);
 }
 
 }  // namespace

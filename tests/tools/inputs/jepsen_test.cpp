@@ -23,10 +23,13 @@ TEST(JepsenInput, MayBeALogOrTheConsole) {
          {prefix_of_log, "INFO [2026-01-02 10:00:00,001] jepsen worker 0 - jepsen.util ",
           "\x1B[34mINFO\x1B[m [10:00] jepsen worker 0 - \x1B[36mjepsen.print\x1B[m ",
           "10:00 INFO [jepsen worker 0] jepsen.util: [ 1350 ] ", "10:00 my.logger "}) {
-        const std::string after = "WARN crashed\njava.io.IOException\n\tat a.b\n :type :ok\n";
-        EXPECT_TRUE(ends_with(checked(before + logged_with(prefix, "123") + after), 0,
+        const auto log_with = [&](const char* found) {
+            return fmt::format("{}{}WARN crashed\njava.io.IOException\n\tat a.b\n :type :ok\n",
+                               before, logged_with(prefix, found));
+        };
+        EXPECT_TRUE(ends_with(checked(log_with("123")), 0,
                               {"2 operations", "ignored 7 lines (first: line 1"}));
-        EXPECT_TRUE(ends_with(checked(before + logged_with(prefix, "5") + after), 3, {"line 7"}));
+        EXPECT_TRUE(ends_with(checked(log_with("5")), 3, {"line 7"}));
     }
 }
 

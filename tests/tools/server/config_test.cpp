@@ -85,7 +85,7 @@ TEST(Config, TakesTheUsualSpellingsOfQuantities) {
         {"64 MB", 64'000'000},  {"64M", 64'000'000}, {"1.5kB", 1'500},      {"2 KiB", 2'048},
         {"1048576", 1U << 20U}, {"2048B", 2'048},    {"~", 256U << 20U},    {"null", 256U << 20U}};
     for (const auto& [text, bytes] : sizes)
-        EXPECT_EQ(read(smallest + "max-store: " + text + "\n").max_store, bytes) << text;
+        EXPECT_EQ(read(fmt::format("{}max-store: {}\n", smallest, text)).max_store, bytes) << text;
     const Config config =
         read(smallest + "election: 300 ms .. 2 s\nrequest-timeout: 1.5m\nsnapshot-every: 10_000");
     EXPECT_TRUE(config.election == (Range<Duration>{milliseconds(300), seconds(2)}));

@@ -309,9 +309,7 @@ test('every export has the right format', async () => {
   assert.match((await taken('Save the scenario')).toString(), /mutation +read_local_leader/);
   const perfetto = JSON.parse((await taken('Perfetto')).toString());
   assert.ok(perfetto.traceEvents.length > 600);
-  const upload = (await taken('ShiViz')).toString();
-  assert.match(upload, /^\n\n\S/, 'ShiViz takes two lines for its settings');
-  const shiviz = upload.trim().split('\n');
+  const shiviz = /^\n\n(\S.*)\n$/s.exec((await taken('ShiViz')).toString())[1].split('\n');
   assert.ok(shiviz.length > 100 && shiviz.length % 2 === 0);
   assert.ok(JSON.parse(shiviz[1].slice(shiviz[1].indexOf('{')))[shiviz[1].split(' ')[0]] === 1);
   const history = join(out, 'taken.history.jsonl');

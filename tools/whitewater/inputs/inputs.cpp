@@ -24,7 +24,9 @@ using linearizability::Log;
 using linearizability::NamedText;
 
 bool has_call(std::string_view text) {
-    const auto has = [text](std::string_view part) { return text.find(part) != text.npos; };
+    const auto has = [text](std::string_view part) {
+        return text.find(part) != std::string_view::npos;
+    };
     return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
 }
 
