@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/linearizability/readers/log.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/traces/server_logs/names.hpp"
@@ -137,7 +138,7 @@ bool LineObjects::next(Datum& object) {
 
 // A history has an invocation among its first lines, so this is quick for long ones.
 bool is_server_log(std::string_view text) {
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+    text = linearizability::without_byte_order_mark(text);
     if (text.find_first_not_of(" \t\r\n") == nowhere) return true;
     if (sim::is_binary_trace(as_bytes(text)) || text.starts_with("{\"format\":\"whitewater"))
         return false;

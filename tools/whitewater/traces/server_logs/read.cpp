@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "kv/linearizability/readers/log.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/traces/server_logs/lines.hpp"
 #include "tools/whitewater/traces/server_logs/names.hpp"
@@ -42,7 +43,7 @@ class Reader {
     Problem read(std::string_view text) {
         const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
         if (lines > most_log_lines) return too_long();
-        if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+        text = linearizability::without_byte_order_mark(text);
         const bool has_last_newline = text.ends_with('\n');
         for (line_ = 1; !text.empty(); ++line_) {
             const std::string_view line = take_log_line(text);
