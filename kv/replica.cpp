@@ -85,6 +85,11 @@ void Replica::execute_effects() {
 void Replica::execute_portion() {
     if (!effects_.notes.empty() || !notes_.empty()) record_notes();
     for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
+    for (const raft::Stall& stall : effects_.stalls) {
+        listener_.on_stall(machine_.id(), stall.duration);
+        if (const ByteView place = effects_.view(stall.place); !place.empty())
+            machine_.remark(as_text(place));
+    }
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
     if (effects_.lease_end != lease_end_ && !machine_.is_dying()) {

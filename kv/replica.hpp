@@ -41,6 +41,8 @@ class ReplicaListener {
     virtual void on_stopped(NodeId node) = 0;
     // The server has left the cluster, so its process ends next.
     virtual void on_left(NodeId) {}
+    // A thread of its consensus sleeps for this long.
+    virtual void on_stall(NodeId, Duration) {}
 };
 
 struct ReplicaSettings {
@@ -73,6 +75,7 @@ class Replica : public sim::Process, private raft::StateMachine {
 
     const Store& store() const { return store_; }
     raft::Index applied() const { return applied_; }
+    std::string stacks() const { return consensus_->stacks(); }
 
   private:
     // A command in this leader's log. Its client waits for the answer.

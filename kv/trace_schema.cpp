@@ -54,6 +54,7 @@ void add_kinds(std::vector<sim::Schema::KindRow>& kinds) {
     add(replaced, "replaced");
     add(members, "members", "", "index");
     add(requested, "requested", "request");
+    add(stalled, "stall", "", "lasting_us");
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {

@@ -53,6 +53,7 @@ enum class TraceKind : std::uint8_t {
     members,    // details = the committed configuration, term and a = its entry. Before the first
                 //   one, all servers are voters
     requested,  // by the administrator: label = RequestKind, details = nodes and lasting_us
+    stalled,    // a thread of another Raft: node, a = microseconds, text = its place
 };
 
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the

@@ -41,6 +41,7 @@ void Effects::clear() {
     wants_snapshot = false;
     halted = false;
     notes.clear();
+    stalls.clear();
     has_left = false;
     has_more = false;
 }

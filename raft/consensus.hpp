@@ -182,6 +182,12 @@ struct Applied {  // apply this entry now
     ByteRange command;
 };
 
+// A thread of the server sleeps where the operating system could have interrupted it.
+struct Stall {
+    Duration duration;
+    ByteRange place;  // in its source; only if Settings::is_recorded
+};
+
 // Replace the state machine by this state, which is valid until the next step.
 struct Restore {
     EntryId last;
@@ -218,6 +224,7 @@ struct Effects {
     std::vector<ByteRange> notes{};      // lines of its own log; only if Settings::is_recorded
     bool has_left = false;               // it has left the cluster, so it stops after the rest
     bool has_more = false;               // then call Consensus::resume(), unless it has crashed
+    std::vector<Stall> stalls{};
 
     void clear();
     ByteView view(ByteRange range) const {
@@ -285,6 +292,9 @@ class Consensus {
 
     // Called before start(). `machine` outlives the steps.
     virtual void attach(const StateMachine& /*machine*/) {}
+
+    // Returns lines that say where its threads have been waiting for long. May throw like step().
+    virtual std::string stacks() const { return {}; }
 };
 
 }  // namespace whitewater::raft

@@ -101,6 +101,10 @@ struct Settings {
     // and GuestRaft::factory() turns those into the values.
     std::vector<std::string> options{};
     bool is_recorded = false;
+    // Only for other Rafts with threads; see ww_start.
+    Ratio yields{};
+    Ratio stalls{};
+    Duration longest_stall = milliseconds(20);
 };
 
 }  // namespace whitewater::raft

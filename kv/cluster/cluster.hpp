@@ -128,6 +128,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool has_committed(NodeId node, std::string_view value) const;
     // Returns null while the node is down.
     const Store* store(NodeId node) const;
+    // Returns lines that say where the threads of a running server have been waiting for long.
+    std::string stacks(NodeId node) const { return replicas_[node.value]->stacks(); }
     // Returns true if the leader has appended nothing, an election timeout after it won. It can't
     // commit anything then (§3.6.2), or remove what a follower has beyond the end of its log.
     bool has_idle_leader() const;
@@ -165,6 +167,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
     void on_left(NodeId node) override { departed_.insert(node); }
+    void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 

@@ -144,6 +144,12 @@ sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, Nod
     return timeline_.recorder.record(std::move(event), details.view(), text);
 }
 
+sim::Seq TraceEmitter::emit_stall(NodeId node, Duration duration) {
+    sim::Record event = record(TraceKind::stalled, node);
+    event.a = static_cast<std::uint64_t>(duration.us);
+    return timeline_.recorder.record(std::move(event));
+}
+
 sim::Seq TraceEmitter::emit_converged() {
     return timeline_.recorder.record(record(TraceKind::converged, nobody));
 }

@@ -204,6 +204,11 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
             g.call_.leaves = true;
         });
     };
+    stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
+        const std::string_view place = given == nullptr ? "" : given;
+        Guest::perform(h, "stall", demand_of(place.size()),
+                       [&](Guest& g) { g.stall(duration_us, place); });
+    };
 }
 
 // -- Actions --------------------------------------------------------------------------------------
@@ -286,6 +291,13 @@ void Guest::report() {
 
 void Guest::note(std::string_view line) {
     if (settings_.is_recorded) effects_->notes.push_back(append(as_bytes(line), effects_->bytes));
+}
+
+void Guest::stall(std::uint64_t duration_us, std::string_view place) {
+    CHECK(duration_us < number_limit, "the duration is too long");
+    effects_->stalls.push_back(
+        {microseconds(static_cast<std::int64_t>(duration_us)),
+         append(as_bytes(settings_.is_recorded ? place : ""), effects_->bytes)});
 }
 
 // Odd numbers are reads, and even ones are proposals.

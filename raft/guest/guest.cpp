@@ -48,6 +48,12 @@ Committed Guest::committed(Index) const {
     check_failed(__FILE__, __LINE__, "a guest says itself what to apply");
 }
 
+std::string Guest::stacks() const {
+    const auto function = adapter_.functions().stacks;
+    const char* lines = function == nullptr || server_ == nullptr ? nullptr : function(server_);
+    return lines == nullptr ? "" : lines;
+}
+
 // -- Starting -------------------------------------------------------------------------------------
 
 void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
@@ -103,6 +109,9 @@ void Guest::boot() {
     from.options = options.data();
     from.option_count = static_cast<std::uint32_t>(options.size());
     from.is_recorded = settings_.is_recorded ? 1 : 0;
+    from.yield_ppm = static_cast<std::uint32_t>(settings_.yields.ppm);
+    from.stall_ppm = static_cast<std::uint32_t>(settings_.stalls.ppm);
+    from.longest_stall_us = static_cast<std::uint64_t>(settings_.longest_stall.us);
     from.term = saved.fields.term;
     from.voted_for = saved.fields.voted_for;
     from.snapshot = saved.fields.snapshot;

@@ -50,6 +50,7 @@ class Guest final : public Consensus {
     void resume(Effects& effects) override;
 
     void attach(const StateMachine& machine) override { state_machine_ = &machine; }
+    std::string stacks() const override;
 
     // Not used: Effects::applied says what to apply.
     Committed committed(Index index) const override;
@@ -112,6 +113,7 @@ class Guest final : public Consensus {
     void serve_read(std::uint64_t id, Index index);
     void report();
     void note(std::string_view line);
+    void stall(std::uint64_t duration_us, std::string_view place);
     void fail(std::string name, std::string variant, std::string sentence);
 
     // -- applying.cpp: what it applies

@@ -37,6 +37,11 @@ ww_raft GuestTap::tapped(ww_raft functions) {
         const Server& server = *static_cast<Server*>(tapped);
         server.owner->real_.functions().crash(server.real_server);
     };
+    if (functions.stacks != nullptr)
+        functions.stacks = [](void* tapped) {
+            const Server& server = *static_cast<Server*>(tapped);
+            return server.owner->real_.functions().stacks(server.real_server);
+        };
     return functions;
 }
 
@@ -139,6 +144,11 @@ void GuestTap::tap_actions(ww_harness& harness) {
     harness.leave = [](ww_harness* h) {
         h = told(h, change, "leave the cluster");
         h->leave(h);
+    };
+    harness.stall = [](ww_harness* h, std::uint64_t duration_us, const char* place) {
+        h = told(h, change,
+                 fmt::format("stall for {}us: {}", duration_us, place == nullptr ? "" : place));
+        h->stall(h, duration_us, place);
     };
 }
 

@@ -10,6 +10,7 @@
 #include "scenarios/failure/report_diagram.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
 
@@ -101,7 +102,8 @@ std::string what_goes_wrong(const RecordedRun& run) {
     if (findings.size() > 1) text += "\nThe same run also shows:\n\n";
     for (std::size_t i = 1; i < findings.size() && i <= most_other_findings; ++i)
         text += fmt::format("- {}\n", prose(findings[i].name + ": " + findings[i].sentence));
-    const std::string output = telling_lines(first, run.result.standard_error);
+    const std::string output =
+        stack_lines(first, run.result.stacks) + telling_lines(first, run.result.standard_error);
     return output.empty() ? text : text + "\n" + fenced("text", output, largest_block);
 }
 

@@ -1,4 +1,4 @@
-// The features that a scenario can require of a Raft. Our own has all of them.
+// The features that a scenario can require of a Raft.
 #pragma once
 
 #include <optional>
@@ -37,6 +37,7 @@ enum class Feature {
     catch_up,
     refusals,
     own_raft,
+    threads,  // that yield and stall; the only one that our own Raft lacks
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -82,6 +83,7 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::catch_up, "catch-up", "a Raft need not let a server catch up before it votes"},
     {Feature::refusals, "refusals", "a Raft may forward or queue a command instead of refusing it"},
     {Feature::own_raft, "own-raft", "that applies only to our own Raft"},
+    {Feature::threads, "threads", "this Raft has no threads that could be interrupted"},
 };
 // clang-format on
 

@@ -79,7 +79,14 @@ struct SettingRow {
     };
 
     // The scenarios in which the swarm may draw a setting.
-    enum class Among { all, with_snapshots, with_other_servers, with_leases, unreliable };
+    enum class Among {
+        all,
+        with_snapshots,
+        with_other_servers,
+        with_leases,
+        unreliable,
+        with_threads
+    };
     // In one of `one_in` scenarios, the swarm takes one of the `values`. A switch needs none: it is
     // on in those scenarios, and off in the others.
     struct Draw {

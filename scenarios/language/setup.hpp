@@ -31,6 +31,9 @@ struct RaftSettings {
     std::uint64_t session_expiry = 0;  // entries for which a client may be silent; 0 ("off"): any
     Ratio drift_bound = Ratio::percent(1);
     bool audit = false;  // check each step of our own Raft
+    Ratio yields{};      // the chance that an interrupted thread lets another one go first
+    Ratio stalls{};      // the chance that it sleeps
+    Duration longest_stall = milliseconds(20);
 
     friend bool operator==(const RaftSettings&, const RaftSettings&) = default;
 };
@@ -131,6 +134,9 @@ enum class Setting {
     log,  // of each node in SetupLine::logs_of
     requirements,
     option,  // the one that SetupLine::option names
+    raft_yields,
+    raft_stalls,
+    raft_longest_stall,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -220,6 +226,12 @@ inline SettingRows of_raft(RaftSettings& r) {
          {positive_or_off, "the number of entries"}},
         {raft_drift_bound, "raft drift-bound", &r.drift_bound, {plain, "the drift bound", 50},
          {.swarm = {1, "1% 1% 10% 50%", with_leases, "bound"}}},
+        {raft_yields, "raft yields", &r.yields, {},
+         {.swarm = {3, "10% 50%", with_threads}, .guests = tuning(Feature::threads)}},
+        {raft_stalls, "raft stalls", &r.stalls, {},
+         {.swarm = {2, "1% 3% 10%", with_threads}, .guests = tuning(Feature::threads)}},
+        {raft_longest_stall, "raft longest-stall", &r.longest_stall, {positive, "a stall"},
+         {.guests = tuning(Feature::threads)}},
     };
 }
 

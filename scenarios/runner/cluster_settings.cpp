@@ -34,6 +34,9 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.drift_bound = setup.raft.drift_bound;
     raft.keep = setup.raft.keep;
     raft.chunk = setup.raft.chunk;
+    raft.yields = setup.raft.yields;
+    raft.stalls = setup.raft.stalls;
+    raft.longest_stall = setup.raft.longest_stall;
     // GuestRaft::factory() turns these into the values that the adapter gets.
     for (const auto& [name, value] : setup.options)
         raft.options.emplace_back(name).append("=").append(value);

@@ -47,6 +47,7 @@ constexpr Declaration declarations[] = {
     {Feature::chunk, &ww_raft::obeys, WW_OBEYS_CHUNK},
     {Feature::keep, &ww_raft::obeys, WW_OBEYS_KEEP},
     {Feature::members_on_append, &ww_raft::supports, 0, WW_APPLIES_MEMBERS},
+    {Feature::threads, &ww_raft::supports, WW_SUPPORTS_THREADS},
 };
 
 // Gives each deadline of the scenario `factor` times as long.

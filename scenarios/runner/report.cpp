@@ -11,6 +11,7 @@
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
@@ -170,7 +171,7 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
     text += other_lines(result, explanation);
-    text += telling_lines(first, result.standard_error);
+    text += stack_lines(first, result.stacks) + telling_lines(first, result.standard_error);
     text += excused_lines(result) + exemption_lines(result.exemptions);
     if (!gravity_of(first).empty()) text += fmt::format("  gravity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
@@ -214,6 +215,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     if (!result.raft.empty())
         line["features"] = {{"asked", figures.asked}, {"worked", figures.worked}};
     if (!result.standard_error.empty()) line["standard_error"] = result.standard_error;
+    if (!result.stacks.empty()) line["stacks"] = result.stacks;
     if (explanation != nullptr) line["explanation"] = sentences_json(explanation->sentences);
     return json_line(line);
 }

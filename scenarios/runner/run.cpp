@@ -8,6 +8,7 @@
 #include "raft/safety/known/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
+#include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/checks/vacuity_check.hpp"
@@ -231,6 +232,13 @@ class Run {
             result_.findings.push_back(finding);
     }
 
+    bool has_waited_in_vain() const {
+        if (result_.findings.empty() || has_failed()) return false;
+        return steps_.has_missed_answer() ||
+               std::any_of(result_.findings.begin(), result_.findings.end(),
+                           [](const Finding& each) { return each.verdict == Verdict::liveness; });
+    }
+
     void judge() {
         const raft::SafetyChecker& safety = cluster_.safety();
         add_violations(safety.findings(), result_);
@@ -239,6 +247,7 @@ class Run {
             result_.findings.insert(
                 cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
                 options_.abort->finding);
+        if (has_waited_in_vain()) result_.stacks = stacks_of(cluster_);
         judge_failed_check();
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());

@@ -108,6 +108,8 @@ struct RunResult {
     std::vector<ExcusedFinding> excused{};
     // The output of the Raft under test during a run with a finding. Only workers capture it.
     std::string standard_error{};
+    // If something didn't happen in time: where the threads of another Raft wait. See stacks_of().
+    std::string stacks{};
 };
 
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.

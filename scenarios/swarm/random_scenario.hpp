@@ -26,6 +26,7 @@ struct Swarm {
     Duration min_heartbeat{};     // REQUIRES: at most a third of `min_election`
     // The values of each option of its adapter, first the default. Those that `base` sets stay.
     std::map<std::string, std::vector<std::string>> options{};
+    bool has_threads = false;  // so that yields and stalls have an effect
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step

@@ -62,6 +62,7 @@ class SetupDraw {
         else
             fit_timeouts_together();
         avoid_overload();
+        if (swarm_.has_threads) draw_interruptions();
         // The limit was chosen without the random steps.
         const Duration random_steps = setup_.raft.election.min * 150 + seconds(150);
         if (is_fixed(Setting::limit) || random_steps > setup_.limit)
@@ -110,6 +111,14 @@ class SetupDraw {
         for (const auto& [name, values] : swarm_.options)
             if (const std::size_t drawn = draws[name].index_below(values.size()); drawn > 0)
                 setup_.options.emplace(name, values[drawn]);
+    }
+
+    // Stalls go on during the liveness phase, so many of them must fit into an election timeout.
+    void draw_interruptions() {
+        RaftSettings& raft = setup_.raft;
+        draw_rows(Among::with_threads, draws_);
+        if (raft.stalls != Ratio{})
+            set(Setting::raft_longest_stall, raft.longest_stall, two_digits(raft.election.min / 8));
     }
 
     // Leases need CheckQuorum, and clocks within their bound.

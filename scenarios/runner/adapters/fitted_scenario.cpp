@@ -55,7 +55,12 @@ bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds
 
 FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     : written_(written), guest_(guest) {
-    if (guest == nullptr) return;
+    if (guest == nullptr) {
+        if (written.setup.raft.yields != Ratio{} || written.setup.raft.stalls != Ratio{})
+            exemptions_.push_back(
+                for_lack_of(Feature::threads, "setting.stalls", "'raft yields' and 'raft stalls'"));
+        return;
+    }
     guest->fit(fitted_.emplace(written));
     note_settings();
     note_timeouts();

@@ -34,6 +34,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
     bool verifies_packets() const override { return inner_->verifies_packets(); }
     void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
+    std::string stacks() const override { return inner_->stacks(); }
 
   private:
     // A library that decides itself when to take a snapshot may wait for this many entries.

@@ -53,6 +53,13 @@ void write_version_2(const ww_start& start) {
     out.number(start.is_recorded);
 }
 
+void write_version_3(const ww_start& start) {
+    FrameWriter& out = running->out();
+    out.number(start.yield_ppm);
+    out.number(start.stall_ppm);
+    out.number(start.longest_stall_us);
+}
+
 // The bytes stay valid until the next call.
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     running->ensure_started();
@@ -97,6 +104,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->lease_reads);
     out.number(from->drift_bound_ppm);
     write_version_2(*from);
+    write_version_3(*from);
     out.end();
     execute_answer(*running, *server);
     return server.release();
@@ -135,6 +143,17 @@ void status(void* of, ww_status* out) {
     out->member_count = static_cast<std::uint32_t>(server.members.size());
 }
 
+// The text stays valid until the next call.
+const char* stacks(void* of) {
+    static std::string lines;
+    running->out().begin('W');
+    running->out().number(static_cast<PipeServer*>(of)->number);
+    FrameReader frame = running->ask('W');
+    lines = as_text(frame.bytes());
+    running->expect_end(frame);
+    return lines.c_str();
+}
+
 // There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
@@ -159,6 +178,7 @@ Result<const ww_raft*> open_pipe(const std::string& command) {
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
+    if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
     if (running->described().has_first_entry()) raft.bootstrap_entry = first_entry;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return about("--raft-command", fmt::format("'{}': {}", command, problem));

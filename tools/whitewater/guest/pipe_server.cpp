@@ -165,6 +165,11 @@ void execute_frames(Program& program, PipeServer& server) {
             case 'G':
                 harness.leave(&harness);
                 break;
+            case 'Z': {
+                const std::uint64_t duration_us = frame.number();
+                harness.stall(&harness, duration_us, std::string(as_text(frame.bytes())).c_str());
+                break;
+            }
             case 'D':
                 return read_status(program, frame, server);
             default:

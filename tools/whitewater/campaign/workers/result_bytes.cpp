@@ -33,7 +33,7 @@ auto fields_of(scenarios::RunFigures& of) {
 auto fields_of(scenarios::RunResult& of) {
     return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
                     of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
-                    of.excused);
+                    of.excused, of.stacks);
 }
 
 // A worker is the same program, so plain values can travel as they are in memory.

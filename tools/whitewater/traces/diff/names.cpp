@@ -75,6 +75,7 @@ constexpr std::array identities = {
     Identity{"transferring", "", node_part | peer_part | term_part},
     Identity{"leased", "", node_part | cause_part},
     Identity{"overloaded", "", node_part | cause_part},
+    Identity{"stall", "", node_part | cause_part},
     Identity{"replaced", "", node_part},
     Identity{"match", "", node_part | peer_part | term_part | a_part},
     Identity{"persisting", "", node_part | term_part | a_part, b_part},

@@ -1,0 +1,47 @@
+// Collects the stacks of all servers, and prints the first lines of each.
+#include "scenarios/runner/adapters/stacks.hpp"
+
+#include <fmt/format.h>
+
+#include <sstream>
+
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+
+namespace whitewater::scenarios {
+
+std::string stacks_of(const kv::Cluster& cluster) {
+    std::string all;
+    try {
+        for (const NodeId server : cluster.up()) {
+            std::istringstream lines(cluster.stacks(server));
+            for (std::string line; std::getline(lines, line);)
+                all += fmt::format("{}: {}\n", name_of(server), line);
+        }
+    } catch (const raft::ConsensusFailure& failure) {  // the run already has its finding
+        all += failure.sentence + "\n";
+    }
+    return all;
+}
+
+std::string stack_lines(const Finding& finding, std::string_view stacks) {
+    constexpr std::size_t most_of_a_server = 16;
+    constexpr std::size_t widest = 200;
+    if (stacks.empty() || finding.verdict == Verdict::safety) return {};
+    std::string text = "  threads that were waiting at the end:\n";
+    std::istringstream lines{std::string(stacks)};
+    std::string server;
+    std::size_t count = 0;
+    for (std::string line; std::getline(lines, line);) {
+        const std::string name = line.substr(0, line.find(':'));
+        count = name == server ? count + 1 : 1;
+        server = name;
+        if (count <= most_of_a_server)
+            text += fmt::format("  | {}\n", printable(utf8_prefix(line, widest)));
+        else if (count == most_of_a_server + 1)
+            text += fmt::format("  | {}: --json has the rest\n", server);
+    }
+    return text;
+}
+
+}  // namespace whitewater::scenarios

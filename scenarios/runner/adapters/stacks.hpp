@@ -1,0 +1,18 @@
+// The places where the threads of another Raft wait. They explain why something didn't happen.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+// Asks each running server, and returns its lines after its name. Empty if none has any.
+std::string stacks_of(const kv::Cluster& cluster);
+
+// Returns the part of a report that shows `stacks`; empty unless they can explain the finding.
+std::string stack_lines(const Finding& finding, std::string_view stacks);
+
+}  // namespace whitewater::scenarios
