@@ -2,13 +2,18 @@
 package main
 
 import (
+	"encoding/binary"
+
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
+
+	"whitewater/ww"
 )
 
 // disk is the package's Storage: a copy in memory of what Whitewater keeps.
 type disk struct {
 	*raft.MemoryStorage
+	harness  *ww.Harness
 	state    raftpb.HardState
 	initial  raftpb.ConfState // the members of the snapshot or the first ones, which need no entry
 	keep     uint64
@@ -20,15 +25,26 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 }
 
 // load restores the commit index, too, because the package finds its members by applying entries.
-func load(b boot) disk {
-	commit := b.keys["commit"]
-	d := disk{MemoryStorage: raft.NewMemoryStorage(), initial: b.members, keep: b.keep,
-		state: raftpb.HardState{Term: b.term, Vote: b.votedFor, Commit: commit.number()}}
-	if !raft.IsEmptySnap(b.snapshot) {
-		check(d.ApplySnapshot(b.snapshot))
-		d.initial = b.snapshot.Metadata.ConfState
+func load(harness *ww.Harness, from *ww.Start) disk {
+	d := disk{MemoryStorage: raft.NewMemoryStorage(), harness: harness, keep: from.Keep,
+		initial: confStateOf(from.Members), state: raftpb.HardState{Term: from.Term, Vote: from.VotedFor}}
+	if commit, ok := from.Keys["commit"]; ok {
+		d.state.Commit = numberIn(commit)
 	}
-	check(d.Append(b.entries))
+	if from.Snapshot.Index != 0 {
+		snapshot := raftpb.Snapshot{Data: from.Snapshot.State}
+		check(snapshot.Metadata.Unmarshal(from.Snapshot.Metadata))
+		check(d.ApplySnapshot(snapshot))
+		d.initial = snapshot.Metadata.ConfState
+	}
+	entries := make([]raftpb.Entry, len(from.Entries))
+	for i, entry := range from.Entries {
+		entries[i] = raftpb.Entry{Index: from.FirstIndex + uint64(i), Term: entry.Term, Data: entry.Data}
+		if entry.Kind == ww.Configuration {
+			entries[i].Type = raftpb.EntryConfChangeV2
+		}
+	}
+	check(d.Append(entries))
 	return d
 }
 
@@ -62,24 +78,27 @@ func (d *disk) compact(index uint64, state []byte, members raftpb.ConfState) {
 
 // write blocks if `id` is 0.
 func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot) {
-	var first uint64
-	var saved list
-	for _, entry := range entries {
-		first = entries[0].Index
-		saved = append(saved, fields{entry.Term, kindOf(entry), 0, entry.Data})
-	}
 	metadata, err := snapshot.Metadata.Marshal()
 	check(err)
-	writeFrame('S', d.state.Vote, d.state.Term, id, first, saved,
-		snapshot.Metadata.Index, snapshot.Metadata.Term, snapshot.Data, metadata,
-		list{{"commit", encode(d.state.Commit)}})
+	save := ww.Save{Term: d.state.Term, VotedFor: d.state.Vote, ID: id,
+		Keys: []ww.Key{{Name: "commit", Value: bytesOf(d.state.Commit)}},
+		Snapshot: ww.Snapshot{Index: snapshot.Metadata.Index, Term: snapshot.Metadata.Term,
+			State: snapshot.Data, Metadata: metadata}}
+	for _, entry := range entries {
+		save.FirstIndex = entries[0].Index
+		save.Entries = append(save.Entries, ww.Entry{Term: entry.Term, Kind: kindOf(entry), Data: entry.Data})
+	}
+	d.harness.Save(save)
 }
 
-func kindOf(entry raftpb.Entry) int {
+func kindOf(entry raftpb.Entry) ww.EntryKind {
 	if entry.Type == raftpb.EntryConfChangeV2 {
-		return configurationEntry
+		return ww.Configuration
 	} else if len(entry.Data) == 0 {
-		return noopEntry
+		return ww.Noop
 	}
-	return commandEntry
+	return ww.Command
 }
+
+func bytesOf(number uint64) []byte { return binary.LittleEndian.AppendUint64(nil, number) }
+func numberIn(data []byte) uint64  { return binary.LittleEndian.Uint64(data) }

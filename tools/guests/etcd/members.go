@@ -4,6 +4,8 @@ package main
 import (
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
+
+	"whitewater/ww"
 )
 
 const maxID = 63
@@ -15,6 +17,17 @@ func contains(ids []uint64, id uint64) bool {
 		}
 	}
 	return false
+}
+
+func confStateOf(members []ww.Member) (state raftpb.ConfState) {
+	for _, member := range members {
+		if member.Voter == 0 {
+			state.Learners = append(state.Learners, member.ID)
+		} else {
+			state.Voters = append(state.Voters, member.ID)
+		}
+	}
+	return state
 }
 
 // voterField returns the field `voter` of a member.
@@ -33,7 +46,7 @@ func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember boo
 
 // changeMembers proposes the next step. The package ignores it while another one is in progress.
 func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
-	status := s.BasicStatus()
+	status := s.node.BasicStatus()
 	if status.RaftState != raft.StateLeader || len(s.members.VotersOutgoing) > 0 {
 		return
 	}
@@ -41,7 +54,7 @@ func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	if !contains(target.Voters, status.ID) {
 		for _, id := range target.Voters {
 			if contains(s.members.Voters, id) {
-				s.TransferLeader(id)
+				s.node.TransferLeader(id)
 				return
 			}
 		}
@@ -52,7 +65,7 @@ func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 		steps = steps[:1]
 	}
 	if len(steps) > 0 {
-		s.ProposeConfChange(raftpb.ConfChangeV2{Changes: steps})
+		s.node.ProposeConfChange(raftpb.ConfChangeV2{Changes: steps})
 	}
 }
 
@@ -79,9 +92,9 @@ func stepsBetween(from, to raftpb.ConfState) []raftpb.ConfChangeSingle {
 
 // retireIfRemoved is for a leader that has inherited its own removal.
 func (s *server) retireIfRemoved() {
-	status := s.BasicStatus()
+	status := s.node.BasicStatus()
 	if voter, _ := voterField(s.members, status.ID); voter == 0 && status.Lead == status.ID {
-		s.TransferLeader(s.members.Voters[s.random.Intn(len(s.members.Voters))])
+		s.node.TransferLeader(s.members.Voters[s.random.Intn(len(s.members.Voters))])
 	}
 }
 
@@ -89,7 +102,7 @@ func (s *server) retireIfRemoved() {
 func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
 	check(change.Unmarshal(entry.Data))
-	s.writeStatus('P') // the old members have committed the entry
-	s.members, s.membersIndex = *s.ApplyConfChange(change), entry.Index
-	writeFrame('T', entry.Index)
+	s.Report(s.Status()) // the old members have committed the entry
+	s.members, s.membersIndex = *s.node.ApplyConfChange(change), entry.Index
+	s.TakeSnapshot(entry.Index)
 }

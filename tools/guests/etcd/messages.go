@@ -4,34 +4,35 @@ package main
 import (
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
+
+	"whitewater/ww"
 )
 
 // A heartbeat is an append without entries, and its reply accepts none. Forwarded requests and
 // their answers are plain: they promise nothing.
-var messageKinds = map[raftpb.MessageType]int{
-	raftpb.MsgVote: 1, raftpb.MsgVoteResp: 2, raftpb.MsgPreVote: 3, raftpb.MsgPreVoteResp: 4,
-	raftpb.MsgApp: 5, raftpb.MsgAppResp: 6, raftpb.MsgHeartbeat: 5, raftpb.MsgHeartbeatResp: 6,
-	raftpb.MsgSnap: 7, raftpb.MsgTimeoutNow: 9, raftpb.MsgProp: 10, raftpb.MsgTransferLeader: 10,
-	raftpb.MsgReadIndex: 10, raftpb.MsgReadIndexResp: 10}
-
-const accepted, rejected = 1, 2
+var messageKinds = map[raftpb.MessageType]ww.MessageKind{
+	raftpb.MsgVote: ww.RequestVote, raftpb.MsgVoteResp: ww.RequestVoteReply,
+	raftpb.MsgPreVote: ww.PreVote, raftpb.MsgPreVoteResp: ww.PreVoteReply,
+	raftpb.MsgApp: ww.AppendEntries, raftpb.MsgAppResp: ww.AppendEntriesReply,
+	raftpb.MsgHeartbeat: ww.AppendEntries, raftpb.MsgHeartbeatResp: ww.AppendEntriesReply,
+	raftpb.MsgSnap: ww.InstallSnapshot, raftpb.MsgTimeoutNow: ww.TimeoutNow,
+	raftpb.MsgProp: ww.PlainMessage, raftpb.MsgTransferLeader: ww.PlainMessage,
+	raftpb.MsgReadIndex: ww.PlainMessage, raftpb.MsgReadIndexResp: ww.PlainMessage}
 
 func (s *server) send(messages []raftpb.Message) {
 	for _, m := range messages {
 		data, err := m.Marshal()
 		check(err)
-		answer, text := accepted, ""
-		if m.Reject {
-			answer = rejected
-		}
-		if s.isRecorded {
-			text = raft.DescribeMessage(m, func([]byte) string { return "" })
-		}
 		last, previous := extentOf(m)
-		writeFrame('M', m.To, messageKinds[m.Type], answer, data, m.Term, last.Index, 0, text,
-			last.Term, previous.Index, previous.Term, m.Commit)
+		message := ww.Message{Kind: messageKinds[m.Type], Answer: ww.AcceptedIf(!m.Reject),
+			Data: data, Term: m.Term, Index: last.Index, LastTerm: last.Term,
+			PrevIndex: previous.Index, PrevTerm: previous.Term, CommitIndex: m.Commit}
+		if s.isRecorded {
+			message.Text = raft.DescribeMessage(m, func([]byte) string { return "" })
+		}
+		s.Send(m.To, message)
 		if m.Type == raftpb.MsgSnap { // it has left; if it is lost, the next append is rejected
-			s.ReportSnapshot(m.To, raft.SnapshotFinish)
+			s.node.ReportSnapshot(m.To, raft.SnapshotFinish)
 		}
 	}
 }

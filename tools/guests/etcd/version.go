@@ -27,12 +27,9 @@ func drawFrom(source *rand.Rand) {
 	})(globalRand).rand = source
 }
 
-// votesFrom returns 1 if a candidate has counted the vote of `id`, and 0 otherwise.
-func votesFrom(candidate *raft.RawNode, id uint64) int {
+// hasVoteFrom returns true if a candidate has counted the vote of `id`.
+func hasVoteFrom(candidate *raft.RawNode, id uint64) bool {
 	core := reflect.ValueOf(candidate).Elem().FieldByName("raft").Elem()
 	vote := core.FieldByName("prs").FieldByName("Votes").MapIndex(reflect.ValueOf(id))
-	if vote.IsValid() && vote.Bool() {
-		return 1
-	}
-	return 0
+	return vote.IsValid() && vote.Bool()
 }

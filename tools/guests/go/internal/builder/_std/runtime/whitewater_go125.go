@@ -1,0 +1,11 @@
+// The parts that are special to Go 1.25.
+
+//go:build !go1.26
+
+package runtime
+
+// wwDetach makes a waiter forget its goroutine's stack, and returns its channel.
+func wwDetach(waiter *sudog) *hchan {
+	waiter.elem = nil
+	return waiter.c
+}

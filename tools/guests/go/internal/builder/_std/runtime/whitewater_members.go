@@ -1,0 +1,85 @@
+// Lists the goroutines of a world, and ends them.
+
+package runtime
+
+// BeforeExit is called before a panic or os.Exit ends the program, unless it is nil.
+var BeforeExit func()
+
+func wwBeforeExit() {
+	if BeforeExit != nil {
+		BeforeExit()
+	}
+}
+
+func (w *World) members() (members []*g) {
+	forEachGRace(func(gp *g) {
+		if gp.bubble == &w.bubble && gp != w.driver.ptr() {
+			members = append(members, gp)
+		}
+	})
+	return members
+}
+
+// Visit passes each goroutine to see. The state is "" for the one whose turn it is.
+func (w *World) Visit(see func(state string, since int64, stack []uintptr)) {
+	for _, gp := range w.members() {
+		stack, depth := make([]uintptr, 32), 0
+		systemstack(func() { depth = gcallers(gp, 0, stack) })
+		state := ""
+		if gp.ww.hasYielded || gp.waitreason == waitReasonCoroutine {
+			state = gp.waitreason.String()
+		}
+		see(state, gp.ww.since, stack[:depth])
+	}
+}
+
+// Kill ends all goroutines, and runs none of their deferred calls, as a crash would.
+// REQUIRES: the driver has left.
+func (w *World) Kill() {
+	driver := getg()
+	for _, gp := range w.members() {
+		systemstack(func() {
+			wwStopWaiting(gp)
+			// It becomes the running goroutine for a moment, so that Go's own code can end it.
+			casgstatus(gp, readgstatus(gp), _Grunning)
+			driver.m.curg, gp.m = gp, driver.m
+			gdestroy(gp)
+			driver.m.curg = driver
+		})
+	}
+}
+
+// wwStopWaiting removes a goroutine from each list that may outlive its world. Go will reuse it, so
+// nobody may wake it.
+func wwStopWaiting(gp *g) {
+	switch gp.waitreason {
+	case waitReasonSyncMutexLock, waitReasonSyncRWMutexLock, waitReasonSyncRWMutexRLock,
+		waitReasonSyncWaitGroupWait, waitReasonSynctestWaitGroupWait:
+		root := semtable.rootFor(gp.ww.semaphore)
+		lock(&root.lock)
+		for {
+			if waiter, _, _ := root.dequeue(gp.ww.semaphore); waiter == nil {
+				break
+			}
+			root.nwait.Add(-1)
+		}
+		unlock(&root.lock)
+	case waitReasonSyncCondWait:
+		list := gp.ww.condition
+		list.head, list.tail, list.notify = nil, nil, list.wait.Load()
+	default:
+		for waiter := gp.waiting; waiter != nil; waiter = waiter.waitlink {
+			channel, first := wwDetach(waiter), waiter
+			for first.prev != nil {
+				first = first.prev
+			}
+			if channel.sendq.first == first {
+				channel.sendq.dequeueSudoG(waiter)
+			} else {
+				channel.recvq.dequeueSudoG(waiter)
+			}
+		}
+	}
+	gp.waiting, gp.activeStackChans, gp.sched.ctxt, gp.coroarg = nil, false, nil, nil
+	gp.selectDone.Store(0)
+}

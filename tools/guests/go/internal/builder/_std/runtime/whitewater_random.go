@@ -1,0 +1,132 @@
+// Random numbers that depend only on the seed, and the order of maps.
+
+package runtime
+
+import "unsafe"
+
+// wwStream is the state of a SplitMix64 generator.
+type wwStream uint64
+
+//go:nosplit
+func (s *wwStream) next() uint64 {
+	*s += 0x9e3779b97f4a7c15
+	return wwMix(uint64(*s))
+}
+
+//go:nosplit
+func wwMix(z uint64) uint64 {
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+// The initialization of packages happens outside of worlds, and must repeat, too.
+var wwOutside struct {
+	program    wwStream
+	insertions wwInsertions
+}
+
+// wwRandom is the source of math/rand and crypto/rand.
+//
+//go:linkname wwRandom
+func wwRandom() uint64 {
+	if w := wwOf(getg()); w != nil {
+		return w.program.next()
+	}
+	return wwOutside.program.next()
+}
+
+// wwWorldID returns 0 outside of worlds.
+//
+//go:linkname wwWorldID
+func wwWorldID() uint64 {
+	if w := wwOf(getg()); w != nil {
+		return w.bubble.id
+	}
+	return 0
+}
+
+func wwChoose(count uint32) uint32 {
+	if w := wwOf(getg()); w != nil {
+		return uint32(w.choices.next() % uint64(count))
+	}
+	return cheaprandn(count)
+}
+
+// wwMapRandom seeds maps and their iterators. It draws nothing, because a logger or a lazy
+// initialization may use maps in one run and not in another.
+//
+//go:nosplit
+func wwMapRandom() uint64 {
+	if w := wwOf(getg()); w != nil {
+		return wwMix(uint64(w.choices) + w.turns)
+	}
+	return 1
+}
+
+// wwInsertions numbers the latest assignment to each key that holds a pointer, by the key's hash.
+// That hash depends on an address, so iterators follow these numbers instead.
+type wwInsertions struct {
+	numbers map[uintptr]uint64
+	count   uint64
+}
+
+//go:linkname wwNoteInsertion
+func wwNoteInsertion(hash uintptr) {
+	all := &wwOutside.insertions
+	if w := wwOf(getg()); w != nil {
+		all = &w.insertions
+	}
+	mp := acquirem() // goroutines outside of worlds share the map
+	if all.numbers == nil {
+		all.numbers = map[uintptr]uint64{}
+	}
+	all.count++
+	all.numbers[hash] = all.count
+	releasem(mp)
+}
+
+// wwOrderOfKeys returns the positions of the hashes in the order of an iteration.
+//
+//go:linkname wwOrderOfKeys
+func wwOrderOfKeys(hashes []uintptr) []int {
+	numbers, order := make([]uint64, len(hashes)), make([]int, len(hashes))
+	w, mp := wwOf(getg()), acquirem()
+	for i, hash := range hashes {
+		numbers[i], order[i] = wwOutside.insertions.numbers[hash], i
+		if w != nil && w.insertions.numbers[hash] != 0 {
+			numbers[i] = ^w.insertions.numbers[hash]
+		}
+	}
+	releasem(mp)
+	// A lazy initialization shifts the numbers, so only their order may count.
+	order = wwSorted(order, numbers)
+	shuffle := wwStream(wwMapRandom())
+	for i := range order {
+		other := shuffle.next() % uint64(i+1)
+		order[i], order[other] = order[other], order[i]
+	}
+	return order
+}
+
+// wwSorted is a merge sort. The runtime can't import one.
+func wwSorted(positions []int, numbers []uint64) []int {
+	if len(positions) < 2 {
+		return positions
+	}
+	left := wwSorted(positions[:len(positions)/2], numbers)
+	right := wwSorted(positions[len(positions)/2:], numbers)
+	merged := make([]int, 0, len(positions))
+	for len(left) > 0 && len(right) > 0 {
+		if numbers[right[0]] < numbers[left[0]] {
+			left, right = right, left
+		}
+		merged, left = append(merged, left[0]), left[1:]
+	}
+	return append(append(merged, left...), right...)
+}
+
+// wwHashOfAny is for sync.Map.
+//
+//go:linkname wwHashOfAny
+func wwHashOfAny(key any) uintptr { return nilinterhash(noescape(unsafe.Pointer(&key)), 0) }

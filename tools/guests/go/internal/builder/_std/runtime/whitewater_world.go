@@ -1,0 +1,187 @@
+// The scheduler of a simulated server. hooks.go says where Go's own code calls this file.
+//
+// A world extends a bubble of testing/synctest, which has a clock and timers, and which `go`
+// inherits. A goroutine of a world that becomes runnable waits in the world's queue, so Go's
+// scheduler never knows more than one. That one keeps its turn while it is preempted, in a system
+// call, or waiting for the collector, so none of these can change the order. The program has one
+// processor, so nothing here needs a lock.
+
+package runtime
+
+import "unsafe"
+
+// A World holds the goroutines, the clock, the timers, and the random numbers of one server. The
+// goroutine that calls its methods is the driver.
+type World struct {
+	bubble  synctestBubble
+	queue   gQueue
+	driver  guintptr
+	turns   uint64
+	program wwStream // for math/rand and crypto/rand
+	choices wwStream // for the next goroutine, select, and timers that are due together
+
+	interrupt  func(pc uintptr)
+	insertions wwInsertions
+	pools      map[unsafe.Pointer]*[]any
+}
+
+// wwGoroutine is a part of each g.
+type wwGoroutine struct {
+	hasYielded bool  // it needs a new turn to run again
+	since      int64 // the world's time when its last turn ended
+	semaphore  *uint32
+	condition  *notifyList
+}
+
+// NewWorld returns a world whose goroutines call interrupt before each operation on a lock or a
+// channel. It gets the address of the code that does so.
+func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
+	w := &World{program: wwStream(wwMix(seed)), choices: wwStream(wwMix(^seed)), interrupt: interrupt}
+	w.bubble.id, w.bubble.world, w.bubble.active = bubbleGen.Add(1), w, 1
+	return w
+}
+
+// Enter sets the clock, and makes the driver a member. Then it may start and wake goroutines, but
+// it must not block.
+func (w *World) Enter(now int64) {
+	w.bubble.now = now
+	w.driver.set(getg())
+	getg().bubble, getg().ww.hasYielded = &w.bubble, false
+}
+
+// Leave ends the membership of the driver, and returns the time of the next timer, or 0.
+func (w *World) Leave() (next int64) {
+	timers := &w.bubble.timers
+	timers.lock()
+	timers.adjust(w.bubble.now, true) // or a timer that was stopped would cause a tick
+	timers.unlock()
+	getg().bubble = nil
+	return timers.wakeTime()
+}
+
+// HasWork fires the timers that are due, and returns true if some goroutine can run.
+func (w *World) HasWork() bool {
+	if due := w.bubble.timers.wakeTime(); due != 0 && due <= w.bubble.now {
+		driver := getg()
+		systemstack(func() {
+			driver.m.curg = nil // the timers must not count as the driver's work
+			w.bubble.timers.check(w.bubble.now, &w.bubble)
+			driver.m.curg = driver
+		})
+	}
+	return !w.queue.empty()
+}
+
+// RunOne lets a random goroutine run until it blocks, yields, or ends. REQUIRES: HasWork().
+func (w *World) RunOne() {
+	w.turns++
+	const mostCandidates = 64 // so that a long queue takes no quadratic time
+	for skip := w.choices.next() % uint64(min(w.queue.size, mostCandidates)); skip > 0; skip-- {
+		w.queue.pushBack(w.queue.pop())
+	}
+	next := w.queue.pop()
+	next.ww.hasYielded = false
+	gopark(func(_ *g, next unsafe.Pointer) bool {
+		runqput(getg().m.p.ptr(), (*g)(next), true)
+		return true
+	}, unsafe.Pointer(next), waitReasonSynctestRun, traceBlockSynctest, 0)
+}
+
+// Yield ends the turn of the calling goroutine, which stays runnable.
+func (w *World) Yield() {
+	mcall(func(gp *g) {
+		casgstatus(gp, _Grunning, _Grunnable)
+		dropg()
+		wwEndTurn(gp)
+		wwOf(gp).queue.pushBack(gp)
+		schedule()
+	})
+}
+
+//go:nosplit
+func wwOf(gp *g) *World {
+	if gp.bubble == nil {
+		return nil
+	}
+	return gp.bubble.world
+}
+
+// wwHoldsBack puts a runnable goroutine into its world's queue, unless it is its turn.
+func wwHoldsBack(gp *g) bool {
+	w := wwOf(gp)
+	if w == nil || !gp.ww.hasYielded {
+		return false
+	}
+	w.queue.pushBack(gp)
+	return true
+}
+
+// wwIsBlocked returns true if only its world can wake a goroutine that waits for this reason.
+func wwIsBlocked(reason waitReason) bool {
+	switch reason {
+	case waitReasonSleep, waitReasonSelect, waitReasonSelectNoCases, waitReasonSynctestSelect,
+		waitReasonChanReceive, waitReasonChanReceiveNilChan, waitReasonSynctestChanReceive,
+		waitReasonChanSend, waitReasonChanSendNilChan, waitReasonSynctestChanSend,
+		waitReasonSyncMutexLock, waitReasonSyncRWMutexLock, waitReasonSyncRWMutexRLock,
+		waitReasonSyncCondWait, waitReasonSyncWaitGroupWait, waitReasonSynctestWaitGroupWait:
+		return true
+	}
+	return false
+}
+
+// wwWillPark ends the program if it would hang otherwise.
+func wwWillPark(reason waitReason) {
+	switch w := wwOf(getg()); {
+	case w == nil:
+	case reason == waitReasonIOWait:
+		fatal("a goroutine waits for a real socket or pipe, so use the simulated network")
+	case getg() == w.driver.ptr() && wwIsBlocked(reason):
+		fatal("Status must not block, so read the fields without their lock")
+	}
+}
+
+func wwHasParked(gp *g) {
+	if wwOf(gp) != nil && wwIsBlocked(gp.waitreason) {
+		wwEndTurn(gp)
+	}
+}
+
+func wwEndTurn(gp *g) {
+	if w := wwOf(gp); w != nil {
+		gp.ww.hasYielded, gp.ww.since = true, w.bubble.now
+		ready(w.driver.ptr(), 0, true)
+	}
+}
+
+// wwGosched returns false if Go's scheduler should handle runtime.Gosched.
+func wwGosched(pc uintptr) bool {
+	w := wwOf(getg())
+	if w != nil && getg() != w.driver.ptr() {
+		w.interrupt(pc)
+		w.Yield()
+	}
+	return w != nil
+}
+
+// InterruptWorld offers to interrupt the code at pc. It is exported for package sync.
+func InterruptWorld(pc uintptr) {
+	if w := wwOf(getg()); w != nil && getg() != w.driver.ptr() {
+		w.interrupt(pc)
+	}
+}
+
+// PoolOfWorld returns the items that the caller's world has put into a sync.Pool; nil outside of
+// worlds. A real pool would pass them to other servers, and drop them at any collection.
+func PoolOfWorld(pool unsafe.Pointer) *[]any {
+	w := wwOf(getg())
+	if w == nil {
+		return nil
+	}
+	if w.pools == nil {
+		w.pools = map[unsafe.Pointer]*[]any{}
+	}
+	if w.pools[pool] == nil {
+		w.pools[pool] = new([]any)
+	}
+	return w.pools[pool]
+}

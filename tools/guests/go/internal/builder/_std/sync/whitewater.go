@@ -1,0 +1,54 @@
+// Makes locks places of interruption, and Map and Pool repeatable.
+
+package sync
+
+import (
+	"runtime"
+	"unsafe"
+)
+
+//go:linkname wwNoteInsertion runtime.wwNoteInsertion
+func wwNoteInsertion(hash uintptr)
+
+//go:linkname wwOrderOfKeys runtime.wwOrderOfKeys
+func wwOrderOfKeys(hashes []uintptr) []int
+
+//go:linkname wwHashOfAny runtime.wwHashOfAny
+func wwHashOfAny(key any) uintptr
+
+func wwInterrupt(pc uintptr) { runtime.InterruptWorld(pc) }
+
+func (m *Map) wwRange(f func(key, value any) bool) {
+	var keys []any
+	var hashes []uintptr
+	m.m.Range(func(key, _ any) bool {
+		keys, hashes = append(keys, key), append(hashes, wwHashOfAny(key))
+		return true
+	})
+	for _, position := range wwOrderOfKeys(hashes) {
+		if value, ok := m.Load(keys[position]); ok && !f(keys[position], value) {
+			return
+		}
+	}
+}
+
+func (p *Pool) wwGet() (item any, isInWorld bool) {
+	items := runtime.PoolOfWorld(unsafe.Pointer(p))
+	if items == nil {
+		return nil, false
+	}
+	if last := len(*items) - 1; last >= 0 {
+		item, *items = (*items)[last], (*items)[:last]
+	} else if p.New != nil {
+		item = p.New()
+	}
+	return item, true
+}
+
+func (p *Pool) wwPut(item any) (isInWorld bool) {
+	items := runtime.PoolOfWorld(unsafe.Pointer(p))
+	if items != nil && item != nil {
+		*items = append(*items, item)
+	}
+	return items != nil
+}

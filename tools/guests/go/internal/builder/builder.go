@@ -1,0 +1,124 @@
+// Package builder runs the go command with an overlay, which changes files for one build only. It
+// provides this module, and for a Raft with goroutines, a runtime that simulates them.
+package builder
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+)
+
+// Package is a part of a program, as `go list` describes it.
+type Package struct {
+	ImportPath, Name, Dir string
+	GoFiles               []string
+	Standard              bool
+}
+
+// Build holds the overlay for one adapter. Close it afterwards.
+type Build struct {
+	Packages []Package // of the adapter and all that it imports
+
+	toolchain toolchain
+	files     overlay
+	folder    string
+	tags      string
+}
+
+// Prepare makes the overlay for an adapter. The arguments are those of `go list`: a package, or its
+// files. tags are the user's own, separated by commas.
+func Prepare(adapter []string, tags string) (b *Build, err error) {
+	b = &Build{files: overlay{}, tags: "-tags=whitewater," + tags}
+	if b.toolchain, err = findToolchain(); err != nil {
+		return nil, err
+	}
+	if b.folder, err = os.MkdirTemp("", "whitewater-go-"); err != nil {
+		return nil, err
+	}
+	if err = b.fill(adapter); err != nil {
+		b.Close()
+		return nil, err
+	}
+	return b, nil
+}
+
+// Close removes the overlay.
+func (b *Build) Close() { os.RemoveAll(b.folder) }
+
+// Command returns `go VERB ARGUMENTS` with the overlay.
+func (b *Build) Command(verb string, arguments ...string) (*exec.Cmd, error) {
+	flag, err := b.files.write(b.folder)
+	return b.toolchain.command(append([]string{verb, flag, b.tags}, arguments...)...), err
+}
+
+func (b *Build) fill(adapter []string) (err error) {
+	if err := b.provideModule(); err != nil {
+		return err
+	}
+	if b.Packages, err = b.list(append([]string{"-e", "-deps"}, adapter...)...); err != nil {
+		return err
+	}
+	if b.imports("whitewater/sim") {
+		if err := b.changeRuntime(); err != nil {
+			return err
+		}
+	}
+	if b.imports("whitewater/lab") {
+		return b.replaceCourse()
+	}
+	return nil
+}
+
+// provideModule adds this module to the standard library, unless the user has it. That works
+// with modules, vendor folders, and GOPATH, and changes no go.mod.
+func (b *Build) provideModule() error {
+	if _, err := b.list("whitewater/ww"); err == nil {
+		return nil
+	}
+	return b.files.addTree(moduleFolder(), filepath.Join(b.toolchain.source(), "whitewater"))
+}
+
+func (b *Build) changeRuntime() error {
+	if err := b.toolchain.checkVersion(); err != nil {
+		return err
+	}
+	for _, each := range hooks {
+		if err := b.files.apply(b.toolchain.source(), each); err != nil {
+			return err
+		}
+	}
+	b.tags += ",whitewater_runtime"
+	added := filepath.Join(moduleFolder(), "internal", "builder", "_std")
+	return b.files.addTree(added, b.toolchain.source())
+}
+
+func (b *Build) imports(path string) bool {
+	for _, each := range b.Packages {
+		if each.ImportPath == path {
+			return true
+		}
+	}
+	return false
+}
+
+func (b *Build) list(arguments ...string) (packages []Package, err error) {
+	command, err := b.Command("list", append([]string{"-json"}, arguments...)...)
+	if err != nil {
+		return nil, err
+	}
+	listed, err := output(command)
+	for in := json.NewDecoder(bytes.NewReader(listed)); err == nil && in.More(); {
+		packages = append(packages, Package{})
+		err = in.Decode(&packages[len(packages)-1])
+	}
+	return packages, err
+}
+
+// moduleFolder returns the place from which this program was compiled.
+func moduleFolder() string {
+	_, file, _, _ := runtime.Caller(0)
+	return filepath.Join(file, "..", "..", "..")
+}

@@ -1,0 +1,85 @@
+// The places where Go's standard library calls the files in _std.
+
+package builder
+
+// A hook changes the one place that has the text `old`. In `new`, @ stands for that text. No hook
+// adds a line, so stacks and debuggers still agree with the installed source.
+type hook struct {
+	files    string // a pattern, because some files have another name in each version
+	old, new string // in `old`, … stands for any part of a line
+}
+
+const (
+	proc, channels = "runtime/proc.go", "runtime/chan.go"
+	maps           = "internal/runtime/maps/"
+	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
+	locks          = "@ wwInterrupt(sys.GetCallerPC());"
+	stores         = "wwNoteInsertion(wwHashOfAny(key)); @"
+	drawsFromWorld = "runtime_rand runtime.wwRandom"
+)
+
+// hooks have paths relative to the source of the standard library.
+var hooks = []hook{
+	// The scheduler
+	{"runtime/synctest.go", "type synctestBubble struct {", "@ world *World;"},
+	{"runtime/synctest.go", ") changegstatus(…{", "@ if bubble.world != nil { return };"},
+	{"runtime/runtime2.go", "valgrindStackID uintptr", "@; ww wwGoroutine"},
+	{proc, "func procresize(…{", "@ nprocs = 1;"},
+	{proc, "newg.bubble = callergp.bubble", "@; newg.ww = wwGoroutine{hasYielded: !parked}"},
+	{proc, "func runqput(…{", "@ if wwHoldsBack(gp) { return };"},
+	{proc, "func gopark(…{", "@ wwWillPark(reason);"},
+	{proc, "\t\tbubble.decActive()\n\t}\n", "@ wwHasParked(gp)"},
+	{proc, "func goexit0(gp *g) {", "@ wwEndTurn(gp);"},
+	{proc, "func Gosched() {", "@ if wwGosched(sys.GetCallerPC()) { return };"},
+	{proc, "func LockOSThread() {", "@ if wwOf(getg()) != nil { return };"},
+	// An old module would get timers that ignore the world, and a rand.Seed that servers share.
+	{"runtime/runtime1.go", "parsegodebug(godebugDefault, nil)", `godebugDefault = ""; @`},
+
+	// Crashes, and the end of the program
+	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
+	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
+	{proc, "func os_beforeExit(…{", "@ wwBeforeExit();"},
+	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforeExit(); @"},
+
+	// Places of interruption
+	{channels, "func chansend1(…{", interrupts},
+	{channels, "func chanrecv1(…{", interrupts},
+	{channels, "func chanrecv2(…{", interrupts},
+	{channels, "func selectnbsend(…{", interrupts},
+	{channels, "func selectnbrecv(…{", interrupts},
+	{"runtime/select.go", "func selectgo(…{", interrupts},
+	{"sync/mutex.go", "import (", `@ "internal/runtime/sys"`},
+	{"sync/mutex.go", "func (m *Mutex) Lock() {", locks},
+	{"sync/rwmutex.go", "import (", `@ "internal/runtime/sys"`},
+	{"sync/rwmutex.go", "func (rw *RWMutex) Lock() {", locks},
+	{"sync/rwmutex.go", "func (rw *RWMutex) RLock() {", locks},
+
+	// Random numbers, and the real clock by which a mutex becomes fair
+	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},
+	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = wwChoose(1 << 31)"},
+	{"runtime/sema.go", "func internal_sync_nanotime() int64 {",
+		"@ if w := wwOf(getg()); w != nil { return w.bubble.now };"},
+	{"math/rand/rand.go", "runtime_rand runtime.rand", drawsFromWorld},
+	{"math/rand/v2/rand.go", "runtime_rand runtime.rand", drawsFromWorld},
+	{"os/tempfile.go", "runtime_rand runtime.rand", drawsFromWorld},
+	{"math/rand/rng.go", "type rngSource struct {", "@ wwWorld uint64;"},
+	{"math/rand/rng.go", ") Seed(seed int64) {", "@ rng.wwWorld = wwWorldID();"},
+	{"math/rand/rng.go", ") Uint64() uint64 {", "@ if rng.wwIsShared() { return runtime_rand() };"},
+	{"crypto/internal/sysrand/rand.go", "func Read(b []byte) {", "@ if wwFill(b) { return };"},
+
+	// The order of maps, which must be the same on all processors, and pools
+	{"runtime/rand.go", "func rand() uint64 {", "@ if true { return wwMapRandom() };"},
+	{"runtime/alg.go", "func alginit() {", "@ cpu.X86.HasAES, cpu.ARM64.HasAES = false, false;"},
+	{"runtime/alg.go", "uintptr(bootstrapRand())", "uintptr(wwMix(uint64(i) + 1))"},
+	{maps + "runtime*.go", "func runtime_mapassign(…{", "@ wwAssigns(typ.Key, typ.Hasher, key);"},
+	{maps + "runtime*.go", "func runtime_mapassign_fast64ptr(…{",
+		"@ wwAssigns(typ.Key, typ.Hasher, abi.NoEscape(unsafe.Pointer(&key)));"},
+	{maps + "table.go", "it.clearSeq = m.clearSeq", "@; it.wwListKeys()"},
+	{maps + "table.go", "func (it *Iter) Next() {", "@ if it.wwFollowsList() { return };"},
+	{"sync/*map.go", "m.m.Store(key, value)", stores},
+	{"sync/*map.go", "return m.m.LoadOrStore(key, value)", stores},
+	{"sync/*map.go", "return m.m.Swap(key, value)", stores},
+	{"sync/*map.go", "m.m.Range(f)", "m.wwRange(f)"},
+	{"sync/pool.go", ") Get() any {", "@ if item, ok := p.wwGet(); ok { return item };"},
+	{"sync/pool.go", ") Put(x any) {", "@ if p.wwPut(x) { return };"},
+}

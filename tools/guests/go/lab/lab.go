@@ -1,0 +1,92 @@
+// Package lab runs a solution of the Raft lab of MIT's course 6.5840, from part 3C on.
+//
+// End and Persister are our stand-ins for the course's labrpc.ClientEnd and Persister.
+// `whitewater-go build` puts them in their place, for that build only. tools/docs/goroutines.md
+// shows the two small files that a student adds.
+package lab
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"time"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// Solution describes a Raft of the type R, which is usually *Raft.
+type Solution[R any] struct {
+	ElectionTimeout time.Duration // the shortest one that it draws
+	HasSnapshots    bool          // it has part 3D
+
+	// Status must read the fields without their lock, because everything stands still meanwhile.
+	Status func(R) Status
+}
+
+// Status has the state of Figure 2 of the Raft paper. Indexes are those of ApplyMsg.
+type Status struct {
+	IsLeader, IsCandidate       bool
+	Term, VotedFor              int // VotedFor is a position in peers, or -1
+	CommitIndex                 int
+	SnapshotIndex, SnapshotTerm int // of the last entry that the snapshot covers; 0 without one
+	Log                         Log // the entries after that one, so without a dummy in front
+}
+
+// Log is a view of a solution's entries.
+type Log struct {
+	length int
+	at     func(position int) (term int, command any)
+}
+
+// LogOf returns a view of entries of any type.
+func LogOf[E any](entries []E, fields func(E) (term int, command any)) Log {
+	return Log{len(entries), func(position int) (int, any) { return fields(entries[position]) }}
+}
+
+// entry takes anything but a string for an entry of the solution's own, such as a no-op.
+func (l Log) entry(position int) ww.Entry {
+	term, command := l.at(position)
+	if text, ok := command.(string); ok && text != "" {
+		return ww.Entry{Term: uint64(term), Data: []byte(text)}
+	}
+	return ww.Entry{Term: uint64(term), Kind: ww.Noop}
+}
+
+// Main runs the solution whose function Make it gets, and doesn't return.
+func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution Solution[R]) {
+	_, hasEnd := any(new(E)).(interface{ connect(*server, uint64) })
+	if _, hasPersister := any(new(P)).(*Persister); !hasEnd || !hasPersister {
+		exit("this program lacks the stand-ins; build it with `whitewater-go build`")
+	} else if solution.ElectionTimeout <= 0 || solution.Status == nil {
+		exit("lab.Solution needs ElectionTimeout and Status")
+	}
+	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no smaller cluster
+	if solution.HasSnapshots {
+		raft.Supports = ww.SupportsSnapshots
+	}
+	adapter := sim.Adapter{Raft: raft, Library: Make, FixedElectionTimeout: solution.ElectionTimeout}
+	sim.Main(adapter, func(n *sim.Node) *server {
+		s, persister, applied := &server{Node: n, applied: n.Snapshot.Index}, new(P), make(chan M)
+		s.disk = any(persister).(*Persister).load(s)
+		peers := make([]*E, len(n.Members))
+		for i := range peers {
+			peers[i] = new(E)
+			any(peers[i]).(interface{ connect(*server, uint64) }).connect(s, uint64(i+1))
+		}
+		go func() {
+			for message := range applied {
+				s.apply(reflect.ValueOf(message))
+			}
+		}()
+		made := any(Make(peers, int(n.ID)-1, persister, applied))
+		s.raft, s.status = made.(raftOfLab), func() Status { return solution.Status(made.(R)) }
+		s.disk.flush() // what it has recovered is what its disk really holds
+		return s
+	})
+}
+
+func exit(reason string) {
+	fmt.Fprintln(os.Stderr, reason)
+	os.Exit(2)
+}

@@ -1,0 +1,129 @@
+// The stand-in for the course's Persister.
+
+package lab
+
+import (
+	"bytes"
+	"fmt"
+	"strconv"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// Persister has the methods of all years of the course. Whitewater can't read a solution's bytes, so
+// each save also tells it the term, the vote, and the log that the solution has at that moment.
+type Persister struct {
+	state, snapshot []byte
+
+	server *server
+	saved  contents
+}
+
+// contents are what Whitewater's disk holds.
+type contents struct {
+	term, votedFor uint64
+	snapshotIndex  uint64
+	entries        []ww.Entry // after the snapshot
+	state          []byte
+}
+
+// The state is kept in blocks, so that a save writes only those that have changed.
+const blockSize = 512
+
+func (p *Persister) load(s *server) *Persister {
+	for i := 0; s.Keys[strconv.Itoa(i)] != nil; i++ {
+		p.state = append(p.state, s.Keys[strconv.Itoa(i)]...)
+	}
+	if s.Snapshot.Index != 0 {
+		p.snapshot = sim.Encode(image{s.Snapshot.Index, s.Snapshot.State})
+	}
+	p.server, p.saved = s, contents{s.Term, s.VotedFor, s.Snapshot.Index, s.Entries, p.state}
+	return p
+}
+
+// Save writes both at once, and the whole server waits for that. In the course, it takes no time.
+func (p *Persister) Save(state, snapshot []byte) {
+	p.state, p.snapshot = clone(state), clone(snapshot)
+	if p.server != nil && p.server.status != nil {
+		p.flush()
+	}
+}
+
+func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.Save(state, snapshot) }
+func (p *Persister) SaveRaftState(state []byte)                  { p.Save(state, p.snapshot) }
+func (p *Persister) ReadRaftState() []byte                       { return clone(p.state) }
+func (p *Persister) ReadSnapshot() []byte                        { return clone(p.snapshot) }
+func (p *Persister) RaftStateSize() int                          { return len(p.state) }
+func (p *Persister) SnapshotSize() int                           { return len(p.snapshot) }
+
+// Copy and Checkpoint are only for the course's tester, which must still compile.
+func (p *Persister) Copy() *Persister       { return &Persister{state: p.state, snapshot: p.snapshot} }
+func (p *Persister) Checkpoint() *Persister { return p.Copy() }
+
+func clone(data []byte) []byte { return append([]byte(nil), data...) }
+
+func (p *Persister) flush() {
+	var snapshot image
+	if len(p.snapshot) > 0 {
+		sim.Decode(p.snapshot, &snapshot)
+	}
+	status := p.server.look()
+	if snapshot.Index != uint64(status.SnapshotIndex) {
+		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to index %d",
+			status.SnapshotIndex, snapshot.Index))
+	} else if save, hasChanged := p.saved.update(status, snapshot, p.state); hasChanged {
+		p.server.SaveAtOnce(save)
+	}
+}
+
+// update makes the contents equal to the status, and returns the save that does so on the disk.
+func (c *contents) update(status Status, snapshot image, state []byte) (save ww.Save, hasChanged bool) {
+	save = ww.Save{Term: uint64(status.Term), Keys: changedBlocks(c.state, state)}
+	if status.Term > 0 && status.VotedFor >= 0 {
+		save.VotedFor = uint64(status.VotedFor) + 1
+	}
+	if snapshot.Index != c.snapshotIndex {
+		save.Snapshot = ww.Snapshot{Index: snapshot.Index, Term: uint64(status.SnapshotTerm),
+			State: snapshot.State}
+		c.entries = nil // so that all are written
+	}
+	same := 0
+	for same < len(c.entries) && same < status.Log.length && isSame(c.entries[same], status.Log, same) {
+		same++
+	}
+	if same < len(c.entries) || same < status.Log.length || save.Snapshot.Index != 0 {
+		save.FirstIndex = snapshot.Index + uint64(same) + 1
+	}
+	for position := same; position < status.Log.length; position++ {
+		save.Entries = append(save.Entries, status.Log.entry(position))
+	}
+	hasChanged = save.Term != c.term || save.VotedFor != c.votedFor || save.FirstIndex != 0 ||
+		len(save.Keys) > 0
+	*c = contents{save.Term, save.VotedFor, snapshot.Index, append(c.entries[:same], save.Entries...), state}
+	return save, hasChanged
+}
+
+func isSame(saved ww.Entry, log Log, position int) bool {
+	term, command := log.at(position)
+	text, _ := command.(string)
+	return saved.Term == uint64(term) && string(saved.Data) == text
+}
+
+func changedBlocks(before, now []byte) (keys []ww.Key) {
+	for i := 0; i*blockSize < len(before) || i*blockSize < len(now); i++ {
+		if !bytes.Equal(block(before, i), block(now, i)) {
+			keys = append(keys, ww.Key{Name: strconv.Itoa(i), Value: block(now, i)})
+		}
+	}
+	return keys
+}
+
+func block(data []byte, number int) []byte {
+	if len(data) <= number*blockSize {
+		return nil
+	} else if data = data[number*blockSize:]; len(data) > blockSize {
+		return data[:blockSize]
+	}
+	return data
+}

@@ -1,0 +1,124 @@
+// Package sim runs a Raft that has goroutines, timers, and blocking calls under Whitewater,
+// unchanged and repeatably. Build the adapter with `whitewater-go build`.
+//
+// Each start of a server gets its own clock, timers, and random numbers. Its goroutines run one at
+// a time, in an order that the seed chooses, so an adapter needs no locks. A crash ends them all,
+// and runs no deferred call. tools/docs/goroutines.md is the guide.
+package sim
+
+import (
+	"fmt"
+	"log"
+	"os"
+	"time"
+
+	"whitewater/ww"
+)
+
+// Adapter describes the library under test.
+type Adapter struct {
+	ww.Raft
+
+	// Library is any function of the library, such as its constructor. Yields and stalls interrupt
+	// only its package and those below it, so a logger can't change the run.
+	Library any
+
+	// FixedElectionTimeout is the shortest election timeout, if the library can't be told another.
+	// Its clock then runs faster or slower, so that this timeout is that of the scenario.
+	FixedElectionTimeout time.Duration
+}
+
+// Server is one start of one server. Each call but Status gets a goroutine of its own, and may block.
+type Server interface {
+	// Handle answers a message. It returns false if there is no reply.
+	Handle(from uint64, request ww.Message) (reply ww.Message, ok bool)
+	// Propose returns true only if the command will never be applied, as on a follower.
+	Propose(command []byte) (isRefused bool)
+	// Status is called while all goroutines stand still, perhaps with their locks. So it needs no
+	// lock, and must take none. NextTick is ignored.
+	Status() ww.Status
+}
+
+// Reader is a Server with ww.SupportsReads.
+type Reader interface {
+	// Read returns an index at which a read that has begun before is linearizable, or false.
+	Read() (index uint64, ok bool)
+}
+
+// Compacter is a Server with ww.SupportsSnapshots.
+type Compacter interface {
+	// Compact offers the state at an index that the server has applied.
+	Compact(index uint64, state []byte)
+}
+
+// Reconfigurer is a Server with ww.SupportsMembership.
+type Reconfigurer interface {
+	// ChangeMembers takes a step towards the target. It is called until that is reached.
+	ChangeMembers(target []ww.Member, isJoint bool)
+}
+
+// Transferer is a Server with ww.SupportsTransfer.
+type Transferer interface {
+	// Transfer hands the leadership over. It is called until that has happened.
+	Transfer(to uint64)
+}
+
+// Main runs the adapter, and doesn't return. start creates a server from what has survived on its
+// disk. It may block, and events wait until it has returned.
+func Main[S Server](adapter Adapter, start func(*Node) S) {
+	library, err := newLibrary(adapter.Library)
+	if err == nil {
+		err = checkMethods[S](adapter.Supports)
+	}
+	if err == nil && newWorld == nil {
+		err = fmt.Errorf("%s lacks the simulation; build it with `whitewater-go build`", os.Args[0])
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(2)
+	}
+	time.Local = time.UTC
+	log.SetFlags(0)
+	log.SetOutput(currentLog{})
+	go watchForEndlessLoops()
+	adapter.Supports |= ww.SupportsThreads
+	ww.Serve(adapter.Raft, func(harness *ww.Harness, from *ww.Start) ww.Server {
+		n := newNode(harness, from, library, adapter.FixedElectionTimeout)
+		return boot(n, func() Server { return start(n) })
+	})
+}
+
+func checkMethods[S Server](supports ww.Features) error {
+	var server S
+	for _, each := range []struct {
+		feature   ww.Features
+		isThere   bool
+		signature string
+	}{
+		{ww.SupportsReads, is[Reader](server), "Read() (uint64, bool)"},
+		{ww.SupportsSnapshots, is[Compacter](server), "Compact(uint64, []byte)"},
+		{ww.SupportsMembership, is[Reconfigurer](server), "ChangeMembers([]ww.Member, bool)"},
+		{ww.SupportsTransfer, is[Transferer](server), "Transfer(uint64)"},
+	} {
+		// If S is an interface, only the first call can tell.
+		if supports&each.feature != 0 && !each.isThere && any(server) != nil {
+			return fmt.Errorf("Supports promises %s, but %T lacks it", each.signature, server)
+		}
+	}
+	return nil
+}
+
+func is[T any](value any) bool {
+	_, ok := value.(T)
+	return ok
+}
+
+// currentLog is the output of package log.
+type currentLog struct{}
+
+func (currentLog) Write(line []byte) (int, error) {
+	if n := current.Load(); n != nil {
+		return n.Write(line)
+	}
+	return os.Stderr.Write(line)
+}

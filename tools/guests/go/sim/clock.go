@@ -1,0 +1,43 @@
+// The clock of a world, and how it relates to Whitewater's.
+
+package sim
+
+import (
+	"math/bits"
+	"time"
+
+	"whitewater/ww"
+)
+
+type clock struct {
+	epoch          int64  // the world's time when Whitewater's is 0
+	inside, actual uint64 // two durations that are equally long
+}
+
+// newClock gives each start another epoch within a millisecond. So seeds from the clock differ,
+// and servers still agree about the time of day.
+func newClock(from *ww.Start, fixedTimeout time.Duration) clock {
+	const year2000, servers = 946684800e9, 64
+	c := clock{year2000 + int64(from.Seed%(1e6/servers)*servers+from.ID), 1, 1}
+	if fixedTimeout > 0 {
+		c.inside, c.actual = uint64(fixedTimeout), uint64(from.ElectionTimeoutMin)
+	}
+	return c
+}
+
+func (c clock) toWorld(d time.Duration) time.Duration { return scale(d, c.inside, c.actual) }
+
+func (c clock) fromWorld(d time.Duration) time.Duration { return scale(d, c.actual, c.inside) }
+
+// scale rounds up, so a timer is due at the tick that was asked for it.
+func scale(d time.Duration, numerator, denominator uint64) time.Duration {
+	high, low := bits.Mul64(uint64(d), numerator)
+	if high >= denominator/2 && high > 0 {
+		return 1 << 62 // a timer that never fires
+	}
+	quotient, rest := bits.Div64(high, low, denominator)
+	if rest > 0 {
+		quotient++
+	}
+	return time.Duration(quotient)
+}

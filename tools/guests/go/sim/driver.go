@@ -1,0 +1,117 @@
+// Turns each event into goroutines, and runs them until all are blocked.
+
+package sim
+
+import (
+	"sync/atomic"
+	"time"
+
+	"whitewater/ww"
+)
+
+// current is the server whose event is running, and events counts them.
+var (
+	current atomic.Pointer[Node]
+	events  atomic.Uint64
+)
+
+// driver is a server as package ww sees it.
+type driver struct {
+	*Node
+	now    int64     // on the world's clock
+	status ww.Status // after the latest turn
+}
+
+func boot(n *Node, start func() Server) *driver {
+	d := &driver{Node: n}
+	d.status = ww.Status{Role: ww.Follower, Term: n.Term, CommitIndex: n.Snapshot.Index}
+	n.waiting, n.handled = map[uint64]chan ww.Message{}, map[[3]uint64]uint64{}
+	d.enter(n.Now)
+	n.started = make(chan struct{})
+	go func() {
+		n.server = start()
+		close(n.started)
+	}()
+	d.runAndLeave()
+	return d
+}
+
+func (d *driver) Step(event ww.Event) {
+	d.enter(event.Now)
+	switch event.Kind {
+	case ww.Tick:
+	case ww.Received:
+		d.receive(event.Peer, event.Data)
+	case ww.Saved:
+		d.saved(event.ID)
+	default:
+		go d.request(event)
+	}
+	d.runAndLeave()
+}
+
+func (d *driver) Status() ww.Status { return d.status }
+
+func (d *driver) Crash() { d.world.Kill() }
+
+func (d *driver) request(event ww.Event) {
+	<-d.started
+	switch event.Kind {
+	case ww.Propose:
+		if d.server.Propose(event.Data) {
+			d.harness.Refuse(event.ID, d.status.Leader)
+		}
+	case ww.Read:
+		if index, ok := d.server.(Reader).Read(); ok {
+			d.harness.ServeRead(event.ID, index)
+		} else {
+			d.harness.Refuse(event.ID, d.status.Leader)
+		}
+	case ww.ChangeMembers:
+		d.server.(Reconfigurer).ChangeMembers(event.Members())
+	case ww.TransferLeadership:
+		d.server.(Transferer).Transfer(event.Peer)
+	case ww.SnapshotTaken:
+		d.server.(Compacter).Compact(event.ID, event.Data)
+	}
+}
+
+func (d *driver) enter(now time.Duration) {
+	d.now, d.places = d.clock.epoch+int64(d.clock.toWorld(now)), 0
+	events.Add(1)
+	current.Store(d.Node)
+	d.world.Enter(d.now)
+}
+
+// runAndLeave reports each change between two turns, because one event can hold many steps of the
+// algorithm, and the checks need their order.
+func (d *driver) runAndLeave() {
+	for hasWork := d.world.HasWork(); hasWork; {
+		d.world.RunOne()
+		hasChanged := d.server != nil && d.observe()
+		if hasWork = d.world.HasWork(); hasWork && hasChanged {
+			d.harness.Report(d.status)
+		}
+	}
+	d.status.NextTick = 0
+	if next := d.world.Leave(); next != 0 {
+		d.status.NextTick = d.clock.fromWorld(time.Duration(next - d.clock.epoch))
+	}
+	current.Store(nil)
+}
+
+// observe reads the status, and returns true if it has changed in a way whose order matters.
+func (d *driver) observe() bool {
+	before, now := d.status, d.server.Status()
+	now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
+	// While a library saves a new term, it has changed only some of its fields, or none.
+	if d.newTerms > 0 && (now.Term < d.term || now.Role == ww.Leader && d.votedFor != d.ID) {
+		now.Term, now.Leader, now.MatchIndex, now.VotesReceived = d.term, 0, nil, nil
+		if now.Role != ww.Learner {
+			now.Role = ww.Follower
+		}
+	}
+	d.status = now
+	return now.Role != before.Role || now.Term != before.Term ||
+		now.CommitIndex != before.CommitIndex || now.MembersIndex != before.MembersIndex
+}

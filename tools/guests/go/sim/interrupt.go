@@ -1,0 +1,97 @@
+// Decides where goroutines yield and stall.
+
+package sim
+
+import (
+	"fmt"
+	"math/bits"
+	"path"
+	"reflect"
+	"runtime"
+	"strings"
+	"time"
+)
+
+// library knows which code may be interrupted. Other packages initialize themselves lazily, or run
+// only if the log is on, so their places would differ between two runs of a seed.
+type library struct {
+	path   string           // of its package, as the names of functions have it
+	places map[uintptr]bool // true for those in the library
+}
+
+func newLibrary(function any) (*library, error) {
+	value := reflect.ValueOf(function)
+	if value.Kind() != reflect.Func || value.IsNil() {
+		return nil, fmt.Errorf("Adapter.Library must be a function of the library, not %T", function)
+	}
+	return &library{packageOf(runtime.FuncForPC(value.Pointer()).Name()), map[uintptr]bool{}}, nil
+}
+
+// packageOf returns "example.com/raft" for "example.com/raft.(*Raft).run".
+func packageOf(function string) string {
+	slash := strings.LastIndex(function, "/") + 1
+	name, _, _ := strings.Cut(function[slash:], ".")
+	return function[:slash] + name
+}
+
+func (l *library) has(pc uintptr) bool {
+	isInside, ok := l.places[pc]
+	if !ok {
+		isInside = strings.HasPrefix(packageOf(frameAt(pc).Function)+"/", l.path+"/")
+		l.places[pc] = isInside
+	}
+	return isInside
+}
+
+func frameAt(pc uintptr) runtime.Frame {
+	frame, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+	return frame
+}
+
+// placeOf returns "raft.(*Raft).run raft.go:12".
+func placeOf(frame runtime.Frame) string {
+	return fmt.Sprintf("%s %s:%d", path.Base(frame.Function), path.Base(frame.File), frame.Line)
+}
+
+type interrupter struct {
+	library *library
+	random  uint64
+	places  int // that the goroutines have passed in this event
+}
+
+// Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
+// each of these batches of places with a stall.
+const busyPlaces, busyStall = 2000, 2 * time.Millisecond
+
+// interrupt is called by a goroutine before it uses a lock or a channel.
+func (n *Node) interrupt(pc uintptr) {
+	if !n.library.has(pc) {
+		return
+	}
+	if n.places++; n.places%busyPlaces == 0 {
+		n.stall(busyStall, pc)
+	} else if n.YieldPPM+n.StallPPM == 0 {
+		return
+	} else if chance := n.draw(1e6); chance < n.StallPPM {
+		// Short stalls are the most frequent, but long ones let a message arrive in between.
+		n.stall(time.Duration(n.draw(uint64(n.LongestStall))>>n.draw(8))+1, pc)
+	} else if chance < n.StallPPM+n.YieldPPM {
+		n.world.Yield()
+	}
+}
+
+func (n *Node) stall(duration time.Duration, pc uintptr) {
+	place := ""
+	if n.IsRecorded {
+		place = placeOf(frameAt(pc))
+	}
+	n.harness.Stall(n.clock.fromWorld(duration), place)
+	time.Sleep(duration)
+}
+
+// draw returns a number below limit, from Knuth's linear congruential generator.
+func (i *interrupter) draw(limit uint64) uint64 {
+	i.random = i.random*6364136223846793005 + 1442695040888963407
+	number, _ := bits.Mul64(i.random, limit)
+	return number
+}

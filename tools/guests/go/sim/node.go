@@ -1,0 +1,106 @@
+// The machine of a server, as its adapter sees it.
+
+package sim
+
+import (
+	"fmt"
+	"time"
+
+	"whitewater/ww"
+)
+
+// Node is the disk, the network, and the state machine of one start of a server. Any goroutine of
+// that server may call its methods, and a method that waits blocks only this goroutine.
+type Node struct {
+	*ww.Start // the settings, and the disk as it was at the start
+
+	harness *ww.Harness
+	world   world
+	clock   clock
+	interrupter
+	calls
+
+	server  Server        // nil until it has started
+	started chan struct{} // closed then
+
+	term, votedFor uint64          // as last saved
+	lastSave       uint64          // its ID
+	unsynced       []chan struct{} // one for each of the last saves
+	newTerms       int             // the calls of Save that begin a term and haven't returned
+}
+
+func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout time.Duration) *Node {
+	n := &Node{Start: from, harness: harness, clock: newClock(from, fixedTimeout),
+		interrupter: interrupter{library: code, random: from.Seed},
+		term:        from.Term, votedFor: from.VotedFor}
+	n.world = newWorld(from.Seed, n.interrupt)
+	for _, d := range []*time.Duration{&n.ElectionTimeoutMin, &n.ElectionTimeoutMax,
+		&n.HeartbeatInterval, &n.LongestStall} {
+		*d = n.clock.toWorld(*d)
+	}
+	return n
+}
+
+// Save writes to disk, and returns once that is durable. Meanwhile, the other goroutines go on.
+// If Term is 0, term and vote stay as they are. ID is ignored.
+func (n *Node) Save(save ww.Save) {
+	if save.Term > n.term {
+		n.newTerms++
+		defer func() { n.newTerms-- }()
+	}
+	n.lastSave++
+	n.write(save, n.lastSave)
+	durable := make(chan struct{})
+	n.unsynced = append(n.unsynced, durable)
+	<-durable
+}
+
+// SaveAtOnce is like Save, but the whole server stands still meanwhile. Use it for a library that
+// takes its storage for instant.
+func (n *Node) SaveAtOnce(save ww.Save) { n.write(save, 0) }
+
+func (n *Node) write(save ww.Save, id uint64) {
+	if save.Term != 0 {
+		n.term, n.votedFor = save.Term, save.VotedFor
+	}
+	save.Term, save.VotedFor, save.ID = n.term, n.votedFor, id
+	n.harness.Save(save)
+}
+
+func (n *Node) saved(id uint64) {
+	for n.lastSave-uint64(len(n.unsynced)) < id {
+		close(n.unsynced[0])
+		n.unsynced = n.unsynced[1:]
+	}
+}
+
+// Apply applies a committed command: each one once, and in order. Index 0 is the next one.
+func (n *Node) Apply(index uint64, command []byte) { n.harness.Apply(index, command) }
+
+// Restore replaces the applied state by that of a snapshot from another server.
+func (n *Node) Restore(index uint64, state []byte) { n.harness.Restore(index, state) }
+
+// State returns the state for a snapshot. Apply must have got all commands up to index, and no more.
+func (n *Node) State(index uint64) []byte { return n.harness.State(index) }
+
+// Fail ends the run with a finding that has this reason.
+func (n *Node) Fail(reason string) { n.harness.Fail(reason) }
+
+// Leave says that the server has left the cluster, and that its process ends.
+func (n *Node) Leave() { n.harness.Leave() }
+
+// Write adds a line to the trace, so a Node can be the output of a logger. Package log writes
+// there already.
+func (n *Node) Write(line []byte) (int, error) {
+	if n.IsRecorded {
+		return n.harness.Write(line)
+	}
+	return len(line), nil
+}
+
+// Logf adds a line to the trace.
+func (n *Node) Logf(format string, arguments ...any) {
+	if n.IsRecorded {
+		fmt.Fprintf(n.harness, format, arguments...)
+	}
+}

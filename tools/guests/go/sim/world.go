@@ -1,0 +1,16 @@
+// The part of the runtime that `whitewater-go build` adds. internal/builder/_std documents it.
+
+package sim
+
+type world interface {
+	Enter(now int64)
+	HasWork() bool
+	RunOne()
+	Leave() (nextTimer int64)
+	Yield()
+	Visit(see func(state string, since int64, stack []uintptr))
+	Kill()
+}
+
+// newWorld is nil in an ordinary build, such as that of an editor or of `go vet`.
+var newWorld func(seed uint64, interrupt func(pc uintptr)) world

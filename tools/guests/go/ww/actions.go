@@ -1,0 +1,188 @@
+// The things that a server does in a step, and its status.
+
+package ww
+
+import (
+	"bytes"
+	"time"
+)
+
+// Save is one write to disk, all or nothing. Term and vote are always written.
+type Save struct {
+	Term, VotedFor uint64
+	ID             uint64 // for the event Saved; with 0, the whole server waits for the disk
+	FirstIndex     uint64 // Entries replace the log from here on; 0: keep the log
+	Entries        []Entry
+	Snapshot       Snapshot
+	Keys           []Key
+	KeepsLog       bool   // the snapshot leaves the log as it is, whatever that holds
+	CompactIndex   uint64 // first removes the entries up to here
+}
+
+// MessageKind tells the checks what a message promises. Each reply follows its request.
+type MessageKind uint64
+
+const (
+	OtherMessage MessageKind = iota // it might be a vote or an acknowledgement
+	RequestVote
+	RequestVoteReply
+	PreVote
+	PreVoteReply
+	AppendEntries
+	AppendEntriesReply
+	InstallSnapshot
+	InstallSnapshotReply
+	TimeoutNow
+	PlainMessage // it promises nothing
+)
+
+// Answer says whether a reply grants the vote, or accepts the entries.
+type Answer uint64
+
+const (
+	NotTold Answer = iota
+	Accepted
+	Rejected
+)
+
+// AcceptedIf returns Accepted or Rejected.
+func AcceptedIf(isAccepted bool) Answer {
+	if isAccepted {
+		return Accepted
+	}
+	return Rejected
+}
+
+// Message is Data for another server. The checks, reports, and faults use the other fields.
+type Message struct {
+	Kind      MessageKind
+	Answer    Answer
+	Data      []byte
+	Term      uint64
+	Index     uint64 // the last entry that it carries; if accepted, the match index
+	AfterSave uint64 // it leaves once the save with this ID is on disk
+
+	// Only traces show these.
+	Text                                       string
+	LastTerm, PrevIndex, PrevTerm, CommitIndex uint64
+}
+
+// Role is the state of a server in the algorithm.
+type Role uint64
+
+const (
+	Follower Role = iota + 1
+	PreCandidate
+	Candidate
+	Leader
+	Learner
+)
+
+// Status is the state of a server. A check that lacks its input is skipped, and the output says so.
+type Status struct {
+	Role                            Role
+	Leader                          uint64
+	Term, CommitIndex, AppliedIndex uint64
+	NextTick                        time.Duration // 0: never
+	MatchIndex                      []uint64      // of a leader, one for each member
+	VotesReceived                   []bool        // of a candidate, one for each member
+	Members                         []Member      // nil: the initial ones
+	LeaseEnd                        time.Duration
+	MembersIndex                    uint64 // of the entry that Members are from
+}
+
+// Harness takes the actions of the server whose step is running. They take effect in the order of
+// the calls, and a crash can fall between any two.
+type Harness struct {
+	pipe *pipe
+	out  *writer
+}
+
+// Save writes to disk.
+func (h *Harness) Save(s Save) {
+	h.out.begin('S').numbers(s.VotedFor, s.Term, s.ID, s.FirstIndex, uint64(len(s.Entries)))
+	for _, entry := range s.Entries {
+		h.out.entry(entry)
+	}
+	h.out.numbers(s.Snapshot.Index, s.Snapshot.Term).bytes(s.Snapshot.State)
+	h.out.bytes(s.Snapshot.Metadata).numbers(uint64(len(s.Keys)))
+	for _, key := range s.Keys {
+		h.out.text(key.Name).bytes(key.Value)
+	}
+	h.out.flag(s.KeepsLog).numbers(s.CompactIndex).end()
+}
+
+// Send sends a message to another server.
+func (h *Harness) Send(to uint64, m Message) {
+	h.out.begin('M').numbers(to, uint64(m.Kind), uint64(m.Answer)).bytes(m.Data)
+	h.out.numbers(m.Term, m.Index, m.AfterSave).text(m.Text)
+	h.out.numbers(m.LastTerm, m.PrevIndex, m.PrevTerm, m.CommitIndex).end()
+}
+
+// Apply applies a committed command: each one once, and in order. Index 0 is the next one.
+func (h *Harness) Apply(index uint64, command []byte) {
+	h.out.begin('A').numbers(index).bytes(command).end()
+}
+
+// Refuse says that a proposal or a read will never take effect, and who might accept it.
+func (h *Harness) Refuse(id, leader uint64) { h.out.begin('X').numbers(id, leader).end() }
+
+// ServeRead says that a read is linearizable once index is applied.
+func (h *Harness) ServeRead(id, index uint64) { h.out.begin('R').numbers(id, index).end() }
+
+// Fail ends the run with a finding that has this reason.
+func (h *Harness) Fail(reason string) { h.out.begin('F').text(reason).end() }
+
+// TakeSnapshot asks for the event SnapshotTaken, for this index or a later one.
+func (h *Harness) TakeSnapshot(index uint64) { h.out.begin('T').numbers(index).end() }
+
+// Restore replaces the applied state by that of a snapshot from another server.
+func (h *Harness) Restore(index uint64, state []byte) {
+	h.out.begin('L').numbers(index).bytes(state).end()
+}
+
+// Report tells a status between two steps of the library that belong to one event.
+func (h *Harness) Report(status Status) { h.out.begin('P').status(status).end() }
+
+// State returns the state for a snapshot. Apply must have got all commands up to index, and no more.
+func (h *Harness) State(index uint64) []byte {
+	h.out.begin('Q').numbers(index).end()
+	h.Flush()
+	_, answer := h.pipe.read()
+	return answer.bytes()
+}
+
+// Write adds a line to the trace, so a Harness can be the output of a logger.
+func (h *Harness) Write(line []byte) (int, error) {
+	h.out.begin('N').bytes(bytes.TrimSpace(line)).end()
+	return len(line), nil
+}
+
+// Leave says that the server has left the cluster, and that its process ends.
+func (h *Harness) Leave() { h.out.begin('G').end() }
+
+// Stall tells the trace that a thread sleeps at this place.
+func (h *Harness) Stall(duration time.Duration, place string) {
+	h.out.begin('Z').time(duration).text(place).end()
+}
+
+// Flush passes on the actions so far. Call it before the program ends within a step.
+func (h *Harness) Flush() { h.pipe.write(h.out.take()) }
+
+func (out *writer) entry(e Entry) *writer {
+	return out.numbers(e.Term, uint64(e.Kind), uint64(e.Tag)).bytes(e.Data)
+}
+
+func (out *writer) status(s Status) *writer {
+	out.numbers(uint64(s.Role), s.Leader, s.Term, s.CommitIndex, s.AppliedIndex).time(s.NextTick)
+	out.numbers(uint64(len(s.MatchIndex))).numbers(s.MatchIndex...)
+	out.numbers(uint64(len(s.VotesReceived)))
+	for _, isReceived := range s.VotesReceived {
+		out.flag(isReceived)
+	}
+	out.numbers(uint64(len(s.Members)))
+	for _, member := range s.Members {
+		out.numbers(member.ID, member.Voter)
+	}
+	return out.time(s.LeaseEnd).numbers(s.MembersIndex)
+}

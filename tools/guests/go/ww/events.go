@@ -1,0 +1,133 @@
+// The things that a server gets from Whitewater: its start, and events.
+
+package ww
+
+import "time"
+
+// Member is a server of a configuration.
+type Member struct {
+	ID uint64
+	// Voter is 0 for a learner and 1 for a voter. In a joint configuration, bit 0 stands for the old
+	// set and bit 1 for the new one.
+	Voter uint64
+}
+
+// EntryKind tells commands, which are applied, from the library's own entries.
+type EntryKind uint64
+
+const (
+	Command EntryKind = iota
+	Noop
+	Configuration
+)
+
+// Entry is an entry of the log.
+type Entry struct {
+	Term uint64
+	Kind EntryKind
+	Tag  uint32 // for the adapter, which gets it back unchanged
+	Data []byte // of a command: exactly what was proposed
+}
+
+// Snapshot replaces the log up to Index.
+type Snapshot struct {
+	Index, Term uint64
+	State       []byte // as Whitewater gave it to some server for that index
+	Metadata    []byte // for the adapter
+}
+
+// Key is anything else that a server keeps on disk. An empty value removes the key.
+type Key struct {
+	Name  string
+	Value []byte
+}
+
+// Start holds the settings of a server, and what has survived on its disk.
+type Start struct {
+	ID, Incarnation, Seed uint64
+	Now                   time.Duration // on the server's clock
+	Members               []Member      // the initial ones; a server that joins later isn't one
+
+	PreVote, CheckQuorum, LeaseReads       bool
+	ElectionTimeoutMin, ElectionTimeoutMax time.Duration
+	HeartbeatInterval                      time.Duration
+	Keep, Batch, Inflight, Chunk           uint64
+	DriftBoundPPM, YieldPPM, StallPPM      uint64
+	LongestStall                           time.Duration
+	Options                                map[string]string
+	IsRecorded                             bool // false: nobody reads log lines and Message.Text
+
+	Term, VotedFor uint64
+	FirstIndex     uint64 // of Entries
+	Entries        []Entry
+	Snapshot       Snapshot // Whitewater has restored its state
+	Keys           map[string][]byte
+}
+
+// EventKind says what has happened to a server, and which fields of the Event tell more.
+type EventKind uint64
+
+const (
+	Tick               EventKind = iota + 1 // the clock has reached Status.NextTick
+	Received                                // Peer has sent Data
+	Saved                                   // the save with this ID and all before it are on disk
+	Propose                                 // append the command Data, or refuse this ID
+	Read                                    // serve the read with this ID, or refuse it
+	ChangeMembers                           // take a step towards Members()
+	TransferLeadership                      // to Peer
+	SnapshotTaken                           // Data is the state at the index ID
+)
+
+// Event is the input of one step.
+type Event struct {
+	Kind EventKind
+	Peer uint64
+	Now  time.Duration
+	ID   uint64
+	Data []byte
+}
+
+// Members returns the target of ChangeMembers, and whether to reach it by joint consensus.
+func (e Event) Members() (target []Member, isJoint bool) {
+	in := reader(e.Data)
+	return in.members(), e.Peer == 1
+}
+
+// Go evaluates the calls in a literal or an assignment from left to right.
+func (in *reader) event() Event {
+	return Event{EventKind(in.number()), in.number(), in.time(), in.number(), in.bytes()}
+}
+
+func (in *reader) members() []Member {
+	members := make([]Member, in.number())
+	for i := range members {
+		members[i] = Member{in.number(), in.number()}
+	}
+	return members
+}
+
+func (in *reader) start(options []Option) *Start {
+	s := &Start{ID: in.number(), Incarnation: in.number(), Seed: in.number(), Now: in.time(),
+		Members: in.members(), PreVote: in.flag(), CheckQuorum: in.flag(),
+		Keys: map[string][]byte{}, Options: map[string]string{}}
+	s.ElectionTimeoutMin, s.ElectionTimeoutMax = in.milliseconds(), in.milliseconds()
+	s.HeartbeatInterval = in.milliseconds()
+	s.Term, s.VotedFor, s.FirstIndex = in.number(), in.number(), in.number()
+	s.Entries = make([]Entry, in.number())
+	for i := range s.Entries {
+		s.Entries[i] = Entry{in.number(), EntryKind(in.number()), uint32(in.number()), in.bytes()}
+	}
+	s.Snapshot = Snapshot{in.number(), in.number(), in.bytes(), in.bytes()}
+	s.Keep, s.LeaseReads, s.DriftBoundPPM = in.number(), in.flag(), in.number()
+	s.Batch, s.Inflight, s.Chunk = in.number(), in.number(), in.number()
+	for count := in.number(); count > 0; count-- {
+		name := string(in.bytes())
+		s.Keys[name] = in.bytes()
+	}
+	for _, option := range options[:in.number()] {
+		s.Options[option.Name] = string(in.bytes())
+	}
+	s.IsRecorded = in.flag()
+	s.YieldPPM, s.StallPPM, s.LongestStall = in.number(), in.number(), in.time()
+	return s
+}

@@ -1,0 +1,93 @@
+// Package ww connects a Raft to Whitewater, over the pipe that tools/docs/adapters.md describes.
+//
+// It says in Go what whitewater.h says in C, and that header documents each field. A Raft that runs
+// step by step needs only this package: see Serve. For one with goroutines, see package sim.
+//
+// Servers, indexes, terms, and IDs count from 1, and 0 means none.
+package ww
+
+import "time"
+
+// Raft describes the library under test.
+type Raft struct {
+	Name, Version        string
+	Supports             Features
+	Needs                Needs
+	Obeys                Settings
+	MinElectionTimeout   time.Duration
+	MinHeartbeatInterval time.Duration
+	Options              []Option
+	Quorums              []Quorum // only those that aren't simple majorities
+
+	// FirstEntry returns entry 1 of term 1 if every disk must hold one before the first start, such
+	// as the initial configuration. It may be nil.
+	FirstEntry func([]Member) Entry
+}
+
+// Features is a set of things that a Raft can do. Each one allows more scenarios.
+type Features uint64
+
+const (
+	SupportsReads Features = 1 << iota
+	SupportsPreVote
+	SupportsCheckQuorum
+	SupportsMembership
+	SupportsLearners
+	SupportsSnapshots
+	SupportsTransfer
+	SupportsJointConsensus
+	SupportsLeases
+	AppliesMembers
+	AlwaysPreVote
+	NeverPreVote
+	AlwaysCheckQuorum
+	NeverCheckQuorum
+	SupportsThreads // package sim sets it
+)
+
+// Needs is a set of things that a Raft relies on, so Whitewater doesn't violate them.
+type Needs uint64
+
+const (
+	NeedsOrderedLinks Needs = 1 << iota
+	NeedsBlockingWrites
+	NeedsNewIDs
+	NeedsNoDemotion
+	NeedsTwoVoters
+	NeedsSavesFirst
+)
+
+// Settings is a set of the fields of Start that a Raft may or may not obey.
+type Settings uint64
+
+const (
+	ObeysBatch Settings = 1 << iota
+	ObeysInflight
+	ObeysChunk
+	ObeysKeep
+)
+
+// Option is a switch of the library or its adapter. Scenarios set it, and the swarm draws it.
+type Option struct {
+	Name   string
+	Values string // separated by spaces; the first one is the default
+}
+
+// Quorum says how many votes a candidate needs, and how many copies an entry.
+type Quorum struct{ Voters, ToElect, ToCommit uint64 }
+
+func (r Raft) write(out *writer) {
+	const pipeVersion, headerVersion = 1, 3
+	out.begin('H').numbers(pipeVersion).text(r.Name).text(r.Version)
+	out.numbers(uint64(r.Supports), uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
+	out.flag(r.FirstEntry != nil).numbers(headerVersion, uint64(r.Obeys))
+	out.numbers(uint64(r.MinHeartbeatInterval.Milliseconds()), uint64(len(r.Options)))
+	for _, option := range r.Options {
+		out.text(option.Name).text(option.Values)
+	}
+	out.numbers(uint64(len(r.Quorums)))
+	for _, quorum := range r.Quorums {
+		out.numbers(quorum.Voters, quorum.ToElect, quorum.ToCommit)
+	}
+	out.end()
+}

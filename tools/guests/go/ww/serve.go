@@ -1,0 +1,55 @@
+// The loop that answers Whitewater's frames.
+
+package ww
+
+// Server is one start of one server. Its methods are called one at a time.
+type Server interface {
+	Step(Event)
+	Status() Status
+}
+
+// Threaded is a Server that has threads of its own. Package sim provides one.
+type Threaded interface {
+	Server
+	Crash()         // ends them
+	Stacks() string // says where they have been waiting for long
+}
+
+// Serve runs servers until Whitewater closes the pipe, and then ends the program. start creates a
+// server from what has survived on its disk. The same starts and events must lead to the same
+// actions, so take the time and all random numbers from Whitewater.
+func Serve(raft Raft, start func(*Harness, *Start) Server) {
+	out := &writer{}
+	h := &Harness{openPipe(), out}
+	defer h.Flush() // keeps the actions and the log before a panic
+	servers := map[uint64]Server{}
+	for {
+		switch letter, in := h.pipe.read(); letter {
+		case 'H':
+			raft.write(out)
+		case 'I':
+			entry := raft.FirstEntry(in.members())
+			out.begin('I').entry(entry).end()
+		case 'B':
+			number := in.number()
+			servers[number] = start(h, in.start(raft.Options))
+			h.finish(servers[number].Status())
+		case 'E':
+			server := servers[in.number()]
+			server.Step(in.event())
+			h.finish(server.Status())
+		case 'W':
+			stacks := servers[in.number()].(Threaded).Stacks()
+			out.begin('W').text(stacks).end()
+		case 'C':
+			number := in.number()
+			if server, ok := servers[number].(Threaded); ok {
+				server.Crash()
+			}
+			delete(servers, number)
+		}
+		h.Flush()
+	}
+}
+
+func (h *Harness) finish(status Status) { h.out.begin('D').status(status).end() }

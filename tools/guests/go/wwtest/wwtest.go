@@ -1,0 +1,117 @@
+// Package wwtest runs Whitewater from `go test`. In the folder of an adapter:
+//
+//	func TestSwarm(t *testing.T) { wwtest.Run(t, wwtest.Search{Seeds: "1..500"}) }
+//
+// The program is `whitewater` on the PATH, unless the variable WHITEWATER names another.
+package wwtest
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"whitewater/internal/builder"
+)
+
+// Search says what to run. The zero value draws 100 scenarios for the adapter in the test's folder.
+type Search struct {
+	Adapter   string   // its package, such as "./adapter"
+	Arguments []string // for its program
+	Scenarios []string // files, folders, or names such as "@all"; none: the swarm draws them
+	Seeds     string   // such as "1..100"
+	Flags     []string // more for `whitewater explore`, such as "--known=recovery"
+}
+
+// Run builds the adapter and searches. Each kind of failure is shrunk, and fails the test with its
+// report. Then the adapter and the results stay on disk, for the commands in that report.
+func Run(t testing.TB, search Search) {
+	t.Helper()
+	folder, err := os.MkdirTemp("", "whitewater-test-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	adapter, results := filepath.Join(folder, "adapter"), filepath.Join(folder, "results")
+	var printed []byte
+	if err = build(search, adapter); err == nil {
+		printed, err = exec.Command(program(), search.command(adapter, results)...).CombinedOutput()
+	}
+	reports, _ := filepath.Glob(filepath.Join(results, "failures", "*", "REPORT.md"))
+	if err == nil || len(reports) == 0 {
+		os.RemoveAll(folder)
+	}
+	if errors.Is(err, exec.ErrNotFound) {
+		t.Fatal("whitewater is not on the PATH; install it, or set WHITEWATER to the program")
+	} else if err == nil {
+		t.Logf("%s", printed) // it names each check that was skipped
+		return
+	}
+	for _, report := range reports {
+		text, _ := os.ReadFile(report)
+		t.Errorf("%s\n%s", report, withoutDiagram(string(text)))
+	}
+	t.Fatalf("%s%v", printed, err)
+}
+
+func program() string { return either(os.Getenv("WHITEWATER"), "whitewater") }
+
+func either(chosen, otherwise string) string {
+	if chosen != "" {
+		return chosen
+	}
+	return otherwise
+}
+
+func build(search Search, adapter string) error {
+	target := either(search.Adapter, ".")
+	b, err := builder.Prepare([]string{target}, "")
+	if err != nil {
+		return err
+	}
+	defer b.Close()
+	// `go test` repeats a cached result unless a file has changed that the test itself has seen.
+	for _, each := range b.Packages {
+		if !each.Standard {
+			_, _ = os.ReadDir(each.Dir)
+		}
+	}
+	for _, scenario := range search.Scenarios {
+		_, _ = os.ReadDir(filepath.Dir(scenario))
+		_, _ = os.ReadDir(scenario)
+	}
+	command, err := b.Command("build", "-race=false", "-o", adapter, target)
+	if err != nil {
+		return err
+	}
+	if printed, err := command.CombinedOutput(); err != nil {
+		return errors.New(string(printed))
+	}
+	return nil
+}
+
+func (s Search) command(adapter, results string) []string {
+	words := append([]string{adapter}, s.Arguments...)
+	for i, word := range words {
+		if strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()*?[]{}#~!") || word == "" {
+			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+	}
+	command := append([]string{"explore", "--raft-command", strings.Join(words, " "), "--out", results,
+		"--seeds", either(s.Seeds, "1..100")}, s.Flags...)
+	if len(s.Scenarios) == 0 {
+		return append(command, "--swarm")
+	}
+	return append(command, s.Scenarios...)
+}
+
+// withoutDiagram leaves out the one part of a report that is for a browser.
+func withoutDiagram(report string) string {
+	before, diagram, found := strings.Cut(report, "```mermaid\n")
+	_, after, _ := strings.Cut(diagram, "```\n")
+	if !found {
+		return report
+	}
+	return before + "(The file has a diagram here.)\n" + after
+}

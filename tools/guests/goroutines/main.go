@@ -1,0 +1,96 @@
+// Connects the Raft in ./raft to Whitewater. Copy this file for a Raft of your own.
+package main
+
+import (
+	"context"
+	"flag"
+
+	"example/raft"
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+var race = flag.String("race", "", "switch on a mistake: late-vote, check-then-lock, or lock-order")
+
+func main() {
+	flag.Parse()
+	sim.Main(sim.Adapter{Library: raft.New, Raft: ww.Raft{Name: "example", Version: *race,
+		Supports: ww.NeverPreVote | ww.NeverCheckQuorum}}, start)
+}
+
+// server is the Host of the library, and the Server for Whitewater.
+type server struct {
+	node                            *sim.Node
+	raft                            *raft.Raft
+	role, leader, term, commitIndex *int
+}
+
+func start(n *sim.Node) *server {
+	s, saved := &server{node: n}, raft.State{Term: int(n.Term), VotedFor: int(n.VotedFor)}
+	for _, entry := range n.Entries {
+		saved.Log = append(saved.Log, raft.Entry{Term: int(entry.Term), Command: entry.Data})
+	}
+	s.raft = raft.New(raft.Config{ID: int(n.ID), Servers: len(n.Members), Race: raft.Race(*race),
+		ElectionTimeout: n.ElectionTimeoutMin, Heartbeat: n.HeartbeatInterval}, s, saved)
+	s.role, s.leader = sim.Field[int](s.raft, "role"), sim.Field[int](s.raft, "leader")
+	s.term, s.commitIndex = sim.Field[int](s.raft, "state.Term"), sim.Field[int](s.raft, "commitIndex")
+	return s
+}
+
+func (s *server) Status() ww.Status {
+	return ww.Status{Role: [...]ww.Role{ww.Follower, ww.Candidate, ww.Leader}[*s.role],
+		Leader: uint64(*s.leader), Term: uint64(*s.term), CommitIndex: uint64(*s.commitIndex)}
+}
+
+func (s *server) Propose(command []byte) (isRefused bool) { return !s.raft.Propose(command) }
+
+func (s *server) Apply(index int, command []byte) { s.node.Apply(uint64(index), command) }
+
+func (s *server) Save(state raft.State, first int) {
+	save := ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor), FirstIndex: uint64(first)}
+	for _, entry := range state.Log[first-1:] {
+		kind := ww.Command
+		if len(entry.Command) == 0 {
+			kind = ww.Noop
+		}
+		save.Entries = append(save.Entries, ww.Entry{Term: uint64(entry.Term), Kind: kind, Data: entry.Command})
+	}
+	s.node.Save(save)
+}
+
+func (s *server) RequestVote(to int, request raft.VoteRequest) (reply raft.VoteReply, err error) {
+	err = s.call(to, ww.Message{Kind: ww.RequestVote, Data: sim.Encode(request),
+		Term: uint64(request.Term), Index: uint64(request.LastLogIndex)}, &reply)
+	return reply, err
+}
+
+func (s *server) AppendEntries(to int, request raft.AppendRequest) (reply raft.AppendReply, err error) {
+	err = s.call(to, ww.Message{Kind: ww.AppendEntries, Data: sim.Encode(request),
+		Term: uint64(request.Term), Index: uint64(request.PrevLogIndex + len(request.Entries))}, &reply)
+	return reply, err
+}
+
+// call waits for long, so that a reply can arrive in a later term.
+func (s *server) call(to int, request ww.Message, reply any) error {
+	answer, err := s.node.Call(context.Background(), uint64(to), request, 4*s.node.ElectionTimeoutMin)
+	if err == nil {
+		sim.Decode(answer.Data, reply)
+	}
+	return err
+}
+
+// Handle tells Whitewater what each reply promises, so that it can check the disk for it.
+func (s *server) Handle(_ uint64, message ww.Message) (ww.Message, bool) {
+	if message.Kind == ww.RequestVote {
+		var request raft.VoteRequest
+		sim.Decode(message.Data, &request)
+		reply := s.raft.RequestVote(request)
+		return ww.Message{Kind: ww.RequestVoteReply, Data: sim.Encode(reply), Term: uint64(reply.Term),
+			Answer: ww.AcceptedIf(reply.VoteGranted)}, true
+	}
+	var request raft.AppendRequest
+	sim.Decode(message.Data, &request)
+	reply := s.raft.AppendEntries(request)
+	return ww.Message{Kind: ww.AppendEntriesReply, Data: sim.Encode(reply), Term: uint64(reply.Term),
+		Answer: ww.AcceptedIf(reply.Success), Index: uint64(request.PrevLogIndex + len(request.Entries))}, true
+}

@@ -1,0 +1,92 @@
+// The store for the log: a copy in memory of what Whitewater keeps.
+
+package main
+
+import (
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// logStore holds the durable entries. There may be a gap below a snapshot that was installed.
+type logStore struct {
+	node        *sim.Node
+	snapshots   *snapshotStore
+	entries     map[uint64]*raft.Log
+	first, last uint64
+}
+
+func newLogStore(n *sim.Node, snapshots *snapshotStore) *logStore {
+	s := &logStore{node: n, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
+	for i, entry := range n.Entries {
+		s.put(raft.Log{Index: n.FirstIndex + uint64(i), Term: entry.Term,
+			Type: raft.LogType(entry.Tag), Data: entry.Data})
+	}
+	return s
+}
+
+func (s *logStore) put(entry raft.Log) {
+	s.entries[entry.Index], s.last = &entry, max(s.last, entry.Index)
+	if s.first == 0 || entry.Index < s.first {
+		s.first = entry.Index
+	}
+}
+
+func (s *logStore) FirstIndex() (uint64, error) { return s.first, nil }
+func (s *logStore) LastIndex() (uint64, error)  { return s.last, nil }
+
+func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
+	if s.entries[index] == nil {
+		return raft.ErrLogNotFound
+	}
+	*entry = *s.entries[index]
+	return nil
+}
+
+func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
+
+func (s *logStore) StoreLogs(entries []*raft.Log) error {
+	save := ww.Save{FirstIndex: entries[0].Index}
+	for _, entry := range entries {
+		save.Entries = append(save.Entries, entryOf(entry))
+	}
+	s.node.Save(save)
+	for _, entry := range entries {
+		s.put(*entry)
+	}
+	return nil
+}
+
+// DeleteRange removes either entries that a snapshot covers, or a suffix that conflicts.
+func (s *logStore) DeleteRange(from, to uint64) error {
+	if from <= s.first && to <= s.snapshots.saved {
+		s.node.Save(ww.Save{CompactIndex: to})
+	} else {
+		s.node.Save(ww.Save{FirstIndex: from})
+	}
+	for index := from; index <= to; index++ {
+		delete(s.entries, index)
+	}
+	if len(s.entries) == 0 {
+		s.first, s.last = 0, 0
+		return nil
+	}
+	for s.entries[s.first] == nil {
+		s.first++
+	}
+	for s.entries[s.last] == nil {
+		s.last--
+	}
+	return nil
+}
+
+func entryOf(entry *raft.Log) ww.Entry {
+	kind := ww.Noop
+	if entry.Type == raft.LogCommand {
+		kind = ww.Command
+	} else if entry.Type == raft.LogConfiguration {
+		kind = ww.Configuration
+	}
+	return ww.Entry{Term: entry.Term, Kind: kind, Tag: uint32(entry.Type), Data: entry.Data}
+}

@@ -1,0 +1,83 @@
+// The store for the term and the vote. Each key is a write of its own, as with BoltDB.
+
+package main
+
+import (
+	"encoding/binary"
+	"errors"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+const termKey, voteTermKey, candidateKey = "CurrentTerm", "LastVoteTerm", "LastVoteCand"
+
+type stableStore struct {
+	node     *sim.Node
+	durable  map[string][]byte
+	term     uint64   // of the latest write, which may not be durable yet
+	votedFor uint64   // in that term
+	heldBack []ww.Key // by the option `votes atomic`
+}
+
+func newStableStore(n *sim.Node) *stableStore {
+	s := &stableStore{node: n, durable: n.Keys, term: n.Term, votedFor: n.VotedFor}
+	s.durable[termKey] = binary.BigEndian.AppendUint64(nil, n.Term) // 1 after the first entry
+	return s
+}
+
+func (s *stableStore) Get(key []byte) ([]byte, error) {
+	if value, ok := s.durable[string(key)]; ok {
+		return value, nil
+	}
+	return nil, errors.New("not found") // the library compares the text
+}
+
+func (s *stableStore) GetUint64(key []byte) (uint64, error) { return s.number(string(key)), nil }
+
+func (s *stableStore) SetUint64(key []byte, value uint64) error {
+	return s.Set(key, binary.BigEndian.AppendUint64(nil, value))
+}
+
+// Set tells Whitewater of a vote when its candidate is written, which is the second of two writes.
+func (s *stableStore) Set(name, value []byte) error {
+	keys := []ww.Key{{Name: string(name), Value: value}}
+	switch string(name) {
+	case termKey:
+		if term := binary.BigEndian.Uint64(value); term != s.term {
+			s.term, s.votedFor = term, 0
+		}
+	case voteTermKey:
+		if s.node.Options["votes"] == "atomic" {
+			s.heldBack = keys
+			return nil
+		}
+	case candidateKey:
+		voteTerm := s.number(voteTermKey)
+		if s.heldBack != nil {
+			voteTerm, keys = binary.BigEndian.Uint64(s.heldBack[0].Value), append(keys, s.heldBack...)
+		}
+		if voteTerm == s.term {
+			s.votedFor = idOf(value)
+		}
+	}
+	s.node.Save(ww.Save{Term: s.term, VotedFor: s.votedFor, Keys: keys})
+	for _, key := range keys {
+		s.durable[key.Name] = key.Value
+	}
+	return nil
+}
+
+func (s *stableStore) number(key string) uint64 {
+	if value, ok := s.durable[key]; ok {
+		return binary.BigEndian.Uint64(value)
+	}
+	return 0
+}
+
+func (s *stableStore) voteIn(term uint64) uint64 {
+	if term == s.term {
+		return s.votedFor
+	}
+	return 0
+}
