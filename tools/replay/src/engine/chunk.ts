@@ -1,4 +1,4 @@
-// Decodes one chunk of a trace. See tools/docs/traces.md for the format.
+// Decodes one chunk of a trace. See sim/trace/chunk.hpp for the format.
 import { Column } from './column.js';
 import { Damage } from './damage.js';
 import { DetailReader } from './detail_list.js';
