@@ -33,7 +33,8 @@ func start(n *sim.Node) *server {
 	s.raft = raft.New(raft.Config{ID: int(n.ID), Servers: len(n.Members), Race: raft.Race(*race),
 		ElectionTimeout: n.ElectionTimeoutMin, Heartbeat: n.HeartbeatInterval}, s, saved)
 	s.role, s.leader = sim.Field[int](s.raft, "role"), sim.Field[int](s.raft, "leader")
-	s.term, s.commitIndex = sim.Field[int](s.raft, "state.Term"), sim.Field[int](s.raft, "commitIndex")
+	s.term = sim.Field[int](s.raft, "state.Term")
+	s.commitIndex = sim.Field[int](s.raft, "commitIndex")
 	return s
 }
 
@@ -47,32 +48,41 @@ func (s *server) Propose(command []byte) (isRefused bool) { return !s.raft.Propo
 func (s *server) Apply(index int, command []byte) { s.node.Apply(uint64(index), command) }
 
 func (s *server) Save(state raft.State, first int) {
-	save := ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor), FirstIndex: uint64(first)}
+	save := ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor),
+		FirstIndex: uint64(first)}
 	for _, entry := range state.Log[first-1:] {
 		kind := ww.Command
 		if len(entry.Command) == 0 {
 			kind = ww.Noop
 		}
-		save.Entries = append(save.Entries, ww.Entry{Term: uint64(entry.Term), Kind: kind, Data: entry.Command})
+		save.Entries = append(save.Entries,
+			ww.Entry{Term: uint64(entry.Term), Kind: kind, Data: entry.Command})
 	}
 	s.node.Save(save)
 }
 
-func (s *server) RequestVote(to int, request raft.VoteRequest) (reply raft.VoteReply, err error) {
-	err = s.call(to, ww.Message{Kind: ww.RequestVote, Data: sim.Encode(request),
+func (s *server) RequestVote(to int, request raft.VoteRequest) (raft.VoteReply, error) {
+	var reply raft.VoteReply
+	err := s.call(to, ww.Message{Kind: ww.RequestVote, Data: sim.Encode(request),
 		Term: uint64(request.Term), Index: uint64(request.LastLogIndex)}, &reply)
 	return reply, err
 }
 
-func (s *server) AppendEntries(to int, request raft.AppendRequest) (reply raft.AppendReply, err error) {
-	err = s.call(to, ww.Message{Kind: ww.AppendEntries, Data: sim.Encode(request),
-		Term: uint64(request.Term), Index: uint64(request.PrevLogIndex + len(request.Entries))}, &reply)
+func (s *server) AppendEntries(to int, request raft.AppendRequest) (raft.AppendReply, error) {
+	var reply raft.AppendReply
+	err := s.call(to, ww.Message{Kind: ww.AppendEntries, Data: sim.Encode(request),
+		Term: uint64(request.Term), Index: lastIndexOf(request)}, &reply)
 	return reply, err
+}
+
+func lastIndexOf(request raft.AppendRequest) uint64 {
+	return uint64(request.PrevLogIndex + len(request.Entries))
 }
 
 // call waits for long, so that a reply can arrive in a later term.
 func (s *server) call(to int, request ww.Message, reply any) error {
-	answer, err := s.node.Call(context.Background(), uint64(to), request, 4*s.node.ElectionTimeoutMin)
+	timeout := 4 * s.node.ElectionTimeoutMin
+	answer, err := s.node.Call(context.Background(), uint64(to), request, timeout)
 	if err == nil {
 		sim.Decode(answer.Data, reply)
 	}
@@ -85,12 +95,13 @@ func (s *server) Handle(_ uint64, message ww.Message) (ww.Message, bool) {
 		var request raft.VoteRequest
 		sim.Decode(message.Data, &request)
 		reply := s.raft.RequestVote(request)
-		return ww.Message{Kind: ww.RequestVoteReply, Data: sim.Encode(reply), Term: uint64(reply.Term),
-			Answer: ww.AcceptedIf(reply.VoteGranted)}, true
+		return ww.Message{Kind: ww.RequestVoteReply, Data: sim.Encode(reply),
+			Term: uint64(reply.Term), Answer: ww.AcceptedIf(reply.VoteGranted)}, true
 	}
 	var request raft.AppendRequest
 	sim.Decode(message.Data, &request)
 	reply := s.raft.AppendEntries(request)
-	return ww.Message{Kind: ww.AppendEntriesReply, Data: sim.Encode(reply), Term: uint64(reply.Term),
-		Answer: ww.AcceptedIf(reply.Success), Index: uint64(request.PrevLogIndex + len(request.Entries))}, true
+	return ww.Message{Kind: ww.AppendEntriesReply, Data: sim.Encode(reply),
+		Term: uint64(reply.Term), Index: lastIndexOf(request),
+		Answer: ww.AcceptedIf(reply.Success)}, true
 }

@@ -28,7 +28,7 @@ type Adapter struct {
 	FixedElectionTimeout time.Duration
 }
 
-// Server is one start of one server. Each call but Status gets a goroutine of its own, and may block.
+// Server is one start of one server. Each call but Status has its own goroutine, and may block.
 type Server interface {
 	// Handle answers a message. It returns false if there is no reply.
 	Handle(from uint64, request ww.Message) (reply ww.Message, ok bool)

@@ -29,10 +29,12 @@ func Decode(data []byte, target any) (rest []byte) {
 
 type decoder []byte
 
+const endsEarly = "sim.Decode: the data ends early; does the target have the type that Encode got?"
+
 func (in *decoder) number() uint64 {
 	value, size := binary.Uvarint(*in)
 	if size <= 0 {
-		panic("sim.Decode: the data ends early; does the target have the type that Encode got?")
+		panic(endsEarly)
 	}
 	*in = (*in)[size:]
 	return value
@@ -41,6 +43,9 @@ func (in *decoder) number() uint64 {
 // bytes returns a copy, or nil if there are none.
 func (in *decoder) bytes() []byte {
 	size := in.number()
+	if size > uint64(len(*in)) {
+		panic(endsEarly)
+	}
 	value := append([]byte(nil), (*in)[:size]...)
 	*in = (*in)[size:]
 	return value
@@ -86,10 +91,12 @@ func newCoder(t reflect.Type) coder {
 		return numberCoder(func(v reflect.Value) uint64 { return math.Float64bits(v.Float()) },
 			func(v reflect.Value, x uint64) { v.SetFloat(math.Float64frombits(x)) })
 	case t.Kind() == reflect.String:
-		return coder{func(out []byte, v reflect.Value) []byte { return appendBytes(out, v.String()) },
+		return coder{
+			func(out []byte, v reflect.Value) []byte { return appendBytes(out, v.String()) },
 			func(in *decoder, v reflect.Value) { v.SetString(string(in.bytes())) }}
 	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8:
-		return coder{func(out []byte, v reflect.Value) []byte { return appendBytes(out, v.Bytes()) },
+		return coder{
+			func(out []byte, v reflect.Value) []byte { return appendBytes(out, v.Bytes()) },
 			func(in *decoder, v reflect.Value) { v.SetBytes(in.bytes()) }}
 	case t.Kind() == reflect.Slice || t.Kind() == reflect.Array:
 		return listCoder(t)
@@ -113,7 +120,8 @@ func bit(isSet bool) uint64 {
 }
 
 func numberCoder(get func(reflect.Value) uint64, set func(reflect.Value, uint64)) coder {
-	return coder{func(out []byte, v reflect.Value) []byte { return binary.AppendUvarint(out, get(v)) },
+	return coder{
+		func(out []byte, v reflect.Value) []byte { return binary.AppendUvarint(out, get(v)) },
 		func(in *decoder, v reflect.Value) { set(v, in.number()) }}
 }
 
@@ -196,8 +204,8 @@ func decodeInterface(in *decoder, v reflect.Value) {
 }
 
 func structCoder(t reflect.Type) coder {
-	if is[encoding.BinaryMarshaler](reflect.Zero(t).Interface()) &&
-		is[encoding.BinaryUnmarshaler](reflect.New(t).Interface()) {
+	pointer := reflect.New(t).Interface()
+	if is[encoding.BinaryMarshaler](pointer) && is[encoding.BinaryUnmarshaler](pointer) {
 		return coder{marshal, unmarshal}
 	}
 	var positions []int
@@ -223,7 +231,9 @@ func structCoder(t reflect.Type) coder {
 }
 
 func marshal(out []byte, v reflect.Value) []byte {
-	data, err := v.Interface().(encoding.BinaryMarshaler).MarshalBinary()
+	pointer := reflect.New(v.Type())
+	pointer.Elem().Set(v)
+	data, err := pointer.Interface().(encoding.BinaryMarshaler).MarshalBinary()
 	if err != nil {
 		panic(err)
 	}
@@ -231,7 +241,8 @@ func marshal(out []byte, v reflect.Value) []byte {
 }
 
 func unmarshal(in *decoder, v reflect.Value) {
-	if err := v.Addr().Interface().(encoding.BinaryUnmarshaler).UnmarshalBinary(in.bytes()); err != nil {
+	target := v.Addr().Interface().(encoding.BinaryUnmarshaler)
+	if err := target.UnmarshalBinary(in.bytes()); err != nil {
 		panic(err)
 	}
 }

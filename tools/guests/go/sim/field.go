@@ -12,8 +12,8 @@ import (
 //
 //	term := sim.Field[uint64](r, "state.currentTerm")
 //
-// The path may pass pointers, which must not be nil. T may also be the underlying type of the field,
-// such as int for a private type of roles. It panics if there is no such field.
+// The path may pass pointers, which must not be nil. T may also be the underlying type of the
+// field, such as int for a private type of roles. It panics if there is no such field.
 func Field[T any](object any, path string) *T {
 	value := reflect.ValueOf(object)
 	for _, name := range strings.Split(path, ".") {
@@ -25,9 +25,9 @@ func Field[T any](object any, path string) *T {
 		}
 		value = value.FieldByName(name)
 	}
-	wanted := reflect.TypeOf((*T)(nil)).Elem()
-	if value.Kind() != wanted.Kind() || !value.Type().ConvertibleTo(wanted) {
-		panic(fmt.Sprintf("sim.Field: %s of %T is a %v, not a %v", path, object, value.Type(), wanted))
+	t, wanted := value.Type(), reflect.TypeOf((*T)(nil)).Elem()
+	if t.Kind() != wanted.Kind() || !t.ConvertibleTo(wanted) || !wanted.ConvertibleTo(t) {
+		panic(fmt.Sprintf("sim.Field: %s of %T is a %v, not a %v", path, object, t, wanted))
 	}
 	return (*T)(value.Addr().UnsafePointer())
 }

@@ -22,7 +22,8 @@ type library struct {
 func newLibrary(function any) (*library, error) {
 	value := reflect.ValueOf(function)
 	if value.Kind() != reflect.Func || value.IsNil() {
-		return nil, fmt.Errorf("Adapter.Library must be a function of the library, not %T", function)
+		return nil, fmt.Errorf("Adapter.Library must be a function of the library, not %T",
+			function)
 	}
 	return &library{packageOf(runtime.FuncForPC(value.Pointer()).Name()), map[uintptr]bool{}}, nil
 }

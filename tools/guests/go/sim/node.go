@@ -80,7 +80,7 @@ func (n *Node) Apply(index uint64, command []byte) { n.harness.Apply(index, comm
 // Restore replaces the applied state by that of a snapshot from another server.
 func (n *Node) Restore(index uint64, state []byte) { n.harness.Restore(index, state) }
 
-// State returns the state for a snapshot. Apply must have got all commands up to index, and no more.
+// State returns the state for a snapshot. Apply must have got exactly the commands up to index.
 func (n *Node) State(index uint64) []byte { return n.harness.State(index) }
 
 // Fail ends the run with a finding that has this reason.

@@ -144,7 +144,7 @@ func (h *Harness) Restore(index uint64, state []byte) {
 // Report tells a status between two steps of the library that belong to one event.
 func (h *Harness) Report(status Status) { h.out.begin('P').status(status).end() }
 
-// State returns the state for a snapshot. Apply must have got all commands up to index, and no more.
+// State returns the state for a snapshot. Apply must have got exactly the commands up to index.
 func (h *Harness) State(index uint64) []byte {
 	h.out.begin('Q').numbers(index).end()
 	h.Flush()

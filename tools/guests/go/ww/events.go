@@ -7,8 +7,8 @@ import "time"
 // Member is a server of a configuration.
 type Member struct {
 	ID uint64
-	// Voter is 0 for a learner and 1 for a voter. In a joint configuration, bit 0 stands for the old
-	// set and bit 1 for the new one.
+	// Voter is 0 for a learner and 1 for a voter. In a joint configuration, bit 0 stands for the
+	// old set and bit 1 for the new one.
 	Voter uint64
 }
 

@@ -98,8 +98,8 @@ func (s Search) command(adapter, results string) []string {
 			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 		}
 	}
-	command := append([]string{"explore", "--raft-command", strings.Join(words, " "), "--out", results,
-		"--seeds", either(s.Seeds, "1..100")}, s.Flags...)
+	command := append([]string{"explore", "--raft-command", strings.Join(words, " "),
+		"--out", results, "--seeds", either(s.Seeds, "1..100")}, s.Flags...)
 	if len(s.Scenarios) == 0 {
 		return append(command, "--swarm")
 	}
