@@ -8,7 +8,6 @@ package lab
 import (
 	"fmt"
 	"os"
-	"reflect"
 	"time"
 
 	"whitewater/sim"
@@ -67,19 +66,16 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 	}
 	adapter := sim.Adapter{Raft: raft, Library: Make, FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
-		s, persister, applied := &server{Node: n, applied: n.Snapshot.Index}, new(P), make(chan M)
+		s, persister, applyCh := &server{Node: n, offers: make(chan image)}, new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
+		s.applied = imageOf(s.disk.snapshot).position
 		peers := make([]*E, len(n.Members))
 		for i := range peers {
 			peers[i] = new(E)
 			any(peers[i]).(interface{ connect(*server, uint64) }).connect(s, uint64(i+1))
 		}
-		go func() {
-			for message := range applied {
-				s.apply(reflect.ValueOf(message))
-			}
-		}()
-		made := any(Make(peers, int(n.ID)-1, persister, applied))
+		go serve(s, applyCh)
+		made := any(Make(peers, int(n.ID)-1, persister, applyCh))
 		s.raft, s.status = made.(raftOfLab), func() Status { return solution.Status(made.(R)) }
 		s.disk.flush() // what it has recovered is what its disk really holds
 		return s

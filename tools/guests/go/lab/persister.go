@@ -36,7 +36,9 @@ func (p *Persister) load(s *server) *Persister {
 		p.state = append(p.state, s.Keys[strconv.Itoa(i)]...)
 	}
 	if s.Snapshot.Index != 0 {
-		p.snapshot = sim.Encode(image{s.Snapshot.Index, s.Snapshot.State})
+		restored := image{State: s.Snapshot.State}
+		sim.Decode(s.Snapshot.Metadata, &restored.position)
+		p.snapshot = sim.Encode(restored)
 	}
 	p.server, p.saved = s, contents{s.Term, s.VotedFor, s.Snapshot.Index, s.Entries, p.state}
 	return p
@@ -64,11 +66,7 @@ func (p *Persister) Checkpoint() *Persister { return p.Copy() }
 func clone(data []byte) []byte { return append([]byte(nil), data...) }
 
 func (p *Persister) flush() {
-	var snapshot image
-	if len(p.snapshot) > 0 {
-		sim.Decode(p.snapshot, &snapshot)
-	}
-	status := p.server.look()
+	snapshot, status := imageOf(p.snapshot), p.server.look()
 	if snapshot.Index != uint64(status.SnapshotIndex) {
 		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to index %d",
 			status.SnapshotIndex, snapshot.Index))
@@ -85,7 +83,7 @@ func (c *contents) update(status Status, snapshot image, state []byte) (save ww.
 	}
 	if snapshot.Index != c.snapshotIndex {
 		save.Snapshot = ww.Snapshot{Index: snapshot.Index, Term: uint64(status.SnapshotTerm),
-			State: snapshot.State}
+			State: snapshot.State, Metadata: sim.Encode(snapshot.position)}
 		c.entries = nil // so that all are written
 	}
 	same := 0
@@ -102,6 +100,20 @@ func (c *contents) update(status Status, snapshot image, state []byte) (save ww.
 		len(save.Keys) > 0
 	*c = contents{save.Term, save.VotedFor, snapshot.Index, append(c.entries[:same], save.Entries...), state}
 	return save, hasChanged
+}
+
+// at returns an entry of term 0 if the log lacks the index.
+func (c *contents) at(index uint64) ww.Entry {
+	if offset := index - c.snapshotIndex - 1; offset < uint64(len(c.entries)) {
+		return c.entries[offset]
+	}
+	return ww.Entry{}
+}
+
+func (c *contents) isNoop(index uint64) bool { return c.at(index).Kind == ww.Noop }
+
+func (c *contents) holds(index, term uint64) bool {
+	return index <= c.snapshotIndex || c.at(index).Term == term
 }
 
 func isSame(saved ww.Entry, log Log, position int) bool {

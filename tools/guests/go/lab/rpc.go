@@ -128,16 +128,8 @@ func (s *server) describeReply(request ww.Message, f fields) ww.Message {
 	}
 	m.Term = request.Term // many solutions reply with the term that they had before
 	if request.Kind == ww.AppendEntries &&
-		(request.Index > request.PrevIndex || s.holds(request.PrevIndex, request.PrevTerm)) {
+		(request.Index > request.PrevIndex || s.disk.saved.holds(request.PrevIndex, request.PrevTerm)) {
 		m.Index = request.Index
 	}
 	return m
-}
-
-// holds tells if a heartbeat confirms an entry. Some solutions accept one without a look at the log.
-func (s *server) holds(index, term uint64) bool {
-	saved := s.disk.saved
-	position := index - saved.snapshotIndex - 1
-	return index <= saved.snapshotIndex ||
-		position < uint64(len(saved.entries)) && saved.entries[position].Term == term
 }

@@ -3,6 +3,7 @@
 package lab
 
 import (
+	"fmt"
 	"reflect"
 
 	"whitewater/sim"
@@ -11,12 +12,19 @@ import (
 
 type raftOfLab interface {
 	Start(command any) (index, term int, isLeader bool)
+	Snapshot(index int, snapshot []byte)
 }
 
 // image is the snapshot that the service gives to its Raft.
 type image struct {
-	Index uint64
+	position
 	State []byte
+}
+
+// position names an entry. The two numbers differ if the solution hides no-ops from its service.
+type position struct {
+	Index        uint64 // in the log
+	CommandIndex uint64 // in ApplyMsg
 }
 
 type server struct {
@@ -24,8 +32,9 @@ type server struct {
 	raft    raftOfLab
 	status  func() Status // nil until Make has returned
 	disk    *Persister
-	applied uint64
-	stoodIn int // the last term in which it had voted for itself
+	applied position
+	offers  chan image // from Whitewater
+	stoodIn int        // the last term in which it had voted for itself
 }
 
 func (s *server) Propose(command []byte) (isRefused bool) {
@@ -33,38 +42,89 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 	return !isLeader
 }
 
-// Compact waits for no-ops, which Whitewater counts as applied once they are committed.
 func (s *server) Compact(index uint64, state []byte) {
-	if index <= s.applied {
-		s.raft.(interface{ Snapshot(int, []byte) }).Snapshot(int(index), sim.Encode(image{index, state}))
+	s.offers <- image{position{Index: index}, state}
+}
+
+// serve reads no ApplyMsg while it calls Snapshot, like the service of the course's tests.
+func serve[M any](s *server, messages chan M) {
+	for offer := (image{}); ; {
+		select {
+		case message := <-messages:
+			s.apply(reflect.ValueOf(message))
+		case offer = <-s.offers:
+		}
+		if s.canSnapshotAt(offer.Index) {
+			offer.CommandIndex = s.applied.CommandIndex - (s.applied.Index - offer.Index)
+			s.raft.Snapshot(int(offer.CommandIndex), sim.Encode(offer))
+			offer = image{}
+		}
 	}
+}
+
+// canSnapshotAt returns false for a command next to a hidden no-op, because a solution may end its
+// snapshot at either of them. So one that hides no-ops must first have applied another command.
+func (s *server) canSnapshotAt(index uint64) bool {
+	if index <= s.disk.saved.snapshotIndex || index > s.applied.Index {
+		return false
+	} else if s.applied.Index == s.applied.CommandIndex {
+		return true
+	}
+	for each := index; each < s.applied.Index; each++ {
+		if s.disk.saved.isNoop(each) {
+			return false
+		}
+	}
+	return index < s.applied.Index
 }
 
 func (s *server) apply(message reflect.Value) {
 	if message.FieldByName("CommandValid").Bool() {
-		s.applied = uint64(message.FieldByName("CommandIndex").Int())
-		if command, _ := message.FieldByName("Command").Interface().(string); command != "" {
-			s.Apply(s.applied, []byte(command))
-		}
+		command, _ := message.FieldByName("Command").Interface().(string)
+		s.execute(uint64(message.FieldByName("CommandIndex").Int()), command)
 	} else if isValid := message.FieldByName("SnapshotValid"); isValid.IsValid() && isValid.Bool() {
 		s.install(int(message.FieldByName("SnapshotTerm").Int()),
 			int(message.FieldByName("SnapshotIndex").Int()), message.FieldByName("Snapshot").Bytes())
 	}
 }
 
+// execute gets an empty command for a no-op.
+func (s *server) execute(commandIndex uint64, command string) {
+	if last := s.applied.CommandIndex; commandIndex <= last {
+		s.Fail(fmt.Sprintf("it applied index %d again, after %d", commandIndex, last))
+	} else if commandIndex > last+1 {
+		s.Fail(fmt.Sprintf("it skipped from index %d to %d on applyCh", last, commandIndex))
+	}
+	s.applied = position{s.applied.Index + 1, commandIndex}
+	if command == "" {
+		return
+	}
+	for s.disk.saved.isNoop(s.applied.Index) {
+		s.applied.Index++
+	}
+	s.Apply(0, []byte(command))
+}
+
 func (s *server) install(term, index int, snapshot []byte) {
 	older, ok := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }) // until 2022
 	if ok && !older.CondInstallSnapshot(term, index, snapshot) || index == 0 && len(snapshot) == 0 {
 		return
-	} else if len(snapshot) == 0 {
-		s.Fail("it applied a snapshot without any bytes")
-		return
 	}
-	var restored image
-	if sim.Decode(snapshot, &restored); restored.Index != s.applied {
-		s.applied = restored.Index
+	restored := imageOf(snapshot)
+	if restored.CommandIndex != uint64(index) {
+		s.Fail(fmt.Sprintf("it applied a snapshot up to index %d as one up to %d",
+			restored.CommandIndex, index))
+	} else if restored.position != s.applied {
+		s.applied = restored.position
 		s.Restore(restored.Index, restored.State)
 	}
+}
+
+func imageOf(snapshot []byte) (decoded image) {
+	if len(snapshot) > 0 {
+		sim.Decode(snapshot, &decoded)
+	}
+	return decoded
 }
 
 // look returns the solution's status. A leader that learns of a new term may be interrupted before
