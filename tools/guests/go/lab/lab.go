@@ -23,13 +23,21 @@ type Solution[R any] struct {
 	Status func(R) Status
 }
 
-// Status has the state of Figure 2 of the Raft paper. Indexes are those of ApplyMsg.
+// Status has the state of Figure 2 of the Raft paper. Indexes count all entries, from 1.
 type Status struct {
 	IsLeader, IsCandidate       bool
 	Term, VotedFor              int // VotedFor is a position in peers, or -1
 	CommitIndex                 int
 	SnapshotIndex, SnapshotTerm int // of the last entry that the snapshot covers; 0 without one
 	Log                         Log // the entries after that one, so without a dummy in front
+}
+
+// vote returns the ID that Whitewater has for VotedFor, or 0.
+func (s Status) vote() uint64 {
+	if s.Term == 0 || s.VotedFor < 0 {
+		return 0
+	}
+	return uint64(s.VotedFor) + 1
 }
 
 // Log is a view of a solution's entries.
@@ -57,14 +65,15 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 	_, hasEnd := any(new(E)).(interface{ connect(*server, uint64) })
 	if _, hasPersister := any(new(P)).(*Persister); !hasEnd || !hasPersister {
 		exit("this program lacks the stand-ins; build it with `whitewater-go build`")
-	} else if solution.ElectionTimeout <= 0 || solution.Status == nil {
-		exit("lab.Solution needs ElectionTimeout and Status")
+	} else if solution.ElectionTimeout < time.Millisecond || solution.Status == nil {
+		exit("lab.Solution needs Status, and an ElectionTimeout such as 300 * time.Millisecond")
 	}
-	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no smaller cluster
+	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no single server
 	if solution.HasSnapshots {
 		raft.Supports = ww.SupportsSnapshots
 	}
-	adapter := sim.Adapter{Raft: raft, Library: Make, FixedElectionTimeout: solution.ElectionTimeout}
+	adapter := sim.Adapter{Raft: raft, Library: Make,
+		FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
 		s, persister, applyCh := &server{Node: n, offers: make(chan image)}, new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
@@ -77,7 +86,7 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 		go serve(s, applyCh)
 		made := any(Make(peers, int(n.ID)-1, persister, applyCh))
 		s.raft, s.status = made.(raftOfLab), func() Status { return solution.Status(made.(R)) }
-		s.disk.flush() // what it has recovered is what its disk really holds
+		s.disk.checkRecovery()
 		return s
 	})
 }

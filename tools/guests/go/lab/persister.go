@@ -11,8 +11,8 @@ import (
 	"whitewater/ww"
 )
 
-// Persister has the methods of all years of the course. Whitewater can't read a solution's bytes, so
-// each save also tells it the term, the vote, and the log that the solution has at that moment.
+// Persister has the methods of all years of the course. Whitewater can't read a solution's bytes,
+// so each save also tells it the term, the vote, and the log that the solution has at that moment.
 type Persister struct {
 	state, snapshot []byte
 
@@ -60,15 +60,31 @@ func (p *Persister) RaftStateSize() int                          { return len(p.
 func (p *Persister) SnapshotSize() int                           { return len(p.snapshot) }
 
 // Copy and Checkpoint are only for the course's tester, which must still compile.
-func (p *Persister) Copy() *Persister       { return &Persister{state: p.state, snapshot: p.snapshot} }
+func (p *Persister) Copy() *Persister       { return &Persister{state: p.state} }
 func (p *Persister) Checkpoint() *Persister { return p.Copy() }
 
 func clone(data []byte) []byte { return append([]byte(nil), data...) }
 
+// checkRecovery finds what a solution leaves out of its bytes, or doesn't read back.
+func (p *Persister) checkRecovery() {
+	status, saved := p.server.look(), p.saved
+	if term := uint64(status.Term); term < saved.term {
+		p.server.Fail("it lost its term in a restart; check persist and readPersist")
+	} else if term == saved.term && saved.votedFor != 0 && status.vote() != saved.votedFor {
+		p.server.Fail("it lost its vote in a restart; check persist and readPersist")
+	} else if status.SnapshotIndex+status.Log.length < int(saved.snapshotIndex)+len(saved.entries) {
+		p.server.Fail("it lost entries in a restart; check persist and readPersist")
+	} else {
+		p.flush()
+	}
+}
+
 func (p *Persister) flush() {
 	snapshot, status := imageOf(p.snapshot), p.server.look()
-	if snapshot.Index != uint64(status.SnapshotIndex) {
-		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to index %d",
+	if status.Log.length > 0 && status.Log.entry(0).Term == 0 {
+		p.server.Fail("Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]")
+	} else if snapshot.Index != uint64(status.SnapshotIndex) {
+		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to %d",
 			status.SnapshotIndex, snapshot.Index))
 	} else if save, hasChanged := p.saved.update(status, snapshot, p.state); hasChanged {
 		p.server.SaveAtOnce(save)
@@ -76,18 +92,16 @@ func (p *Persister) flush() {
 }
 
 // update makes the contents equal to the status, and returns the save that does so on the disk.
-func (c *contents) update(status Status, snapshot image, state []byte) (save ww.Save, hasChanged bool) {
-	save = ww.Save{Term: uint64(status.Term), Keys: changedBlocks(c.state, state)}
-	if status.Term > 0 && status.VotedFor >= 0 {
-		save.VotedFor = uint64(status.VotedFor) + 1
-	}
+func (c *contents) update(status Status, snapshot image, state []byte) (ww.Save, bool) {
+	save := ww.Save{Term: uint64(status.Term), VotedFor: status.vote(),
+		Keys: changedBlocks(c.state, state)}
 	if snapshot.Index != c.snapshotIndex {
 		save.Snapshot = ww.Snapshot{Index: snapshot.Index, Term: uint64(status.SnapshotTerm),
 			State: snapshot.State, Metadata: sim.Encode(snapshot.position)}
 		c.entries = nil // so that all are written
 	}
 	same := 0
-	for same < len(c.entries) && same < status.Log.length && isSame(c.entries[same], status.Log, same) {
+	for same < len(c.entries) && status.Log.has(same, c.entries[same]) {
 		same++
 	}
 	if same < len(c.entries) || same < status.Log.length || save.Snapshot.Index != 0 {
@@ -96,9 +110,10 @@ func (c *contents) update(status Status, snapshot image, state []byte) (save ww.
 	for position := same; position < status.Log.length; position++ {
 		save.Entries = append(save.Entries, status.Log.entry(position))
 	}
-	hasChanged = save.Term != c.term || save.VotedFor != c.votedFor || save.FirstIndex != 0 ||
+	hasChanged := save.Term != c.term || save.VotedFor != c.votedFor || save.FirstIndex != 0 ||
 		len(save.Keys) > 0
-	*c = contents{save.Term, save.VotedFor, snapshot.Index, append(c.entries[:same], save.Entries...), state}
+	*c = contents{save.Term, save.VotedFor, snapshot.Index,
+		append(c.entries[:same], save.Entries...), state}
 	return save, hasChanged
 }
 
@@ -112,12 +127,16 @@ func (c *contents) at(index uint64) ww.Entry {
 
 func (c *contents) isNoop(index uint64) bool { return c.at(index).Kind == ww.Noop }
 
+// holds tells if a heartbeat confirms an entry. Some solutions accept one without checking the log.
 func (c *contents) holds(index, term uint64) bool {
 	return index <= c.snapshotIndex || c.at(index).Term == term
 }
 
-func isSame(saved ww.Entry, log Log, position int) bool {
-	term, command := log.at(position)
+func (l Log) has(position int, saved ww.Entry) bool {
+	if position >= l.length {
+		return false
+	}
+	term, command := l.at(position)
 	text, _ := command.(string)
 	return saved.Term == uint64(term) && string(saved.Data) == text
 }

@@ -27,7 +27,8 @@ func (e *End) Call(method string, arguments, reply any) bool {
 	method = method[strings.LastIndex(method, ".")+1:]
 	request, _ := describeRequest(method, fieldsOf(arguments))
 	request.Data = append(sim.Encode(method), sim.Encode(arguments)...)
-	answer, err := e.server.Call(context.Background(), e.to, request, patience*e.server.ElectionTimeoutMin)
+	timeout := patience * e.server.ElectionTimeoutMin
+	answer, err := e.server.Call(context.Background(), e.to, request, timeout)
 	if err == nil {
 		sim.Decode(answer.Data, reply)
 	}
@@ -97,7 +98,8 @@ func describeRequest(method string, f fields) (m ww.Message, isClear bool) {
 	case strings.Contains(method, "PreVote") || f.answer("PreVote") == ww.Accepted:
 		m.Kind = ww.PreVote
 	case method == "RequestVote":
-		m.Kind, m.Index, m.LastTerm = ww.RequestVote, f.number("LastLogIndex"), f.number("LastLogTerm")
+		m.Kind = ww.RequestVote
+		m.Index, m.LastTerm = f.number("LastLogIndex"), f.number("LastLogTerm")
 	case method == "InstallSnapshot":
 		m.Kind, m.Index = ww.InstallSnapshot, f.number("LastIncludedIndex")
 	case strings.HasPrefix(method, "AppendEntr"):
@@ -107,7 +109,10 @@ func describeRequest(method string, f fields) (m ww.Message, isClear bool) {
 			return m, false
 		}
 		m.PrevIndex, m.PrevTerm = f.number("PrevLogIndex"), f.number("PrevLogTerm")
-		m.Index = m.PrevIndex + uint64(entries.Len())
+		m.Index, m.LastTerm = m.PrevIndex+uint64(entries.Len()), m.PrevTerm
+		if entries.Len() > 0 {
+			m.LastTerm = fieldsOf(entries.Index(entries.Len() - 1).Interface()).number("Term")
+		}
 	}
 	return m, m.Term != 0
 }
@@ -127,8 +132,9 @@ func (s *server) describeReply(request ww.Message, f fields) ww.Message {
 		return m
 	}
 	m.Term = request.Term // many solutions reply with the term that they had before
+	hasEntries := request.Index > request.PrevIndex
 	if request.Kind == ww.AppendEntries &&
-		(request.Index > request.PrevIndex || s.disk.saved.holds(request.PrevIndex, request.PrevTerm)) {
+		(hasEntries || s.disk.saved.holds(request.PrevIndex, request.PrevTerm)) {
 		m.Index = request.Index
 	}
 	return m

@@ -84,7 +84,8 @@ func (s *server) apply(message reflect.Value) {
 		s.execute(uint64(message.FieldByName("CommandIndex").Int()), command)
 	} else if isValid := message.FieldByName("SnapshotValid"); isValid.IsValid() && isValid.Bool() {
 		s.install(int(message.FieldByName("SnapshotTerm").Int()),
-			int(message.FieldByName("SnapshotIndex").Int()), message.FieldByName("Snapshot").Bytes())
+			int(message.FieldByName("SnapshotIndex").Int()),
+			message.FieldByName("Snapshot").Bytes())
 	}
 }
 
