@@ -15,9 +15,10 @@ import (
 const usage = `Builds an adapter for Whitewater that is written in Go.
 
 usage: whitewater-go build [-o FILE] [-tags A,B] [PACKAGE | FILE.go...]
+       whitewater-go vet [-tags A,B] [PACKAGE... | FILE.go...]
        whitewater-go test [the arguments of go test]
 
-Both run the go command here, with the module "whitewater" and the build tag "whitewater". If the
+Each runs the go command here, with the module "whitewater" and the build tag "whitewater". If the
 adapter imports whitewater/sim, the build gets a runtime that simulates goroutines, which needs Go
 1.25 or 1.26. Neither your installation of Go nor your go.mod changes. GOFLAGS sets other flags.
 `
@@ -38,18 +39,18 @@ func main() {
 
 func run(arguments []string) error {
 	switch verb := append(arguments, "")[0]; verb {
-	case "build":
-		return build(arguments[1:])
+	case "build", "vet":
+		return buildOrVet(verb, arguments[1:])
 	case "test": // package wwtest builds the adapter itself, and needs only the module
 		return runGo([]string{"whitewater/ww"}, "", verb, arguments[1:]...)
 	case "-h", "--help", "help":
 		return flag.ErrHelp
 	default:
-		return fmt.Errorf("expected build or test, but found %q; see --help", verb)
+		return fmt.Errorf("expected build, vet, or test, but found %q; see --help", verb)
 	}
 }
 
-func build(arguments []string) error {
+func buildOrVet(verb string, arguments []string) error {
 	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	file, tags := flags.String("o", "", ""), flags.String("tags", "", "")
@@ -57,8 +58,11 @@ func build(arguments []string) error {
 		return fmt.Errorf("%w; see --help", err)
 	}
 	// The race detector would take the turns of the simulation for synchronization.
-	options := []string{"-race=false", "-o=" + *file}
-	return runGo(flags.Args(), *tags, "build", append(options, flags.Args()...)...)
+	options := []string{"-race=false"}
+	if *file != "" {
+		options = append(options, "-o="+*file)
+	}
+	return runGo(flags.Args(), *tags, verb, append(options, flags.Args()...)...)
 }
 
 func runGo(adapter []string, tags, verb string, arguments ...string) error {
