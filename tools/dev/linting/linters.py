@@ -6,8 +6,9 @@ import os
 import shutil
 from collections.abc import Callable
 
+from linting.go import go_vet, gofmt
 from linting.kinds import is_test, language_of
-from linting.results import CannotCheck, Check, Findings, execute
+from linting.results import CannotCheck, Check, execute
 
 PAGE = "tools/replay"  # has the project's only package.json and tsconfig.json
 
@@ -48,24 +49,6 @@ def mypy(file: str) -> None:
     folder, name = os.path.split(os.path.abspath(file))  # a script imports from its folder
     execute("mypy", "--strict", "--follow-imports=silent", "--show-absolute-path",
             f"--cache-dir={os.getcwd()}/build/mypy", name, folder=folder)
-
-
-def gofmt(file: str) -> None:
-    if difference := execute("gofmt", "-d", file):
-        raise Findings(difference)
-
-
-def go_vet(file: str) -> None:
-    """Checks the file's package. Outside a module, imports come from Debian's packages."""
-    folder, name = os.path.split(os.path.abspath(file))
-    go = ["go"]
-    if execute("go", "env", "GOMOD", folder=folder).strip() in ("", os.devnull):
-        go = ["env", "GO111MODULE=off", "GOPATH=/usr/share/gocode", "go"]
-    execute(*go, "vet", folder=folder)
-    seen = "{{.GoFiles}} {{.CgoFiles}} {{.TestGoFiles}} {{.XTestGoFiles}}"
-    names = execute(*go, "list", "-f", seen, folder=folder)
-    if name not in names.replace("[", " ").replace("]", " ").split():
-        raise CannotCheck("its name or a build constraint leaves it out of the package")
 
 
 def shellcheck(file: str) -> None:

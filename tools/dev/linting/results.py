@@ -4,9 +4,13 @@ import os
 import subprocess
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from typing import TypeVar
+
+Item = TypeVar("Item")
+Result = TypeVar("Result")
 
 
 class CannotCheck(Exception):
@@ -42,6 +46,15 @@ def execute(*command: str, folder: str = ".") -> str:
     return done.stdout
 
 
+def in_parallel(work: Callable[[Item], Result], items: list[Item]) -> Iterator[Result]:
+    """Works on one item per processor, and yields the results in the order of the items."""
+    pool = ThreadPoolExecutor(len(os.sched_getaffinity(0)))
+    try:
+        yield from pool.map(work, items)
+    finally:
+        pool.shutdown(cancel_futures=True)
+
+
 def outcome_of(check: Check) -> Exception | None:
     try:
         check.run(check.file)
@@ -55,21 +68,20 @@ def run_checks(program: str, checks: list[Check]) -> int:
     passed: Counter[str] = Counter()
     excused: list[str] = []
     failed: list[str] = []
-    pool = ThreadPoolExecutor(len(os.sched_getaffinity(0)))
-    try:
-        for check, outcome in zip(checks, pool.map(outcome_of, checks)):
-            name = f"{check.file} ({check.linter})"
-            if outcome is None:
-                passed[check.linter] += 1
-            elif isinstance(outcome, Excused):
-                excused.append(f"excused: {name}: {outcome}")
-            elif isinstance(outcome, CannotCheck):
-                failed.append(f"NOT CHECKED: {name}: {outcome}")
-            else:
+    printed: set[str] = set()
+    for check, outcome in zip(checks, in_parallel(outcome_of, checks)):
+        name = f"{check.file} ({check.linter})"
+        if outcome is None:
+            passed[check.linter] += 1
+        elif isinstance(outcome, Excused):
+            excused.append(f"excused: {name}: {outcome}")
+        elif isinstance(outcome, CannotCheck):
+            failed.append(f"NOT CHECKED: {name}: {outcome}")
+        else:
+            if str(outcome) not in printed:  # the files of a Go package share their findings
                 print(outcome, flush=True)
-                failed.append(f"FAILED: {name}")
-    finally:
-        pool.shutdown(cancel_futures=True)
+            printed.add(str(outcome))
+            failed.append(f"FAILED: {name}")
     print(*excused, *failed, sep="\n")
     print(f"{program}: {len(failed)} failed, {len(excused)} excused, {passed.total()} passed",
           f"({tally(passed.elements())})")
