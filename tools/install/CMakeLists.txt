@@ -20,7 +20,8 @@ install(CODE "set(root [[${PROJECT_SOURCE_DIR}]])" ALL_COMPONENTS)
 install(CODE "set(moved [[${PROJECT_BINARY_DIR}/moved]])" ALL_COMPONENTS)
 install(SCRIPT files.cmake ALL_COMPONENTS)
 function(install_folder component folder pattern destination)
-  install(CODE "install_files(${folder} [[${pattern}]] ${destination})" COMPONENT ${component})
+  install(CODE "install_files(${folder} [[${pattern}]] ${destination} ${ARGN})"
+    COMPONENT ${component})
 endfunction()
 
 # The linearizability checker
@@ -52,7 +53,14 @@ endif()
 # What both packages have: the header for adapters, scenarios, example adapters, and the manual
 install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
 install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
-install_folder(data tools/guests [[\.(c|h|go|py|md|scenario)$|Makefile$]] share/whitewater/guests)
+set(guests share/whitewater/guests)
+install_folder(data tools/guests [[\.(c|h|go|mod|sum|py|md|scenario)$|Makefile$]] ${guests})
+install_folder(data tools/guests ^go/whitewater-go$ ${guests}
+  "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
+     WORLD_READ WORLD_EXECUTE")
+set(link ${CMAKE_CURRENT_BINARY_DIR}/whitewater-go)
+file(CREATE_LINK ../${guests}/go/whitewater-go ${link} SYMBOLIC)
+install(FILES ${link} DESTINATION bin COMPONENT data)
 install_folder(data tools/docs [[\.(md|png|webp)$]] share/whitewater/docs)
 install(FILES completion.bash RENAME whitewater
   DESTINATION share/bash-completion/completions COMPONENT data)

@@ -2,10 +2,12 @@
 # tracked ones, so a package doesn't depend on what else lies in its folders. ROOT is the project.
 
 # Installs the files below FOLDER whose paths match PATTERN. They keep their paths in DESTINATION.
+# Further arguments are options of file(INSTALL).
 function(install_files folder pattern destination)
   if(EXISTS "${root}/.git")
     execute_process(COMMAND git -c core.quotePath=false ls-files
-      WORKING_DIRECTORY "${root}/${folder}" OUTPUT_VARIABLE paths COMMAND_ERROR_IS_FATAL ANY)
+      WORKING_DIRECTORY "${root}/${folder}" OUTPUT_VARIABLE paths COMMAND_ERROR_IS_FATAL ANY
+      OUTPUT_STRIP_TRAILING_WHITESPACE)
     string(REPLACE "\n" ";" paths "${paths}")
   else()
     file(GLOB_RECURSE paths RELATIVE "${root}/${folder}" "${root}/${folder}/*")
@@ -14,7 +16,7 @@ function(install_files folder pattern destination)
   foreach(path ${paths})
     cmake_path(GET path PARENT_PATH inner)
     file(INSTALL "${root}/${folder}/${path}"
-      DESTINATION "${CMAKE_INSTALL_PREFIX}/${destination}/${inner}")
+      DESTINATION "${CMAKE_INSTALL_PREFIX}/${destination}/${inner}" ${ARGN})
   endforeach()
   set(CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_MANIFEST_FILES}" PARENT_SCOPE)
 endfunction()
