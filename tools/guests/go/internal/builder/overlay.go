@@ -5,11 +5,13 @@ package builder
 import (
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"time"
 )
 
 // overlay holds the text of each file that is added or changed.
@@ -69,6 +71,12 @@ func (o overlay) write(folder string) (flag string, err error) {
 	for path, text := range o {
 		replaced[path] = filepath.Join(folder, fmt.Sprint(len(replaced), "_", filepath.Base(path)))
 		if err := os.WriteFile(replaced[path], []byte(text), 0o600); err != nil {
+			return "", err
+		}
+		// `go` sees a new standard package only through its index, which skips recent files. The
+		// index takes files of equal age and size for equal, so the age depends on the text.
+		age := time.Unix(int64(crc32.ChecksumIEEE([]byte(text))>>2), 0)
+		if err := os.Chtimes(replaced[path], age, age); err != nil {
 			return "", err
 		}
 	}
