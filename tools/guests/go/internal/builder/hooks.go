@@ -35,6 +35,11 @@ var hooks = []hook{
 	// An old module would get timers that ignore the world, and a rand.Seed that servers share.
 	{"runtime/runtime1.go", "parsegodebug(godebugDefault, nil)", `godebugDefault = ""; @`},
 
+	// Most goroutines handle one message, and would spend much of their time on growing a stack.
+	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
+		"var startingStackSize uint32 = 8192"},
+	{"runtime/stack.go", "func gcComputeStartingStackSize() {", "@ if true { return };"},
+
 	// Crashes, and the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
 	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
@@ -56,7 +61,9 @@ var hooks = []hook{
 
 	// Random numbers, and the real clock by which a mutex becomes fair
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},
-	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = wwChoose(1 << 31)"},
+	// A select adds its timers in the order of their addresses, so each must have drawn before.
+	{"runtime/time.go", "t.rand = cheaprand()", "_ = 0"},
+	{"runtime/time.go", "func (t *timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {",
 		"@ if w := wwOf(getg()); w != nil { return w.bubble.now };"},
 	{"math/rand/rand.go", "runtime_rand runtime.rand", drawsFromWorld},

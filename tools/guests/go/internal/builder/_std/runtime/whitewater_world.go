@@ -36,7 +36,8 @@ type wwGoroutine struct {
 // NewWorld returns a world whose goroutines call interrupt before each operation on a lock or a
 // channel. It gets the address of the code that does so.
 func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
-	w := &World{program: wwStream(wwMix(seed)), choices: wwStream(wwMix(^seed)), interrupt: interrupt}
+	w := &World{program: wwStream(wwMix(seed)), choices: wwStream(wwMix(^seed)),
+		interrupt: interrupt}
 	w.bubble.id, w.bubble.world, w.bubble.active = bubbleGen.Add(1), w, 1
 	return w
 }
