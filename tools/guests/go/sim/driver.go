@@ -102,7 +102,9 @@ func (d *driver) runAndLeave() {
 
 // observe reads the status, and returns true if it has changed in a way whose order matters.
 func (d *driver) observe() bool {
+	d.isInStatus = true
 	before, now := d.status, d.server.Status()
+	d.isInStatus = false
 	now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
 	// While a library saves a new term, it has changed only some of its fields, or none.
 	if d.newTerms > 0 && (now.Term < d.term || now.Role == ww.Leader && d.votedFor != d.ID) {

@@ -71,7 +71,7 @@ func (n *Node) interrupt(pc uintptr) {
 	}
 	if n.places++; n.places%busyPlaces == 0 {
 		n.stall(busyStall, pc)
-	} else if n.YieldPPM+n.StallPPM == 0 {
+	} else if n.YieldPPM+n.StallPPM == 0 || n.server == nil {
 		return
 	} else if chance := n.draw(1e6); chance < n.StallPPM {
 		// Short stalls are the most frequent, but long ones let a message arrive in between.

@@ -23,6 +23,9 @@ type Node struct {
 	server  Server        // nil until it has started
 	started chan struct{} // closed then
 
+	isInStatus bool
+	lastLine   []byte // of the log
+
 	term, votedFor uint64          // as last saved
 	lastSave       uint64          // its ID
 	unsynced       []chan struct{} // one for each of the last saves
@@ -44,6 +47,10 @@ func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout ti
 // Save writes to disk, and returns once that is durable. Meanwhile, the other goroutines go on.
 // If Term is 0, term and vote stay as they are. ID is ignored.
 func (n *Node) Save(save ww.Save) {
+	if n.server == nil { // it has no status yet, so Whitewater must not see it wait
+		n.SaveAtOnce(save)
+		return
+	}
 	if save.Term > n.term {
 		n.newTerms++
 		defer func() { n.newTerms-- }()
@@ -92,6 +99,7 @@ func (n *Node) Leave() { n.harness.Leave() }
 // Write adds a line to the trace, so a Node can be the output of a logger. Package log writes
 // there already.
 func (n *Node) Write(line []byte) (int, error) {
+	n.lastLine = append(n.lastLine[:0], line...)
 	if n.IsRecorded {
 		return n.harness.Write(line)
 	}

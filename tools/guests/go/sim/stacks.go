@@ -4,11 +4,9 @@ package sim
 
 import (
 	"fmt"
-	"os"
 	"runtime"
 	"sort"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -35,18 +33,24 @@ func (w *waiters) describe(waited time.Duration) string {
 	if len(places) > mostPlaces {
 		places = places[:mostPlaces]
 	}
-	return fmt.Sprintf("%s in %s for %v: %s\n", who, w.state, waited.Round(time.Millisecond),
-		strings.Join(places, "\n    called by "))
+	who += " in " + w.state
+	if waited = waited.Round(time.Millisecond); waited > 0 {
+		who += fmt.Sprint(" for ", waited)
+	}
+	return fmt.Sprintf("%s: %s\n", who, strings.Join(places, "\n    called by "))
 }
 
 // Stacks lists the goroutines that have waited for longer than any election timeout. The holder of
 // a lock is among them, because it has waited at least as long as those who want the lock.
 func (d *driver) Stacks() string {
+	// Only events tell the time. So if no timer is due soon, any wait may have been long.
+	nextTick := d.clock.epoch + int64(d.clock.toWorld(d.status.NextTick))
+	knowsTime := d.status.NextTick != 0 && time.Duration(nextTick-d.now) <= 2*d.ElectionTimeoutMax
 	groups := map[string]*waiters{}
 	var all []*waiters
 	d.world.Visit(func(state string, since int64, stack []uintptr) {
 		places := placesOf(stack)
-		if time.Duration(d.now-since) <= d.ElectionTimeoutMax || len(places) == 0 {
+		if knowsTime && time.Duration(d.now-since) <= d.ElectionTimeoutMax || len(places) == 0 {
 			return
 		}
 		key := fmt.Sprint(state, places)
@@ -84,38 +88,4 @@ func placesOf(stack []uintptr) (places []string) {
 		}
 	}
 	return places
-}
-
-// watchForEndlessLoops ends the program if one event computes for seconds. It prints what a panic
-// would, so that Whitewater names the function.
-func watchForEndlessLoops() {
-	const longest = 3 * time.Second
-	for event, began := uint64(0), processorTime(); ; time.Sleep(longest / 4) {
-		n := current.Load()
-		if n == nil || events.Load() != event {
-			event, began = events.Load(), processorTime()
-		} else if processorTime()-began > longest {
-			fmt.Fprintf(os.Stderr, "fatal error: a goroutine never blocks\n\ngoroutine of n%d:\n", n.ID)
-			n.world.Visit(printIfRunning)
-			os.Exit(2)
-		}
-	}
-}
-
-func printIfRunning(state string, _ int64, stack []uintptr) {
-	if state != "" {
-		return
-	}
-	for _, place := range placesOf(stack) {
-		function, line, _ := strings.Cut(place, " ")
-		fmt.Fprintf(os.Stderr, "%s()\n\t%s\n", function, line)
-	}
-}
-
-func processorTime() time.Duration {
-	var usage syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
-		panic(err)
-	}
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }

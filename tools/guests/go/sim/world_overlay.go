@@ -13,7 +13,7 @@ func init() {
 	}
 	runtime.BeforeExit = func() {
 		if n := current.Load(); n != nil {
-			n.harness.Flush()
+			n.beforeExit()
 		}
 	}
 }

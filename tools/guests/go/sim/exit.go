@@ -1,0 +1,69 @@
+// Says why the program ends within an event. It prints what a panic would, so that Whitewater names
+// the reason and the function.
+
+package sim
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"runtime"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// watchForEndlessLoops ends the program if one event computes for seconds.
+func watchForEndlessLoops() {
+	const longest = 3 * time.Second
+	for event, began := uint64(0), processorTime(); ; time.Sleep(longest / 4) {
+		n := current.Load()
+		if n == nil || events.Load() != event {
+			event, began = events.Load(), processorTime()
+		} else if processorTime()-began > longest {
+			n.explainEndlessLoop()
+			os.Exit(2)
+		}
+	}
+}
+
+func (n *Node) explainEndlessLoop() {
+	reason, places := "a goroutine never blocks", []string(nil)
+	if n.isInStatus {
+		reason = "Status never returns"
+	}
+	n.world.Visit(func(state string, _ int64, stack []uintptr) {
+		if state == "" {
+			places = placesOf(stack)
+		}
+	})
+	n.printEnd(reason, places)
+}
+
+// beforeExit keeps the actions so far, and the words of a call such as log.Fatal.
+func (n *Node) beforeExit() {
+	n.harness.Flush()
+	stack := make([]uintptr, 32)
+	places := placesOf(stack[:runtime.Callers(0, stack)])
+	for i := 1; i < len(places); i++ {
+		if strings.HasPrefix(places[i-1], "os.Exit ") && strings.Contains(places[i], ".Fatal") {
+			n.printEnd(string(bytes.TrimSpace(n.lastLine)), places[i:])
+		}
+	}
+}
+
+func (n *Node) printEnd(reason string, places []string) {
+	fmt.Fprintf(os.Stderr, "fatal error: %s\n\ngoroutine of n%d:\n", reason, n.ID)
+	for _, place := range places {
+		function, line, _ := strings.Cut(place, " ")
+		fmt.Fprintf(os.Stderr, "%s()\n\t%s\n", function, line)
+	}
+}
+
+func processorTime() time.Duration {
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		panic(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
