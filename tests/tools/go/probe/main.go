@@ -1,0 +1,54 @@
+// A guest that is no Raft, and only tries out the simulation of goroutines.
+//
+// usage: probe ACTIVITY [FILE]      Each start of a server does this, and appends its notes there.
+package main
+
+import (
+	"fmt"
+	"os"
+	"sync"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+var activities = map[string]func(*server){"orders": noteOrders, "leftovers": noteLeftovers,
+	"stuck": sendToNobody, "panic": readPastTheEnd, "fatal": giveUp, "loop": spin,
+	"status-loop": spinInStatus, "status": keepTheLock, "socket": listen, "poll": poll}
+
+type server struct {
+	*sim.Node
+	lock     sync.Mutex // Status takes it, which it must not
+	inStatus func()
+}
+
+func main() {
+	adapter := sim.Adapter{Library: main, Raft: ww.Raft{Name: "probe"}}
+	sim.Main(adapter, func(n *sim.Node) *server {
+		s := &server{Node: n, inStatus: func() {}}
+		go activities[os.Args[1]](s)
+		return s
+	})
+}
+
+func (s *server) Handle(uint64, ww.Message) (ww.Message, bool) { return ww.Message{}, false }
+
+func (s *server) Propose([]byte) (isRefused bool) { return true }
+
+func (s *server) Status() ww.Status {
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	s.inStatus()
+	return ww.Status{Role: ww.Follower}
+}
+
+func (s *server) peer() uint64 { return s.ID%uint64(len(s.Members)) + 1 }
+
+func note(words ...any) {
+	file, err := os.OpenFile(os.Args[2], os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
+	if err != nil {
+		panic(err)
+	}
+	defer file.Close()
+	fmt.Fprintln(file, words...)
+}
