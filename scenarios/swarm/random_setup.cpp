@@ -113,7 +113,7 @@ class SetupDraw {
                 setup_.options.emplace(name, values[drawn]);
     }
 
-    // Stalls go on during the liveness phase, so many of them must fit into an election timeout.
+    // Stalls go on during the liveness phase, so an election timeout must outlast several.
     void draw_interruptions() {
         RaftSettings& raft = setup_.raft;
         draw_rows(Among::with_threads, draws_);
