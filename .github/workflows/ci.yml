@@ -37,6 +37,10 @@ jobs:
           path: ~/.cache/whitewater
           key: debian-12-${{ github.sha }}
           restore-keys: debian-12-
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          cache: false
       - run: .ci/run
         timeout-minutes: 90  # below the job's limit, so that the logs of a hang are uploaded
       - if: failure()
