@@ -76,10 +76,18 @@ else()
 endif()
 
 # The other Rafts in tools/guests
-foreach(guest smallest libraft etcd python)
+foreach(guest smallest libraft etcd hashicorp python)
   whitewater_script(guests/${guest} guests COMMAND ${tests}/raft/guest/run_example
     ${whitewater} ${guest} ${CMAKE_CURRENT_BINARY_DIR}/guests/${guest})
 endforeach()
+
+# The Go module in tools/guests/go.
+foreach(part example build determinism explanations go_test leaks races units)
+  whitewater_script(go/${part} guests COMMAND ${tests}/tools/go/check
+    ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
+endforeach()
+whitewater_script(go/lab guests
+  COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools
