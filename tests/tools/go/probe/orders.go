@@ -29,8 +29,8 @@ var sources = []struct {
 	{"select", selects}, {"goroutines", together(func(int) {})}, {"timers", timers},
 	{"gosched", together(func(int) { runtime.Gosched() })},
 	{"mutex", mutex}, {"cond", cond}, {"context", contexts}, {"pool", pool},
-	{"rand", func(see func(any)) { rand.Seed(1); see(rand.Int63()) }},
-	{"rand/v2", func(see func(any)) { see(rand2.Int64()) }},
+	{"rand", draws(func() int64 { rand.Seed(1); return rand.Int63() })},
+	{"rand/v2", draws(rand2.Int64)},
 	{"crypto/rand", func(see func(any)) { see(crypto.Text()) }},
 	{"shared-source", func(see func(any)) { see(sharedSource.Int63()) }},
 	{"clock-as-seed", func(see func(any)) { see(rand.NewSource(time.Now().UnixNano()).Int63()) }},
@@ -88,6 +88,15 @@ func together(work func(i int)) source {
 			}(i)
 		}
 		all.Wait()
+	}
+}
+
+func draws(next func() int64) source {
+	return func(see func(any)) {
+		first := next()
+		if see(first); next() == first {
+			panic("two random numbers in a row are equal")
+		}
 	}
 }
 
@@ -153,6 +162,9 @@ func contexts(see func(any)) {
 
 // pool leaves items behind, which no other server may find.
 func pool(see func(any)) {
+	if sharedPool.Get() != nil {
+		panic("the pool has an item of another server")
+	}
 	together(func(i int) { sharedPool.Put(i) })(func(any) {})
 	for i := 0; i < 15; i++ {
 		see(sharedPool.Get())
