@@ -152,9 +152,10 @@ func (h *Harness) State(index uint64) []byte {
 	return answer.bytes()
 }
 
-// Write adds a line to the trace, so a Harness can be the output of a logger.
+// Write adds a line to the trace, so a Harness can be the output of a logger. A NUL would end the
+// line, so it is escaped.
 func (h *Harness) Write(line []byte) (int, error) {
-	h.out.begin('N').bytes(bytes.TrimSpace(line)).end()
+	h.out.begin('N').bytes(bytes.ReplaceAll(bytes.TrimSpace(line), []byte{0}, []byte(`\0`))).end()
 	return len(line), nil
 }
 

@@ -71,6 +71,12 @@ func runGo(adapter []string, tags, verb string, arguments ...string) error {
 		return err
 	}
 	defer build.Close()
+	if build.ProvidesModule && verb == "test" {
+		arguments = append([]string{"-vet=off"}, arguments...)
+	} else if build.ProvidesModule && verb == "vet" {
+		return errors.New("vet needs `require whitewater` and its `replace` in your go.mod; " +
+			"see that of the example in guests/goroutines")
+	}
 	command, err := build.Command(verb, arguments...)
 	if err != nil {
 		return err

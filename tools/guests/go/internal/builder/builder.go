@@ -20,7 +20,8 @@ type Package struct {
 
 // Build holds the overlay for one adapter. Close it afterwards.
 type Build struct {
-	Packages []Package // of the adapter and all that it imports
+	Packages       []Package // of the adapter and all that it imports
+	ProvidesModule bool      // only the overlay has its folders, so `go vet` can't enter them
 
 	toolchain toolchain
 	files     overlay
@@ -78,6 +79,7 @@ func (b *Build) provideModule() error {
 	if _, err := b.list("whitewater/ww"); err == nil {
 		return nil
 	}
+	b.ProvidesModule = true
 	return b.files.addTree(moduleFolder(), filepath.Join(b.toolchain.source(), "whitewater"))
 }
 
