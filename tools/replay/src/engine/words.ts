@@ -104,6 +104,7 @@ const phrases: Record<string, Phrase> = {
     : `${e.node} gives up its leadership transfer`,
   leased: (e) => `${e.node} has ${e.b === 0 ? 'no lease anymore' : `a lease ${untilText(e.b)}`}`,
   overloaded: (e) => `${e.node} refuses a command, because too many entries are uncommitted`,
+  stall: (e) => `${e.node} stalls a thread for ${e.a} µs`,
   replaced: (e) => `${e.node} is replaced by a new server with an empty disk`,
 };
 
