@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 
@@ -18,15 +19,6 @@ namespace {
 using Text = std::string_view;
 using Lines =
     std::span<const Text>;  // a reader gets the rest of the text, and tries its first line
-
-std::vector<Text> lines_of(Text text) {
-    std::vector<Text> lines;
-    while (!text.empty()) {
-        lines.push_back(text.substr(0, text.find('\n')));
-        text.remove_prefix(std::min(lines.back().size() + 1, text.size()));
-    }
-    return lines;
-}
 
 Text trimmed(Text text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));

@@ -3,33 +3,18 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <vector>
-
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
-namespace {
-
-// Streams would add 30 KB to the page's simulator.
-std::vector<std::string> lines_of_stacks(std::string_view text) {
-    std::vector<std::string> lines;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find('\n'), text.size());
-        lines.emplace_back(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
-    return lines;
-}
-
-}  // namespace
 
 std::string stacks_of(const kv::Cluster& cluster) {
     std::string all;
     try {
         for (const NodeId server : cluster.up()) {
-            for (const std::string& line : lines_of_stacks(cluster.stacks(server)))
+            const std::string stacks = cluster.stacks(server);
+            for (const std::string_view line : lines_of(stacks))
                 all += fmt::format("{}: {}\n", name_of(server), line);
         }
     } catch (const raft::ConsensusFailure& failure) {  // the run already has its finding
@@ -43,10 +28,10 @@ std::string stack_lines(const Finding& finding, std::string_view stacks) {
     constexpr std::size_t widest = 200;
     if (stacks.empty() || finding.verdict == Verdict::safety) return {};
     std::string text = "  threads that were waiting at the end:\n";
-    std::string server;
+    std::string_view server;
     std::size_t count = 0;
-    for (const std::string& line : lines_of_stacks(stacks)) {
-        const std::string name = line.substr(0, line.find(':'));
+    for (const std::string_view line : lines_of(stacks)) {
+        const std::string_view name = line.substr(0, line.find(':'));
         count = name == server ? count + 1 : 1;
         server = name;
         if (count <= most_of_a_server)
