@@ -103,12 +103,17 @@ void Client::attempt() {
     machine_.send(target_, label, scratch_);
 }
 
-// Returns the requested replica or the last known leader. If there is neither, returns a random
+bool Client::asks_any_reader() const {
+    return !settings_.readers.is_empty() && attempts_ == 1 &&
+           queue_.front().request.kind == OperationKind::get;
+}
+
+// Returns the requested replica, a reader, or the last known leader. Otherwise, returns a random
 // server other than the one that was just asked.
 NodeId Client::choose_server() const {
     if (queue_.front().via != nobody) return queue_.front().via;
-    if (leader_ != nobody) return leader_;
-    NodeSet candidates = settings_.servers;
+    if (leader_ != nobody && !asks_any_reader()) return leader_;
+    NodeSet candidates = asks_any_reader() ? settings_.readers : settings_.servers;
     if (candidates.size() > 1) candidates.erase(target_);
     std::uint64_t skip = uniform(key().with("server"), 0, candidates.size() - 1);
     for (const NodeId server : candidates) {
@@ -124,7 +129,7 @@ void Client::receive(NodeId from, ByteView bytes) {
     if (!reply.has_value() || queue_.empty() || reply->op != queue_.front().op) return;
     if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
         return handle_refusal(*reply);
-    leader_ = from;
+    if (!asks_any_reader()) leader_ = from;
     if (reply->status != ReplyStatus::done) return handle_session(*reply);
     OperationResult result;
     result.ending = OperationResult::Ending::answered;

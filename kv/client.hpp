@@ -59,6 +59,7 @@ struct ClientSettings {
     // Its operations are numbered from the next number on. If an earlier client had the same
     // address, this must be at least the last number of that one.
     std::uint64_t sequence = 0;
+    NodeSet readers{};  // a read first goes to a random one of these; none: to the leader
 };
 
 // Carries out one operation at a time and queues the others. All retries of an operation have the
@@ -76,6 +77,7 @@ class Client : public sim::Process {
     void submit(Task task);
     // Tells the client whom it can ask after a membership change, as a directory would (§6.1).
     void use_servers(NodeSet servers) { settings_.servers = servers; }
+    void use_readers(NodeSet readers) { settings_.readers = readers; }
     // Tells the client who leads now. If it waits for another server, it retries at once.
     void follow(NodeId leader);
     bool is_idle() const { return queue_.empty(); }
@@ -86,6 +88,7 @@ class Client : public sim::Process {
     void begin();
     void attempt();
     NodeId choose_server() const;
+    bool asks_any_reader() const;
     void handle_refusal(const Reply& reply);
     void handle_session(const Reply& reply);
     void pause();

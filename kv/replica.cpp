@@ -41,7 +41,9 @@ void Replica::start() {
     raft::SavedFiles files;
     for (std::uint8_t i = 0; i < raft::file_count; ++i) files[i] = machine_.read(i);
     files.log_begin = machine_.discarded(log_file);
-    consensus_->start(machine_.now(), raft::image_of(files), effects_);
+    raft::DiskImage image = raft::image_of(files);
+    image.sector = settings_.sector;
+    consensus_->start(machine_.now(), image, effects_);
     if (effects_.log_end) machine_.truncate(log_file, *effects_.log_end);
     execute_effects();
 }
@@ -179,6 +181,9 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     label.kind = static_cast<std::uint8_t>(message.kind);
     label.term = message.term.value;
     label.index = message.index.value;
+    if (message.content)
+        label.answer = message.content->refusal == raft::Refusal::none ? ReplyAnswer::accepted
+                                                                       : ReplyAnswer::rejected;
     if (message.promise.kind != Promise::Kind::none) {
         const bool is_vote = message.promise.kind == Promise::Kind::vote;
         raft::Observation promise = observation(is_vote ? raft::ObservationKind::vote_sent

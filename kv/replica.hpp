@@ -51,6 +51,7 @@ struct ReplicaSettings {
     // True: it loads each snapshot that it takes, so the checkers notice a wrong one even if nobody
     // else loads it. That takes longer than the snapshot itself.
     bool reloads_snapshots = true;
+    std::uint64_t sector = 512;  // see raft::DiskImage
 };
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only

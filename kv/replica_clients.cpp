@@ -220,6 +220,8 @@ void Replica::answer(NodeId client, const Reply& reply) {
     label.index = reply.attempt;
     label.op = reply.op;
     label.is_numbered = true;
+    const bool is_taken = reply.status == ReplyStatus::done || reply.status == ReplyStatus::opened;
+    label.answer = is_taken ? ReplyAnswer::accepted : ReplyAnswer::rejected;
     if (machine_.is_tracing()) {
         fill_details(reply, content_);
         label.content = &content_;

@@ -119,7 +119,7 @@ sim::Schema trace_schema() {
     add_kinds(schema.kinds);
     add_details(schema.details);
     std::vector<std::string> messages;
-    for (int kind = 0; kind <= static_cast<int>(raft::MessageKind::other); ++kind)
+    for (int kind = 0; kind < raft::message_kind_count; ++kind)
         messages.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
     set_words(schema, "message", std::move(messages));
     set_words(schema, "file", {"meta", "log", "snapshot"});

@@ -23,6 +23,8 @@ enum class Tag : std::uint32_t {
     install_snapshot_reply,
     timeout_now,
     request_vote_in_transfer,
+    read_index,
+    read_index_reply,
 };
 
 constexpr std::size_t envelope_size = 4 + 4;  // checksum, tag
@@ -34,6 +36,7 @@ constexpr std::size_t words_of(Tag tag) {
         case Tag::pre_vote:
         case Tag::request_vote_in_transfer:
         case Tag::append_accepted:
+        case Tag::read_index:
             return 3;
         case Tag::vote_granted:
         case Tag::vote_refused:
@@ -45,6 +48,7 @@ constexpr std::size_t words_of(Tag tag) {
         case Tag::append_entries:
         case Tag::append_conflict:
         case Tag::install_snapshot_reply:
+        case Tag::read_index_reply:
             return 5;
         case Tag::install_snapshot:
             return 7;
@@ -240,6 +244,12 @@ bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
         case Tag::timeout_now:
             message = TimeoutNow{from.term()};
             return from.ok();
+        case Tag::read_index:
+            message = ReadIndex{from.term(), from.word(), {from.word()}};
+            return from.ok();
+        case Tag::read_index_reply:
+            message = ReadIndexReply{from.term(), from.word(), {from.word()}, from.entry_id()};
+            return from.ok();
     }
     return false;  // an unknown tag
 }
@@ -291,6 +301,15 @@ void encode(const InstallSnapshotReply& m, Bytes& out) {
 
 void encode(const TimeoutNow& m, Bytes& out) {
     Envelope(out, Tag::timeout_now).words(m.term.value);
+}
+
+void encode(const ReadIndex& m, Bytes& out) {
+    Envelope(out, Tag::read_index).words(m.term.value, m.incarnation, m.id.value);
+}
+
+void encode(const ReadIndexReply& m, Bytes& out) {
+    Envelope(out, Tag::read_index_reply)
+        .words(m.term.value, m.incarnation, m.id.value, m.commit.term.value, m.commit.index.value);
 }
 
 std::optional<Message> decode(ByteView bytes) {

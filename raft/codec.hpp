@@ -22,6 +22,8 @@ void encode(const AppendEntriesReply& m, Bytes& out);
 void encode(const InstallSnapshot& m, Bytes& out);
 void encode(const InstallSnapshotReply& m, Bytes& out);
 void encode(const TimeoutNow& m, Bytes& out);
+void encode(const ReadIndex& m, Bytes& out);
+void encode(const ReadIndexReply& m, Bytes& out);
 
 // Returns nullopt unless `bytes` are exactly one well-formed message. Checks the checksum, the
 // size, all tags and kinds, that terms never decrease within the entries or exceed the message's

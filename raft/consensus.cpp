@@ -16,8 +16,10 @@ const char* name_of(MessageKind kind) {
                                          "timeout_now",
                                          "request",
                                          "reply",
-                                         "other"};
-    return name_in<MessageKind::other>(names, kind);
+                                         "other",
+                                         "read_index",
+                                         "read_index_reply"};
+    return name_in<MessageKind::read_index_reply>(names, kind);
 }
 
 void Effects::clear() {

@@ -33,7 +33,11 @@ enum class MessageKind : std::uint8_t {
     request,  // from a client; here, so that there is only one numbering
     reply,
     other,  // of another Raft, which doesn't say more
+    read_index,
+    read_index_reply,
 };
+inline constexpr std::uint8_t message_kind_count =
+    static_cast<std::uint8_t>(MessageKind::read_index_reply) + 1;
 const char* name_of(MessageKind kind);
 
 // Identifies a read without a log entry.
@@ -107,7 +111,8 @@ enum class Refusal : std::uint8_t {
     untold,          // another Raft gives no reason
 };
 
-// The fields of a message beyond its term and index. Only traces read it.
+// The fields of a message beyond its term and index. Traces read it, and faults select by
+// `refusal`.
 struct MessageContent {
     Refusal refusal{};  // of a reply
     Term last_term;     // of the entry at Outgoing::index
@@ -236,6 +241,7 @@ struct Effects {
 struct DiskImage {
     ByteView files[file_count];
     std::uint64_t log_begin = 0;  // the offset of the first byte that is left of `log`
+    std::uint64_t sector = 512;   // the bytes that one torn write can destroy; at most 4,096
     ByteView operator[](FileId file) const { return files[static_cast<std::size_t>(file)]; }
 };
 

@@ -87,8 +87,23 @@ struct TimeoutNow {
     Term term;
 };
 
-using Message = std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply,
-                             InstallSnapshot, InstallSnapshotReply, TimeoutNow>;
+// §6.4. A follower asks the leader at which index it may serve a read. Other servers don't answer.
+struct ReadIndex {
+    Term term;
+    std::uint64_t incarnation = 0;  // of the follower, whose IDs repeat after a restart
+    ReadId id;
+};
+
+struct ReadIndexReply {
+    Term term;
+    std::uint64_t incarnation = 0;  // this and the next are copied from the request
+    ReadId id;
+    EntryId commit;  // the leader's last committed entry
+};
+
+using Message =
+    std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot,
+                 InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply>;
 
 constexpr MessageKind kind_of(const RequestVote& m) {
     return m.kind == VoteKind::vote ? MessageKind::request_vote : MessageKind::pre_vote;
@@ -110,6 +125,12 @@ constexpr MessageKind kind_of(const InstallSnapshotReply&) {
 }
 constexpr MessageKind kind_of(const TimeoutNow&) {
     return MessageKind::timeout_now;
+}
+constexpr MessageKind kind_of(const ReadIndex&) {
+    return MessageKind::read_index;
+}
+constexpr MessageKind kind_of(const ReadIndexReply&) {
+    return MessageKind::read_index_reply;
 }
 
 // Returns the last index that the message carries or is about; 0 if there is none.
@@ -133,6 +154,12 @@ constexpr Index index_of(const InstallSnapshotReply&) {
 }
 constexpr Index index_of(const TimeoutNow&) {
     return {};
+}
+constexpr Index index_of(const ReadIndex&) {
+    return {};
+}
+constexpr Index index_of(const ReadIndexReply& m) {
+    return m.commit.index;
 }
 
 }  // namespace whitewater::raft

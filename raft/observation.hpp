@@ -29,7 +29,7 @@ enum class ObservationKind : std::uint8_t {
     vote_sent,        // a granted vote left the machine: term, peer = candidate
     ack_sent,         // an append acknowledgement left: term, peer = leader, entry.index = match
                       //   For both, detail = 1 if Outgoing::precedes_save
-    read_confirmed,   // a leader may serve reads at entry.index; term
+    read_confirmed,   // the server may serve reads at entry.index; term
     dropped,          // the server ignored a message: peer = sender, detail = DropReason
     unreported,       // nobody can observe this about the server: detail = Evidence
     snapshot_taken,   // entry = the last that it covers, hash = of the state in it
@@ -41,7 +41,7 @@ enum class ObservationKind : std::uint8_t {
     transferring,  // a leader hands over to peer (nobody: it has given up); term
     leased,        // its lease ends at the true time `hash`, in microseconds (0: it has none); term
     overloaded,    // a leader refused a command, because too much is uncommitted; term
-    replaced,      // a new server with an empty disk takes this ID
+    replaced,      // a server with an empty or older disk takes this ID
 };
 
 // The information about a server that checks need. Our own Raft reports everything. Of other

@@ -60,6 +60,7 @@ void Raft::step(LocalTime now, const Event& event, Output& out) {
                    [this](const TransferLeadership& t) { transfer_leadership(t.to); },
                },
                event);
+    if (!forwarded_.empty()) refuse_forwarded_reads();
     persist();
 }
 
@@ -75,6 +76,8 @@ void Raft::receive(NodeId from, const Message& message) {
                    [&](const InstallSnapshot& m) { handle_install_snapshot_request(from, m); },
                    [&](const InstallSnapshotReply& m) { handle_install_snapshot_reply(from, m); },
                    [&](const TimeoutNow& m) { handle_timeout_now(from, m); },
+                   [&](const ReadIndex& m) { handle_read_index_request(from, m); },
+                   [&](const ReadIndexReply& m) { handle_read_index_reply(m); },
                },
                message);
 }

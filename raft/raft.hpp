@@ -153,6 +153,12 @@ class Raft {
     std::uint64_t confirmed_round(const Leader& leading) const;
     void refuse_reads(Leader& leading);
     void answer_read(ReadId id, Index index);
+    void take_read(Leader& leading, PendingRead read);
+    void allow_read(const PendingRead& read);
+    void forward_read(ReadId id);
+    void handle_read_index_request(NodeId from, const ReadIndex& m);
+    void handle_read_index_reply(const ReadIndexReply& m);
+    void refuse_forwarded_reads();
 
     // compaction.cpp: §5
     void take_snapshot(const Compact& request);
@@ -194,6 +200,9 @@ class Raft {
     Durability durability_;
     Index commit_;
     std::variant<Follower, PreCandidate, Candidate, Leader> role_;
+    std::vector<ReadId>
+        forwarded_;  // reads that wait for an answer of `forwarded_to_`, oldest first
+    NodeId forwarded_to_;
 
     LocalTime now_;
     LocalTime election_due_ = LocalTime::never();  // unused by leaders

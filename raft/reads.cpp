@@ -20,16 +20,17 @@ namespace whitewater::raft {
 void Raft::read_request(ReadId id) {
     CHECK(settings_.reads != ReadMode::log, "in this mode a read is a log entry");
     auto* leading = std::get_if<Leader>(&role_);
-    if (leading == nullptr) {
-        out_->reads.push_back({id, ReadAnswer::Answer::not_leader, {}, leader()});
-        return;
-    }
-    if (settings_.reads == ReadMode::local) return answer_read(id, commit_);
-    if (now_ < lease_end()) return answer_read(id, commit_);
+    if (leading == nullptr) return forward_read(id);
+    take_read(*leading, {id, commit_});
+}
 
-    const Index read_index = std::max(commit_, leading->first_own);
-    leading->reads.push_back({id, read_index, leading->round + 1});
-    confirm_reads(*leading);
+void Raft::take_read(Leader& leading, PendingRead read) {
+    if (settings_.reads == ReadMode::local) return allow_read(read);
+    if (now_ < lease_end()) return allow_read(read);
+    read.index = std::max(commit_, leading.first_own);
+    read.round = leading.round + 1;
+    leading.reads.push_back(read);
+    confirm_reads(leading);
 }
 
 std::uint64_t Raft::read_round() const {
@@ -80,21 +81,69 @@ void Raft::confirm_reads(Leader& leading) {
     auto read = leading.reads.begin();
     for (; read != leading.reads.end(); ++read) {
         if (read->round > confirmed || read->index > commit_) break;
-        answer_read(read->id, read->index);
+        allow_read(*read);
     }
     leading.reads.erase(leading.reads.begin(), read);
 }
 
-// Refuses all pending reads, because a server that steps down can't confirm them.
+// Refuses all pending reads, because a server that steps down can't confirm them. Followers
+// refuse theirs when they notice.
 void Raft::refuse_reads(Leader& leading) {
     for (const PendingRead& read : leading.reads)
-        out_->reads.push_back({read.id, ReadAnswer::Answer::not_leader, {}, nobody});
+        if (read.follower == nobody)
+            out_->reads.push_back({read.id, ReadAnswer::Answer::not_leader, {}, nobody});
     leading.reads.clear();
+}
+
+void Raft::allow_read(const PendingRead& read) {
+    if (read.follower == nobody) return answer_read(read.id, read.index);
+    send<ReadIndexReply>(read.follower) = {term(), read.incarnation, read.id,
+                                           log_.id_if_known(commit_)};
 }
 
 void Raft::answer_read(ReadId id, Index index) {
     out_->reads.push_back({id, ReadAnswer::Answer::at_index, index, settings_.self});
-    observe(ObservationKind::read_confirmed).entry = log_.id_if_known(index);
+    observe(ObservationKind::read_confirmed).entry =
+        index <= log_.last().index ? log_.id_if_known(index) : EntryId{{}, index};
+}
+
+// A follower lets the leader take steps 1 and 2, and takes step 3 itself.
+void Raft::forward_read(ReadId id) {
+    const bool is_read_replica = is_learner_ && settings_.learners.contains(settings_.self);
+    const bool serves_reads = is_read_replica || settings_.follower_reads == Switch::on;
+    if (!serves_reads || leader() == nobody) {
+        out_->reads.push_back({id, ReadAnswer::Answer::not_leader, {}, leader()});
+        return;
+    }
+    forwarded_.push_back(id);
+    forwarded_to_ = leader();
+    send<ReadIndex>(leader()) = {term(), settings_.incarnation, id};
+}
+
+void Raft::handle_read_index_request(NodeId from, const ReadIndex& m) {
+    update_term(m.term);
+    if (auto* leading = std::get_if<Leader>(&role_))
+        take_read(*leading,
+                  {.id = m.id, .index = {}, .follower = from, .incarnation = m.incarnation});
+}
+
+// An answer also holds for the reads that arrived earlier, whose own messages may be lost.
+void Raft::handle_read_index_reply(const ReadIndexReply& m) {
+    update_term(m.term);
+    const auto last = std::find(forwarded_.begin(), forwarded_.end(), m.id);
+    if (m.incarnation != settings_.incarnation || last == forwarded_.end()) return;
+    // Otherwise, a read right after a write would wait for the next heartbeat.
+    if (log_.matches(m.commit)) commit_up_to(m.commit.index);
+    for (auto read = forwarded_.begin(); read <= last; ++read) answer_read(*read, m.commit.index);
+    forwarded_.erase(forwarded_.begin(), last + 1);
+}
+
+// Refuses the reads that wait for a former leader, so that their clients can ask elsewhere.
+void Raft::refuse_forwarded_reads() {
+    if (forwarded_to_ == leader()) return;
+    for (const ReadId id : forwarded_)
+        out_->reads.push_back({id, ReadAnswer::Answer::not_leader, {}, leader()});
+    forwarded_.clear();
 }
 
 }  // namespace whitewater::raft

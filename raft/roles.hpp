@@ -32,6 +32,8 @@ struct PendingRead {
     ReadId id;
     Index index;              // must be committed and applied before the read is served
     std::uint64_t round = 0;  // the first round whose messages were all sent after the read arrived
+    NodeId follower{};        // that serves it; nobody: the leader does
+    std::uint64_t incarnation = 0;  // of the follower
 };
 
 // A leadership transfer in progress (§3.10).

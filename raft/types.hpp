@@ -105,6 +105,9 @@ struct Settings {
     Ratio yields{};
     Ratio stalls{};
     Duration longest_stall = milliseconds(20);
+    // §6.4: followers serve reads, as those in `learners` always do. REQUIRES for both: each start
+    // has another `incarnation`.
+    Switch follower_reads = Switch::off;
 };
 
 }  // namespace whitewater::raft

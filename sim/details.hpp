@@ -31,6 +31,7 @@ enum class DetailKey : std::uint8_t {
     style,   // a CrashStyle
     before,  // a CrashAt::IoAction, as is the next
     after,
+    accepted,  // the answer of the replies; missing: any
     first_program_key = 32,
 };
 

@@ -41,6 +41,8 @@ struct Writer {
         if (rule.nth != 0) list.add(nth, rule.nth);
         if (rule.share != Ratio::percent(100)) list.add(share_ppm, rule.share.max.ppm);
         if (rule.effect == MessageRule::Effect::delay) list.add(by_us, rule.by.max.us);
+        if (rule.answer != ReplyAnswer::any)
+            list.add(accepted, rule.answer == ReplyAnswer::accepted);
     }
     template <class Other>
     void operator()(const Other& fault) const {
@@ -69,6 +71,10 @@ struct Reader {
         if constexpr (requires { fault.rate; }) fault.rate = Ratio{number(rate_ppm)};
         if constexpr (requires { fault.share; }) fault.share = Ratio{number(share_ppm, Ratio::one)};
         if constexpr (requires { fault.nth; }) fault.nth = details.find(nth).value_or(0);
+        if constexpr (requires { fault.answer; })
+            if (details.find(accepted))
+                fault.answer =
+                    number(accepted) != 0 ? ReplyAnswer::accepted : ReplyAnswer::rejected;
     }
 };
 

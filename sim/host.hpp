@@ -90,7 +90,9 @@ struct Host {
     std::vector<PendingCrash> pending_crashes;
     std::vector<DiskFault> disk_faults;
     Seq disk_error = 0;  // the fault_on that failed a write or sync since the last start; 0: none
-    bool awaits_repair = false;  // the program has halted after such an error
+    bool awaits_repair = false;     // the program has halted after such an error
+    std::optional<Time> backed_up;  // when the disk's backup was made
+    std::optional<Time> restored;   // the same, from a DiskRestore until the next start
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

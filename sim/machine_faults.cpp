@@ -5,10 +5,11 @@
 namespace whitewater::sim {
 
 bool World::State::would_affect(const Host& host, const MachineFault& fault) const {
+    if (std::holds_alternative<Restart>(fault)) return !host.is_up;
+    if (std::holds_alternative<DiskRestore>(fault)) return host.backed_up.has_value();
     if (lost_disks.wiped.contains(host.machine.id())) return false;
     // A crash that waits for an I/O action can be injected before the machine starts.
     if (const auto* crash = std::get_if<Crash>(&fault)) return host.is_up || crash->at;
-    if (std::holds_alternative<Restart>(fault)) return !host.is_up;
     if (std::holds_alternative<Pause>(fault)) return host.is_up && !host.is_paused;
     if (std::holds_alternative<Resume>(fault)) return host.is_paused;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
@@ -54,6 +55,16 @@ struct World::State::MachineEffect {
     void apply(const Resume&) const { s.resume(host); }
 
     void apply(const Wipe&) const { s.wipe(host); }
+    void apply(const DiskBackup&) const {
+        host.disk.back_up();
+        host.backed_up = s.now;
+    }
+    void apply(const DiskRestore&) const {
+        s.wipe(host);
+        host.disk.restore();
+        host.restored = host.backed_up;
+        s.lost_disks.remove(host.machine.id());
+    }
 
     void apply(const DiskFails& fails) const { host.disk_faults.push_back({ordinal, fails}); }
     void undo(const DiskFails&) const { end_disk_error(); }

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "sim/base/bytes.hpp"
+#include "sim/base/fault.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace.hpp"
@@ -28,6 +29,7 @@ struct MessageLabel {
     bool is_numbered = false;
     const DetailList* content = nullptr;      // for the trace; valid during Machine::send()
     const std::string_view* words = nullptr;  // likewise
+    ReplyAnswer answer = ReplyAnswer::any;
 };
 
 // A running program. A crash destroys the object, and a restart constructs a new one that can only

@@ -122,7 +122,7 @@ Schema simulator_schema() {
     for (const auto cause : {DropCause::loss, DropCause::cut, DropCause::down, DropCause::rule})
         drops.words.emplace_back(name_of(cause));
     Schema::LabelList styles{"crash_style", {}};
-    for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::tearing); ++style)
+    for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::garbling); ++style)
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     Schema::LabelList faults{"fault", {}};
     for (const FaultRow& row : fault_rows) faults.words.emplace_back(row.label);
@@ -143,6 +143,7 @@ Schema simulator_schema() {
         {DetailKey::style, "style", word, "crash_style"},
         {DetailKey::before, "before", word, "io"},
         {DetailKey::after, "after", word, "io"},
+        {DetailKey::accepted, "accepted", flag},
     };
     return schema;
 }

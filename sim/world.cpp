@@ -177,6 +177,10 @@ const LostDisks& World::lost_disks() const {
     return state_->lost_disks;
 }
 
+const std::vector<ForgetfulStart>& World::forgetful_starts() const {
+    return state_->forgetful_starts;
+}
+
 Time World::delays_end() const {
     return std::max(state_->now, state_->delays_end);
 }
@@ -203,8 +207,13 @@ std::uint64_t World::unsynced_bytes(NodeId id) const {
     return state_->host(id).disk.unsynced_bytes();
 }
 
-std::uint64_t World::messages_sent(std::uint8_t kind, NodeId from, NodeId to) const {
-    return state_->network.sent(kind, from, to);
+std::uint64_t World::messages_sent(std::uint8_t kind, NodeId from, NodeId to,
+                                   ReplyAnswer answer) const {
+    return state_->network.sent(kind, from, to, answer);
+}
+
+const NetworkEffects& World::network_effects() const {
+    return state_->network.effects();
 }
 
 }  // namespace whitewater::sim

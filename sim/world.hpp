@@ -32,10 +32,19 @@ struct NetworkSettings {
     Ratio reorder;  // the share of messages that may overtake others on their link
 };
 
+// The number of messages on which each of the NetworkSettings had an effect.
+struct NetworkEffects {
+    std::uint64_t delayed = 0;
+    std::uint64_t lost = 0;
+    std::uint64_t duplicated = 0;
+    std::uint64_t reordered = 0;  // they overtook an earlier one
+};
+
 struct DiskSettings {
     Duration sync_min = milliseconds(1);
     Duration sync_max = milliseconds(4);
     CrashStyle crash = CrashStyle::any;
+    std::uint64_t sector = 512;  // in bytes
 };
 
 // Each server draws its values from these ranges.
@@ -59,6 +68,13 @@ struct WorldSettings {
     ClockSettings clock;
     std::vector<std::string> message_kinds;  // their names, for the text of faults
     std::map<DiskRots::Area, RotTarget> rot_targets{};
+};
+
+// The first start of a machine after a Wipe or a DiskRestore.
+struct ForgetfulStart {
+    NodeId node;
+    Time at;
+    std::optional<Time> backup;  // when its disk was copied; nullopt: the disk is empty
 };
 
 struct FaultInForce {
@@ -150,6 +166,7 @@ class World {
     // pending crashes. Machines that are down stay down, and lost disks stay lost.
     void heal_everything();
     const LostDisks& lost_disks() const;
+    const std::vector<ForgetfulStart>& forgetful_starts() const;  // oldest first
     // Returns when the last sync or message that a fault has delayed is done, but at least now().
     Time delays_end() const;
 
@@ -161,7 +178,9 @@ class World {
     Time true_time(NodeId id, LocalTime local) const;
     Bytes durable(NodeId id, std::uint8_t file) const;  // what a `losing` crash would leave
     std::uint64_t unsynced_bytes(NodeId id) const;
-    std::uint64_t messages_sent(std::uint8_t kind, NodeId from, NodeId to) const;  // so far
+    std::uint64_t messages_sent(std::uint8_t kind, NodeId from, NodeId to,
+                                ReplyAnswer answer = ReplyAnswer::any) const;  // so far
+    const NetworkEffects& network_effects() const;
 
   private:
     friend class SimulatedMachine;

@@ -6,6 +6,11 @@ namespace whitewater::sim {
 void World::State::boot(Host& host) {
     const NodeId id = host.machine.id();
     end_effect(host.crashed_by, id);
+    if (host.restored || lost_disks.wiped.contains(id)) {
+        forgetful_starts.push_back({id, now, host.restored});
+        host.restored.reset();
+        lost_disks.wiped.erase(id);
+    }
     ++host.incarnation;
     host.is_up = true;
     host.disk_error = 0;

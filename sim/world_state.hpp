@@ -177,6 +177,7 @@ struct World::State : Timeline {
     // Ended faults whose effects outlasted them, with the times at which they ended.
     std::map<std::uint64_t, std::pair<ActiveFault, Time>> aftermath;
     LostDisks lost_disks;
+    std::vector<ForgetfulStart> forgetful_starts;
     Time delays_end;
 };
 

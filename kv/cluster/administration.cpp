@@ -42,19 +42,25 @@ bool Cluster::replace(NodeId node) {
     if (!settings_.can_replace && could_mislead(*this, node, *leading, latest)) return false;
     if (settings_.can_replace) joins_after_[node] = latest;
     const auto files = settings_.can_replace ? raft::files_with(last_led_, {}) : raft::SavedFiles{};
-    world_.replace_machine(node, files, [&] {
-        raft::Observation said;
-        said.kind = raft::ObservationKind::replaced;
-        said.node = node;
-        on_observation(said);
-    });
+    world_.replace_machine(node, files, [&] { report_replaced(node); });
     return true;
+}
+
+void Cluster::report_replaced(NodeId node) {
+    raft::Observation said;
+    said.kind = raft::ObservationKind::replaced;
+    said.node = node;
+    on_observation(said);
 }
 
 void Cluster::members_changed() {
     emitter_.emit_members(membership_.committed());
     settings_.client.servers = configuration().voters();
-    for (const NodeId id : clients_) client_of_[id.value]->use_servers(settings_.client.servers);
+    if (!settings_.client.readers.is_empty()) settings_.client.readers = configuration().members();
+    for (const NodeId id : clients_) {
+        client_of_[id.value]->use_servers(settings_.client.servers);
+        client_of_[id.value]->use_readers(settings_.client.readers);
+    }
     if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
 }
 

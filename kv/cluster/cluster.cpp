@@ -12,7 +12,7 @@ namespace {
 
 sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     world.seed = seed;
-    for (int kind = 0; kind <= static_cast<int>(raft::MessageKind::other); ++kind)
+    for (int kind = 0; kind < raft::message_kind_count; ++kind)
         world.message_kinds.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
     // Rot elsewhere would make a server forget a promise unnoticed. No Raft survives that.
     world.rot_targets[DiskRots::Area::log] = {static_cast<std::uint8_t>(raft::FileId::log),
@@ -48,6 +48,7 @@ Cluster::Cluster(const ClusterSettings& settings)
     world_.recorder().attach(settings.trace);
     settings_.client.seed = settings.seed;
     settings_.client.servers = servers_;
+    if (settings.raft.follower_reads == raft::Switch::on) settings_.client.readers = servers_;
     if (configuration().voters() != servers_) members_changed();
     safety_.declare(settings.quorums);
     membership_.declare(settings.quorums);
@@ -70,8 +71,15 @@ void Cluster::add_server(NodeId id) {
     raft.learners = configuration().learners();
     raft.spares = servers_ - configuration().members();
     raft.seed = settings_.seed;
-    const ReplicaSettings store{raft.reads, settings_.session_expiry};
+    const ReplicaSettings store{.reads = raft.reads,
+                                .session_expiry = settings_.session_expiry,
+                                .sector = settings_.world.disk.sector};
     const auto program = [this, id, raft, store](sim::Machine& machine) {
+        // No rule blames the server for what it has forgotten, but the properties still apply.
+        if (forgetful_starts_ < world_.forgetful_starts().size()) {
+            ++forgetful_starts_;
+            report_replaced(id);
+        }
         raft::Settings settings = raft;
         settings.incarnation = machine.incarnation();
         settings.joins_after = joins_after_[id];

@@ -181,6 +181,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void report_moved_leases();
     bool has_settled() const;
     void members_changed();
+    void report_replaced(NodeId node);
     void add_server(NodeId id);
     void add_client(NodeId id);
     void report_new_violations();
@@ -204,6 +205,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::uint64_t changes_ = 0;
     std::uint64_t largest_snapshot_ = 0;
     std::uint64_t elections_ = 0;
+    std::size_t forgetful_starts_ = 0;  // that the checkers know of
     std::size_t violations_reported_ = 0;
     std::optional<CheckFailure> failed_check_;
     std::optional<raft::ConsensusFailure> failed_consensus_;

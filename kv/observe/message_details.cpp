@@ -62,6 +62,8 @@ void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
         case MessageKind::request:
         case MessageKind::reply:
         case MessageKind::other:
+        case MessageKind::read_index:
+        case MessageKind::read_index_reply:
             break;
     }
 }

@@ -136,10 +136,16 @@ sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::Quoru
 
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,
                                     std::optional<Duration> lasting) {
+    return emit_request(text, kind, raft::Configuration(who), lasting);
+}
+
+sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind,
+                                    const raft::Configuration& who,
+                                    std::optional<Duration> lasting) {
     sim::Record event = record(TraceKind::requested, nobody);
     event.label = static_cast<std::uint8_t>(kind);
     sim::DetailList details;
-    details.add(sim::DetailKey::nodes, who);
+    details.add(sim::DetailKey::nodes, who.voters()).add(TraceDetail::learners, who.learners());
     if (lasting) details.add(TraceDetail::lasting_us, lasting->us);
     return timeline_.recorder.record(std::move(event), details.view(), text);
 }

@@ -37,6 +37,8 @@ class TraceEmitter {
     sim::Seq emit_quorum(const raft::Configuration& first, raft::QuorumSize size);
     sim::Seq emit_request(std::string_view text, RequestKind kind = {}, NodeSet who = {},
                           std::optional<Duration> lasting = {});
+    sim::Seq emit_request(std::string_view text, RequestKind kind, const raft::Configuration& who,
+                          std::optional<Duration> lasting);
     sim::Seq emit_stall(NodeId node, Duration duration);
     sim::Seq emit_converged();
     // `ordinal` counts the violations of this check, from 1. The first form leads to no finding.

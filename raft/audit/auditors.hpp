@@ -15,7 +15,8 @@
 //   may.
 // - transfer, takes_over, takes_commands: it hands over once its successor is ready, gives up in
 //   time, and refuses commands only for a reason.
-// - read_index, read_rounds, lease: it answers each read once, as soon as that is safe.
+// - read_index, read_rounds, lease, forwards_reads: it answers each read once, as soon as that is
+//   safe.
 // - observations, dropped_messages, messages, effects: it tells the checkers and the trace what it
 //   really did.
 // - drops_forgeries: it drops impossible messages that have a valid checksum.
@@ -152,17 +153,20 @@ class Reads {
         ReadId id;
         Index commit;         // when it arrived
         std::uint64_t round;  // the first one after that
+        NodeId follower;      // that has asked; nobody: a client
     };
 
     void lease(const Step& step);
     void read_rounds(const Step& step) const;
     void read_index(const Step& step);
+    void forwards_reads(const Step& step);
     bool is_confirmed(const Step& step, std::uint64_t round) const;
 
     std::map<std::uint64_t, LocalTime> sent_;  // the rounds that could extend the lease
     std::optional<LocalTime> lease_end_;
     bool wants_lease_ = false;
     Fifo<Waiting> waiting_;
+    std::vector<ReadId> forwarded_;
     std::array<std::uint64_t, max_nodes + 1> answered_{};  // the last round of each follower
 };
 

@@ -53,7 +53,10 @@ constexpr Expectation expectations[] = {
     {"randomized_timeouts", "each election has a new random timeout"},
     {"read_index",
      "a leader answers each read once and in order, as soon as a majority has confirmed it and it "
-     "has committed an entry of its term; other servers refuse"},
+     "has committed an entry of its term; other servers refuse or forward it"},
+    {"forwards_reads",
+     "a follower asks its leader about each read, and serves it at the index in the answer; it "
+     "refuses the read when it loses that leader"},
     {"read_rounds",
      "a leader asks all followers to confirm its leadership exactly if a read waits for that, a "
      "member is new, or a heartbeat renews its lease"},
@@ -108,7 +111,7 @@ std::string expectation_of(const Rule& rule) {
 std::string outcome_of(const Step& step) {
     std::vector<std::string> parts;
     add_changes(step.before, step.after, parts);
-    for (std::uint8_t i = 0; i < static_cast<std::uint8_t>(MessageKind::other); ++i)
+    for (std::uint8_t i = 0; i < message_kind_count; ++i)
         if (const NodeSet to = step.receivers_of(MessageKind{i}); !to.is_empty())
             parts.push_back(fmt::format("it sent {} to {}", name_of(MessageKind{i}), list_of(to)));
     if (step.effects.messages.empty()) parts.emplace_back("it sent nothing");

@@ -5,6 +5,18 @@
 
 namespace whitewater::raft::audit {
 
+namespace {
+
+// Returns the read that a leader got from a client or a follower.
+std::optional<ReadId> read_for_leader(const Step& step) {
+    if (!step.after.leads()) return std::nullopt;
+    if (const auto* read = std::get_if<ReadRequest>(step.input)) return read->id;
+    const auto* asked = step.got<ReadIndex>();
+    return asked != nullptr ? std::optional(asked->id) : std::nullopt;
+}
+
+}  // namespace
+
 void Reads::check(const Step& step) {
     if (step.settings.reads == ReadMode::local) return;  // it promises nothing
     for (const NodeId id : step.new_peers()) answered_[id.value] = 0;
@@ -13,13 +25,15 @@ void Reads::check(const Step& step) {
     lease(step);
     const bool had_lease =
         step.now < step.effects.lease_end && step.after.read_round == step.before.read_round;
-    if (step.is<ReadRequest>() && had_lease)
-        return Rule{step, "lease"}.require(step.effects.reads.size() == 1, "unused",
-                                           "did not use its lease");
-    if (const auto* read = std::get_if<ReadRequest>(step.input))
-        waiting_.push_back({read->id, step.before.commit, step.before.read_round + 1});
+    if (!step.before.leads()) forwards_reads(step);
+    const std::optional<ReadId> read = read_for_leader(step);
+    if (read && had_lease)
+        return Rule{step, "lease"}.require(step.effects.reads.size() + step.sent.size() == 1,
+                                           "unused", "did not use its lease");
+    if (read)
+        waiting_.push_back({*read, step.before.commit, step.before.read_round + 1, step.from});
     if (step.after.leads()) read_rounds(step);
-    read_index(step);
+    if (step.before.leads()) read_index(step);
 }
 
 // §6.4.1.
@@ -35,7 +49,7 @@ void Reads::lease(const Step& step) {
     }
     const bool knows_commits = step.raft.log().matches({step.after.term, step.after.commit});
     if (wants_lease_ && step.after.read_round > step.before.read_round) {
-        rule.require(!step.is<ReadRequest>() || !knows_commits || step.now >= lease_end_, "unused",
+        rule.require(!read_for_leader(step) || !knows_commits || step.now >= lease_end_, "unused",
                      "did not use its lease");
         sent_[step.after.read_round] = step.now;
     }
@@ -92,19 +106,66 @@ void Reads::read_index(const Step& step) {
         const bool knows_commits = step.raft.log().matches({step.after.term, step.after.commit});
         return step.after.leads() && knows_commits && is_confirmed(step, read.round);
     };
-    for (const ReadAnswer& answer : step.effects.reads) {
-        rule.require(!waiting_.empty() && waiting_.front().id == answer.id, "out_of_order",
-                     "answered a read twice or out of order");
+    std::map<NodeId, Fifo<ReadAnswer>> answers;  // by follower
+    for (const ReadAnswer& answer : step.effects.reads) answers[nobody].push_back(answer);
+    for (std::size_t i = 0; i < step.sent.size(); ++i)
+        if (const auto* m = std::get_if<ReadIndexReply>(&step.sent[i]))
+            answers[step.effects.messages[i].to].push_back(
+                {m->id, ReadAnswer::Answer::at_index, m->commit.index, nobody});
+    for (; !waiting_.empty(); waiting_.pop_front()) {
         const Waiting& read = waiting_.front();
-        if (answer.answer == ReadAnswer::Answer::at_index)
-            rule.require(is_safe(read) && answer.index >= read.commit, "stale",
+        if (read.follower != nobody && !step.after.leads()) continue;
+        Fifo<ReadAnswer>& given = answers[read.follower];
+        if (given.empty() || given.front().id != read.id) break;
+        if (given.front().answer == ReadAnswer::Answer::at_index)
+            rule.require(is_safe(read) && given.front().index >= read.commit, "stale",
                          "allowed a read that may be stale");
         else
             rule.require(!step.after.leads(), "refused", "refused a read although it leads");
-        waiting_.pop_front();
+        given.pop_front();
     }
+    for (const auto& rest : answers)
+        rule.require(rest.second.empty(), "out_of_order", "answered a read twice or out of order");
     rule.require(waiting_.empty() || (step.after.leads() && !is_safe(waiting_.front())),
                  "unanswered", "left a read without its answer");
+}
+
+void Reads::forwards_reads(const Step& step) {
+    const Rule rule{step, "forwards_reads"};
+    const bool must_refuse = step.after.leader != step.before.leader;
+    std::vector<ReadAnswer> expected;
+    if (const auto* read = std::get_if<ReadRequest>(step.input)) {
+        const bool is_read_replica =
+            step.after.role == Role::learner && step.settings.learners.contains(step.settings.self);
+        const bool serves = step.after.leader != nobody &&
+                            (is_read_replica || step.settings.follower_reads == Switch::on);
+        rule.require(step.receivers_of(MessageKind::read_index) ==
+                         (serves ? NodeSet::of(step.after.leader) : NodeSet()),
+                     "request", "did not ask its leader exactly when it may serve the read");
+        if (serves)
+            forwarded_.push_back(read->id);
+        else
+            expected.push_back({read->id, ReadAnswer::Answer::not_leader, {}, nobody});
+    }
+    const auto* reply = step.got<ReadIndexReply>();
+    const bool is_awaited = reply != nullptr && reply->incarnation == step.settings.incarnation &&
+                            std::count(forwarded_.begin(), forwarded_.end(), reply->id) > 0;
+    if (is_awaited && step.raft.log().matches(reply->commit))
+        rule.require(step.after.commit >= reply->commit.index, "delayed",
+                     "let a read wait for a heartbeat");
+    std::erase_if(forwarded_, [&](ReadId id) {
+        if (is_awaited && id <= reply->id)
+            expected.push_back({id, ReadAnswer::Answer::at_index, reply->commit.index, nobody});
+        else if (must_refuse)
+            expected.push_back({id, ReadAnswer::Answer::not_leader, {}, nobody});
+        return !expected.empty() && expected.back().id == id;
+    });
+    const auto agree = [](const ReadAnswer& a, const ReadAnswer& b) {
+        return a.id == b.id && a.answer == b.answer && a.index == b.index;
+    };
+    const std::vector<ReadAnswer>& given = step.effects.reads;
+    rule.require(std::equal(given.begin(), given.end(), expected.begin(), expected.end(), agree),
+                 "answers", "did not answer its reads as its leader allowed");
 }
 
 }  // namespace whitewater::raft::audit

@@ -271,9 +271,8 @@ void Guest::send(const ww_message& message) {
     const auto begin = static_cast<std::uint32_t>(call_.bytes.size());
     envelope.write(call_.bytes);
     outgoing.bytes = {begin, append(view_of(message.data), call_.bytes).end};
-    if (!settings_.is_recorded) return;
-    outgoing.content = content_of(message);
-    if (message.text == nullptr) return;
+    if (settings_.is_recorded || is_reply(outgoing.kind)) outgoing.content = content_of(message);
+    if (!settings_.is_recorded || message.text == nullptr) return;
     const ByteRange text = append(as_bytes(message.text), call_.bytes);
     outgoing.text_size = text.end - text.begin;
     outgoing.bytes.end = text.end;

@@ -10,8 +10,15 @@ namespace whitewater::raft {
 
 namespace {
 
-constexpr std::size_t sector_size = 512;
-constexpr std::size_t sector_count = 4;
+// The place of the four sectors in the file.
+struct SectorLayout {
+    std::size_t begin = 0;
+    std::size_t size = 0;
+    std::size_t offset_of(std::size_t number) const { return begin + number * size; }
+};
+constexpr SectorLayout small_sectors{0, 512};
+constexpr SectorLayout large_sectors{4'096, 4'096};
+
 constexpr std::uint32_t magic = 0x4154454DU;  // "META"
 constexpr std::size_t record_size = 4 + 4 + 8 + 8 + 4 + 8;
 
@@ -25,9 +32,9 @@ constexpr std::size_t first_sector_of(std::uint64_t version) {
     return 2 * static_cast<std::size_t>(version % 2);
 }
 
-Sector read_sector(ByteView file, std::size_t number) {
-    const std::size_t begin = std::min(file.size(), number * sector_size);
-    const ByteView sector = file.subspan(begin, std::min(sector_size, file.size() - begin));
+Sector read_sector(ByteView file, SectorLayout layout, std::size_t number) {
+    const std::size_t begin = std::min(file.size(), layout.offset_of(number));
+    const ByteView sector = file.subspan(begin, std::min(layout.size, file.size() - begin));
     if (std::all_of(sector.begin(), sector.end(), [](std::uint8_t byte) { return byte == 0; }))
         return {};
     Sector result;
@@ -51,10 +58,11 @@ Sector read_sector(ByteView file, std::size_t number) {
 
 FileWrite MetaFile::write(HardState hard_state, std::uint64_t log_end, Bytes& out) {
     ++version_;
+    const SectorLayout layout = sector_ > small_sectors.size ? large_sectors : small_sectors;
     const std::size_t begin = out.size();
-    out.resize(begin + 2 * sector_size);
+    out.resize(begin + 2 * layout.size);
     for (std::size_t copy = 0; copy < 2; ++copy) {
-        std::uint8_t* sector = out.data() + begin + copy * sector_size;
+        std::uint8_t* sector = out.data() + begin + copy * layout.size;
         FixedWriter to(sector + 8);
         to.u64(version_);
         to.u64(hard_state.term.value);
@@ -66,37 +74,47 @@ FileWrite MetaFile::write(HardState hard_state, std::uint64_t log_end, Bytes& ou
     }
     FileWrite write;
     write.file = FileId::meta;
-    write.offset = first_sector_of(version_) * sector_size;
+    write.offset = layout.offset_of(first_sector_of(version_));
     write.bytes = {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(out.size())};
     return write;
 }
 
 std::variant<MetaFile::Contents, Corruption> MetaFile::read(ByteView file) {
     Contents newest;
-    bool has_begun_version_2 = false;  // which goes to the sectors 0 and 1
-    for (std::size_t number = 0; number < sector_count; ++number) {
-        const Sector sector = read_sector(file, number);
-        if (number < 2 && sector.state != SectorState::blank) has_begun_version_2 = true;
-        if (sector.state == SectorState::valid && sector.contents.version > newest.version)
-            newest = sector.contents;
+    bool is_lost = false;
+    for (const SectorLayout layout : {small_sectors, large_sectors}) {
+        const std::size_t second = first_sector_of(newest.version);  // where the second write goes
+        bool has_begun_second = false;
+        bool has_copy = false;
+        for (const std::size_t number : {0U, 1U, 2U, 3U}) {
+            const Sector sector = read_sector(file, layout, number);
+            if (number / 2 == second / 2 && sector.state != SectorState::blank)
+                has_begun_second = true;
+            if (sector.state != SectorState::valid) continue;
+            has_copy = true;
+            if (sector.contents.version > newest.version) newest = sector.contents;
+        }
+        // Without a valid sector, a crash may have torn the first write. But if the second was
+        // begun, the first was durable and is now lost. A copy in large sectors makes the small
+        // ones needless.
+        is_lost = !has_copy && (is_lost || has_begun_second);
     }
-    // Without a valid sector, a crash may have torn version 1. But if version 2 was begun, version
-    // 1 was durable and is now lost.
-    if (newest.version == 0 && has_begun_version_2)
-        return Corruption{FileId::meta, 0, "no copy of term and vote is intact"};
+    if (is_lost) return Corruption{FileId::meta, 0, "no copy of term and vote is intact"};
     return newest;
 }
 
 std::vector<Range<std::uint64_t>> MetaFile::protected_offsets(ByteView file) {
     std::uint64_t version = 0;
     std::vector<Range<std::uint64_t>> copies;
-    for (std::size_t number = 0; number < sector_count; ++number) {
-        const Sector copy = read_sector(file, number);
-        if (copy.state != SectorState::valid || copy.contents.version < version) continue;
-        if (copy.contents.version > version) copies.clear();
-        version = copy.contents.version;
-        copies.emplace_back(number * sector_size, number * sector_size + record_size - 1);
-    }
+    for (const SectorLayout layout : {small_sectors, large_sectors})
+        for (const std::size_t number : {0U, 1U, 2U, 3U}) {
+            const Sector copy = read_sector(file, layout, number);
+            if (copy.state != SectorState::valid || copy.contents.version < version) continue;
+            if (copy.contents.version > version) copies.clear();
+            version = copy.contents.version;
+            copies.emplace_back(layout.offset_of(number),
+                                layout.offset_of(number) + record_size - 1);
+        }
     if (copies.size() < 2) copies.clear();
     return copies;
 }

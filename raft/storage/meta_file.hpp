@@ -20,11 +20,13 @@ struct Corruption {
     const char* what = "";
 };
 
-// The file has four sectors of 512 bytes. Version v is written to sector 2·(v mod 2) and to the one
-// after it.
+// The file has four sectors. Version v is written to sector 2·(v mod 2) and to the one after it.
 // - Versions alternate between the two halves, so a torn write leaves the previous version intact.
 // - Each version is written twice, so a sector that goes bad later can't make the previous version
 //   look current. A server that forgot its last vote could vote again in the same term.
+//
+// Sectors of 512 bytes begin at offset 0, and those of 4 KiB at 4,096. A reader looks at both
+// places. So a file can move to larger sectors, and a crash during that write loses nothing.
 //
 // A sector contains: magic u32, checksum u32 of the rest, version u64 (from 1), term u64, vote u32,
 // log_end u64 (how much of the file `log` was known to be durable), and zeros.
@@ -38,7 +40,8 @@ class MetaFile {
     };
 
     MetaFile() = default;
-    explicit MetaFile(std::uint64_t version) : version_(version) {}
+    explicit MetaFile(std::uint64_t version, std::uint64_t sector = 512)
+        : version_(version), sector_(sector) {}
 
     // Appends the next version to `out`, and returns where to write it. REQUIRES: the previous
     // version is durable.
@@ -56,6 +59,7 @@ class MetaFile {
 
   private:
     std::uint64_t version_ = 0;
+    std::uint64_t sector_ = 512;  // see DiskImage
 };
 
 }  // namespace whitewater::raft

@@ -35,7 +35,8 @@ std::variant<Recovered, Corruption> recover(const DiskImage& disk) {
                      hard.version,
                      entries.end,
                      std::move(entries.snapshot),
-                     ChunkFile::read(disk[FileId::snapshot])};
+                     ChunkFile::read(disk[FileId::snapshot]),
+                     disk.sector};
 }
 
 void Storage::persist(const Persist& write, ByteView entries, Effects& effects) {

@@ -21,6 +21,7 @@ struct Recovered {
     LogFile::End log_end;
     Snapshot snapshot;
     ChunkFile::Contents chunks;
+    std::uint64_t sector = 512;  // see DiskImage
 };
 
 // Recovers the state from `meta` and `log`. Each holds a hard state, and the newer one counts. Each
@@ -38,7 +39,7 @@ class Storage {
   public:
     Storage() = default;
     explicit Storage(const Recovered& recovered)
-        : meta_(recovered.meta_version),
+        : meta_(recovered.meta_version, recovered.sector),
           log_(recovered.log_end),
           chunks_(recovered.chunks.end),
           meta_durable_(recovered.meta_version) {}

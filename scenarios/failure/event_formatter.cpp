@@ -68,7 +68,7 @@ constexpr std::array phrases = {
     Phrase{"leased", Importance::standard, "{node} [has a lease {until}|gives up its lease]"},
     Phrase{"overloaded", Importance::standard, "{node} is overloaded and refuses a command"},
     Phrase{"stall", Importance::standard, "{node} stalls a thread for {a}us"},
-    Phrase{"replaced", Importance::milestone, "{node} is replaced by a new, empty server"},
+    Phrase{"replaced", Importance::milestone, "{node} returns with another disk"},
     Phrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}"},
     Phrase{"persisting", Importance::minor,
            "{node} begins to persist term {term}, [vote for {peer}|no vote], log up to {a}"},

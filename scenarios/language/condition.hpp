@@ -14,6 +14,7 @@
 #include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/outcome.hpp"
 #include "scenarios/language/selector.hpp"
+#include "sim/base/fault.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater::scenarios {
@@ -50,6 +51,8 @@ enum class MessageKind {
     timeout_now,
     request,  // from a client
     reply,    // to a client
+    read_index,
+    read_index_reply,
 };
 
 // The faults that `fired` can test. The last four are rates from the `network` setup line.
@@ -114,10 +117,14 @@ struct Syntax {
         std::string* operation;
         std::vector<Outcome>* allowed;
     };
+    struct Answer {  // "rejected" or nothing, after the kind of a reply
+        const MessageKind* kind;
+        ReplyAnswer* answer;
+    };
     using Terms = std::vector<std::uint64_t>;  // "terms 1 1 4"
     using Part = std::variant<std::string_view, Selector*, OptionalNodes, std::optional<Links>*,
                               NodeId*, Number, StoreKey, Value, Term, Terms*, Moment, Outcomes,
-                              Comparison*, Role*, Presence*, MessageKind*, FaultKind*>;
+                              Comparison*, Role*, Presence*, MessageKind*, FaultKind*, Answer>;
 
     std::string_view example;  // for error messages
     // A new condition starts with a word. Only a reserved word or a symbol can end a selector.
@@ -150,6 +157,15 @@ struct HasRole {
     Role role = Role::leader;
     Syntax syntax() { return {"n1 is leader", {&who, "is", &role}}; }
     friend bool operator==(const HasRole&, const HasRole&) = default;
+};
+
+// "A is in joint configuration": every node in A runs and uses one, committed or not.
+struct IsJoint {
+    Selector who;
+    Syntax syntax() {
+        return {"n1 is in joint configuration", {&who, "is", "in", "joint", "configuration"}};
+    }
+    friend bool operator==(const IsJoint&, const IsJoint&) = default;
 };
 
 // "term of A > 3": true for each node in A.
@@ -253,9 +269,10 @@ struct MessageCount {
     std::uint64_t count = 0;
     Time since;
     std::string since_name{};  // if this is a name, `since` doesn't matter
+    ReplyAnswer answer = ReplyAnswer::any;
     Syntax syntax() {
         return {"messages any <= 30 since 2.500s",
-                {"messages", &kind, &links, &comparison,
+                {"messages", &kind, Syntax::Answer{&kind, &answer}, &links, &comparison,
                  Syntax::Number{&count, "the number of messages"}, "since",
                  Syntax::Moment{&since_name, &since}}};
     }
@@ -280,7 +297,7 @@ struct HasOutcome {
 struct Condition {
     using Test = std::variant<HasLeader, LeaderCount, HasRole, TermIs, LogHas, LogIs, Committed,
                               StoreHolds, StoreLacks, Converged, ClientIdle, LoadDone, MembersAre,
-                              MessageCount, Fired, HasOutcome>;
+                              MessageCount, Fired, HasOutcome, IsJoint>;
     Test test;
     Spot at;
     std::optional<Feature> just_with{};  // a Raft that lacks it leaves the step out

@@ -38,6 +38,7 @@ enum class Feature {
     refusals,
     own_raft,
     threads,  // that yield and stall; the only one that our own Raft lacks
+    follower_reads,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -84,6 +85,8 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::refusals, "refusals", "a Raft may forward or queue a command instead of refusing it"},
     {Feature::own_raft, "own-raft", "that applies only to our own Raft"},
     {Feature::threads, "threads", "this Raft has no threads that could be interrupted"},
+    {Feature::follower_reads, "follower-reads",
+     "this Raft doesn't declare that its followers serve reads"},
 };
 // clang-format on
 

@@ -40,12 +40,15 @@ void add_kinds_of_changes(const Scenario& scenario, std::set<Feature>& used) {
             request->kind == Kind::snapshot)
             continue;
         const std::optional<NodeSet> who = literal_nodes(request->who);
-        if (!who) return;
+        const std::optional<NodeSet> demoted =
+            literal_nodes(request->learners.value_or(Selector{}));
+        if (!who || !demoted) return;
+        if (!(*demoted & voters).is_empty()) used.insert(demotion);
         if (request->kind == Kind::add_learner && !(*who & voters).is_empty())
             used.insert(demotion);
         if (request->kind != Kind::remove && !(*who & removed).is_empty()) used.insert(reused_ids);
         if (request->kind == Kind::members) {
-            removed = removed | (voters - *who);
+            removed = removed | (voters - *who - *demoted);
             voters = *who;
         } else if (request->kind == Kind::add || request->kind == Kind::promote) {
             voters = voters | *who;
@@ -68,8 +71,10 @@ void add_requests(const Scenario& scenario, std::set<Feature>& used) {
         for (const Selector& who : wiped)
             if (step.action == Action(Administration{Administration::Kind::add, who}))
                 used.insert(replacement);
-        if (const auto* request = std::get_if<Administration>(&step.action))
+        if (const auto* request = std::get_if<Administration>(&step.action)) {
             used.insert(of_steps[static_cast<int>(request->kind)]);
+            if (request->learners) used.insert(learners);
+        }
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             for (const ChaosClause& clause : chaos->clauses)
                 if (const auto* request = std::get_if<ChaosRequest>(&clause.action))

@@ -70,6 +70,7 @@ struct SettingRow {
         positive_or_off,  // a count; "off" is 0
         size,             // a count of bytes, such as 64KiB
         with_sign,        // durations that may be negative
+        sector,           // 512B or 4KiB
     };
     // The values that a line may write.
     struct Values {

@@ -34,6 +34,7 @@ struct RaftSettings {
     Ratio yields{};      // the chance that an interrupted thread lets another one go first
     Ratio stalls{};      // the chance that it sleeps
     Duration longest_stall = milliseconds(20);
+    bool follower_reads = false;
 
     friend bool operator==(const RaftSettings&, const RaftSettings&) = default;
 };
@@ -52,6 +53,7 @@ struct NetworkSettings {
 struct DiskSettings {
     Range<Duration> sync{milliseconds(1), milliseconds(4)};
     CrashStyle crash = CrashStyle::any;
+    std::uint64_t sector = 512;
 
     friend bool operator==(const DiskSettings&, const DiskSettings&) = default;
 };
@@ -137,6 +139,8 @@ enum class Setting {
     raft_yields,
     raft_stalls,
     raft_longest_stall,
+    raft_follower_reads,
+    disk_sector,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -205,6 +209,8 @@ inline SettingRows of_raft(RaftSettings& r) {
         // The audit is slow, and it ends a run before a mistake can show its consequences.
         {raft_audit, "raft audit", &r.audit, {}, {.swarm = {4}, .guests = only_ours}},
         {raft_reads, "raft reads", &r.reads, {}, {.swarm = {4, "log"}}},
+        {raft_follower_reads, "raft follower-reads", &r.follower_reads, {},
+         {.swarm = {4}, .guests = {Feature::follower_reads}}},
         {raft_snapshot_every, "raft snapshot-every", &r.snapshot_every,
          {positive_or_off, "the snapshot interval"},
          {.swarm = {1, "off 1 1 2 5 5 20", with_snapshots, "every"},
@@ -246,7 +252,8 @@ inline SettingRows of_world(Setup& s) {
         {network_reorder, "network reorder", &s.network.reorder, {}, {.swarm = rare}},
         {disk_sync, "disk sync", &s.disk.sync},
         {disk_crash, "disk crash", &s.disk.crash, {},
-         {.swarm = {1, "losing losing keeping prefix any tearing"}}},
+         {.swarm = {1, "losing losing keeping prefix any tearing garbling"}}},
+        {disk_sector, "disk sector", &s.disk.sector, {sector, "a sector"}, {.swarm = {4, "4KiB"}}},
         {clock_offset, "clock offset", &s.clock.offset, {with_sign},
          {.swarm = {3, "-50ms..50ms", unreliable}}},
         {clock_drift, "clock drift", &s.clock.drift, {}, {.swarm = {3, "-1%..1%", unreliable}}},

@@ -89,19 +89,21 @@ struct Administration {
     Kind kind{};
     Selector who;
     std::optional<Duration> lasting{};  // "for 1s": doesn't wait for earlier requests, and may fail
+    std::optional<Selector> learners{};  // "members A learners B": these become learners
     friend bool operator==(const Administration&, const Administration&) = default;
 };
 
-// "c1 put x 1 [via A] [-> ok or timeout]" or "c1 put x 1 [via A] as NAME".
+// "c1 put x 1 [via A] [-> ok or timeout [within 1s]]" or "c1 put x 1 [via A] as NAME".
 struct ClientOperation {
     NodeId client;
     OperationKind kind = OperationKind::get;
     std::string key;
-    std::string expected;           // cas only: what the key must hold
-    std::string value;              // put, append, cas
-    std::optional<Selector> via;    // ask only this node, and don't follow redirects
-    std::vector<Outcome> outcomes;  // if empty, the next step doesn't wait for the answer
-    std::string name;               // for later conditions; empty: none, or there are outcomes
+    std::string expected;              // cas only: what the key must hold
+    std::string value;                 // put, append, cas
+    std::optional<Selector> via;       // ask only this node, and don't follow redirects
+    std::vector<Outcome> outcomes;     // if empty, the next step doesn't wait for the answer
+    std::string name;                  // for later conditions; empty: none, or there are outcomes
+    std::optional<Duration> within{};  // the outcome must come this soon
     friend bool operator==(const ClientOperation&, const ClientOperation&) = default;
 };
 

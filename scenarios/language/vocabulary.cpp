@@ -25,7 +25,7 @@ VOCABULARY(CrashStyle, "a crash style",                                         
            {"prefix", prefix}, {"any", any},                                      //
            {"tearing", tearing}, {"keeps-nothing", losing},                       //
            {"keeps-all", keeping}, {"keeps-prefix", prefix}, {"keeps-any", any},  //
-           {"keeps-torn", tearing})
+           {"keeps-torn", tearing}, {"garbling", garbling})
 
 VOCABULARY(ReadMode, "a read mode",  //
            {"log", log}, {"index", index}, {"lease", lease}, {"local", local})
@@ -48,15 +48,21 @@ VOCABULARY(Comparison, "a comparison",          //
            {"<", less}, {"<=", less_or_equal},  //
            {">", greater}, {">=", greater_or_equal})
 
-VOCABULARY(MessageKind, "a kind of message",                    //
-           {"request_vote", request_vote},                      //
-           {"request_vote_reply", request_vote_reply},          //
-           {"append_entries", append_entries},                  //
-           {"append_entries_reply", append_entries_reply},      //
-           {"install_snapshot", install_snapshot},              //
-           {"install_snapshot_reply", install_snapshot_reply},  //
-           {"timeout_now", timeout_now},                        //
+VOCABULARY(MessageKind, "a kind of message",                                    //
+           {"request_vote", request_vote},                                      //
+           {"request_vote_reply", request_vote_reply},                          //
+           {"append_entries", append_entries},                                  //
+           {"append_entries_reply", append_entries_reply},                      //
+           {"install_snapshot", install_snapshot},                              //
+           {"install_snapshot_reply", install_snapshot_reply},                  //
+           {"timeout_now", timeout_now},                                        //
+           {"read_index", read_index}, {"read_index_reply", read_index_reply},  //
            {"request", request}, {"reply", reply}, {"any", any})
+
+// ReplyAnswer::any has no word.
+VOCABULARY(ReplyAnswer, "an answer",  //
+           {"accepted", accepted}, {"rejected", rejected}, {"granted", accepted},
+           {"refused", rejected})
 
 VOCABULARY(FaultKind, "a fault",                                  //
            {"partition", partition}, {"isolate", isolate},        //
@@ -116,7 +122,7 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "isolate", "bridge",  "cut",      "slow",    "heal",    "drop",   "delay",   "duplicate",
      "hold",    "release", "crash",    "restart", "pause",   "resume", "wipe",    "disk",
      "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
-     "load",    "stop",    "elect",    "repeat",  "damage"});
+     "load",    "stop",    "elect",    "repeat",  "damage",  "backup", "restore"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -146,9 +152,11 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
                                                               "violate",      "with",
                                                               "within"});
 
-// Names may be equal to these statements, because no line starts with a name. Never reserve a new
+// Names may be equal to these words, because their place tells them apart. Never reserve a new
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
-constexpr auto free_statements = std::to_array<std::string_view>({"elect", "repeat", "damage"});
+constexpr auto free_words =
+    std::to_array<std::string_view>({"elect", "repeat", "damage", "backup", "restore", "garbling",
+                                     "read_index", "read_index_reply"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {
@@ -177,7 +185,7 @@ std::vector<std::string_view> all_words() {
         if (!row.words.empty()) words.push_back(row.words.substr(0, row.words.find(' ')));
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());
-    for (const std::string_view statement : free_statements) std::erase(words, statement);
+    for (const std::string_view word : free_words) std::erase(words, word);
     return words;
 }
 

@@ -26,6 +26,7 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.check_quorum = as_switch(setup.raft.check_quorum);
     raft.audit = as_switch(setup.raft.audit);
     raft.reads = read_mode(setup.raft.reads);
+    raft.follower_reads = as_switch(setup.raft.follower_reads && setup.raft.reads != ReadMode::log);
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);
     raft.snapshot_every = setup.raft.snapshot_every;
@@ -56,6 +57,7 @@ sim::WorldSettings world_settings(const Setup& setup) {
     world.disk.sync_min = setup.disk.sync.min;
     world.disk.sync_max = setup.disk.sync.max;
     world.disk.crash = setup.disk.crash;
+    world.disk.sector = setup.disk.sector;
     world.clock.offset_min = setup.clock.offset.min;
     world.clock.offset_max = setup.clock.offset.max;
     world.clock.drift_min = setup.clock.drift.min;

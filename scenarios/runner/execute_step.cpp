@@ -104,7 +104,9 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
 }
 
 void StepRunner::execute(const Administration& request, const Step& step) {
-    const auto chosen = selection_.choose({&request.who}, key_of(step));
+    std::vector<const Selector*> selectors{&request.who};
+    if (request.learners) selectors.push_back(&*request.learners);
+    const auto chosen = selection_.choose(selectors, key_of(step));
     if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
     const NodeSet who = std::get<0>(chosen).front();
     const std::string now = to_text(cluster_.world().now());
@@ -112,8 +114,13 @@ void StepRunner::execute(const Administration& request, const Step& step) {
         return fail(step,
                     {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
                                                  step.text, list_of(who), now)});
+    const NodeSet learners = request.learners ? std::get<0>(chosen).back() : NodeSet();
+    if (!(who & learners).is_empty())
+        return fail(step,
+                    {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
+                                                 step.text, list_of(who & learners), now)});
     if (request.kind != Administration::Kind::snapshot)
-        return administrator_.submit({request.kind, who, request.lasting, &step});
+        return administrator_.submit({request.kind, who, request.lasting, &step, learners});
     for (const NodeId id : who)
         if (const char* obstacle = administrator_.take_snapshot(id))
             return fail(step, {request.who.at, fmt::format("{} can't take a snapshot at {}: it {}",
@@ -163,7 +170,9 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
                 named->second.result = result;
         };
     } else {
-        cursor_ = Answer{&operation, &step, {}};
+        const Time now = cluster_.world().now();
+        cursor_ = Answer{
+            &operation, &step, {}, operation.within ? now + *operation.within : Time::never()};
         task.done = [this](const kv::OperationResult& result) {
             std::get<Answer>(cursor_).result = result;
         };
@@ -172,7 +181,15 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
 }
 
 bool StepRunner::is_answered(const Answer& answer) {
-    if (!answer.result.has_value()) return false;
+    if (!answer.result.has_value()) {
+        const sim::World& world = cluster_.world();
+        if (world.now() < answer.deadline || world.next_event() <= answer.deadline) return false;
+        has_missed_answer_ = true;
+        fail(Verdict::liveness, *answer.step, "outcome",
+             fmt::format("'{}' had no outcome yet at {}{}: {}", answer.step->text,
+                         to_text(answer.deadline), active_faults_.clause(), describe(cluster_)));
+        return false;
+    }
     const ClientOperation& operation = *answer.operation;
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;

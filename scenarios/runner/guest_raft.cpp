@@ -48,6 +48,7 @@ constexpr Declaration declarations[] = {
     {Feature::keep, &ww_raft::obeys, WW_OBEYS_KEEP},
     {Feature::members_on_append, &ww_raft::supports, 0, WW_APPLIES_MEMBERS},
     {Feature::threads, &ww_raft::supports, WW_SUPPORTS_THREADS},
+    {Feature::follower_reads, &ww_raft::supports, WW_SUPPORTS_FOLLOWER_READS},
 };
 
 // Gives each deadline of the scenario `factor` times as long.
@@ -61,6 +62,8 @@ void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
         if (auto* await = std::get_if<Await>(&step.action)) stretch(await->within);
         if (auto* elect = std::get_if<Elect>(&step.action); elect && elect->within)
             stretch(*elect->within);
+        if (auto* call = std::get_if<ClientOperation>(&step.action); call && call->within)
+            stretch(*call->within);
     }
     label(scenario);
 }

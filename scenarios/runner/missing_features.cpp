@@ -17,14 +17,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-bool tests_a_rate(const Step& step) {
-    const Condition* condition = condition_of(step);
-    const Fired* fired = condition != nullptr ? std::get_if<Fired>(&condition->test) : nullptr;
-    return fired != nullptr &&
-           (fired->fault == FaultKind::loss || fired->fault == FaultKind::latency ||
-            fired->fault == FaultKind::duplication || fired->fault == FaultKind::reorder);
-}
-
 bool names_liveness(std::string_view word) {
     return word == scenarios::name_of(Verdict::liveness) ||
            std::find(recovery_ids.begin(), recovery_ids.end(), word) != recovery_ids.end();
@@ -53,11 +45,6 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
                     fmt::format("nothing called '{}' is checked; known: {} liveness {}", name,
                                 fmt::join(raft::check_names(), " "), fmt::join(recovery_ids, " ")));
     }
-    const auto rate = std::find_if(scenario.steps.begin(), scenario.steps.end(), tests_a_rate);
-    if (rate != scenario.steps.end())
-        report(rate->at,
-               "'fired' conditions for message loss, latency, duplication, and reordering are not "
-               "supported yet");
     return found;
 }
 

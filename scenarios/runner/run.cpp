@@ -19,6 +19,7 @@
 #include "scenarios/runner/judge/audit_order.hpp"
 #include "scenarios/runner/judge/feature_watch.hpp"
 #include "scenarios/runner/judge/figures.hpp"
+#include "scenarios/runner/judge/forgetful_starts.hpp"
 #include "scenarios/runner/judge/history.hpp"
 #include "scenarios/runner/judge/known.hpp"
 #include "scenarios/runner/judge/state_differences.hpp"
@@ -262,6 +263,7 @@ class Run {
         rank(result_.findings);
         if (!result_.findings.empty()) result_.verdict = result_.findings.front().verdict;
         collect_exemptions();
+        note_forgetful_starts(cluster_.world(), result_);
         add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
         result_.figures.records = cluster_.world().recorder().last();
         result_.figures.asked = features_.asked();

@@ -218,6 +218,7 @@ Time StepRunner::wakes_at() const {
     Time next = Time::never();
     if (const auto* until = std::get_if<Until>(&cursor_)) next = until->time;
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) next = awaiting->deadline;
+    if (const auto* answer = std::get_if<Answer>(&cursor_)) next = answer->deadline;
     if (const auto* electing = std::get_if<Electing>(&cursor_))
         next = electing->campaign->wakes_at();
     return next;

@@ -87,6 +87,7 @@ class StepRunner {
         const ClientOperation* operation = nullptr;
         const Step* step = nullptr;
         std::optional<kv::OperationResult> result;
+        Time deadline;
     };
     struct Electing {
         std::unique_ptr<Campaign> campaign;

@@ -108,7 +108,9 @@ class RunWriter {
         if (const auto us = details.find(kv::TraceDetail::lasting_us))
             lasting = Duration{static_cast<std::int64_t>(*us)};
         add(event.time, print_request(static_cast<Administration::Kind>(event.label - 1),
-                                      names_of(details.nodes(sim::DetailKey::nodes)), lasting));
+                                      print_members(details.nodes(sim::DetailKey::nodes),
+                                                    details.nodes(kv::TraceDetail::learners)),
+                                      lasting));
     }
 
     void add_fault(const Record& event) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/runner/judge/forgetful_starts.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/simpler.hpp"
@@ -98,6 +99,9 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
 }
 
 bool Shrinker::is_same_failure(const RunResult& result) const {
+    // Any Raft can fail if a wiped server returns, so that must not take the place of the real
+    // cause.
+    if (has_forgetful_start(result) && !has_forgetful_start_) return false;
     return !result.findings.empty() && result.verdict == best_.finding.verdict &&
            result.findings.front().id == best_.finding.id;
 }
@@ -106,6 +110,7 @@ void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     best_.scenario = scenario;
     best_.finding = result.findings.front();
     best_.events = result.figures.records;
+    has_forgetful_start_ = has_forgetful_start(result);
     if (report_) report_(best_);
 }
 

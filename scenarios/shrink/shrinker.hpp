@@ -85,8 +85,9 @@ class Shrinker {
     Executor& executor_;
     Report report_;
     Shrunk best_;
-    std::uint64_t most_events_ = 0;  // of a run that counts as simpler
-    std::set<std::uint64_t> tried_;  // hashes of the scenarios that were run, with their seeds
+    bool has_forgetful_start_ = false;  // in the run of `best_`
+    std::uint64_t most_events_ = 0;     // of a run that counts as simpler
+    std::set<std::uint64_t> tried_;     // hashes of the scenarios that were run, with their seeds
 };
 
 }  // namespace whitewater::scenarios

@@ -35,8 +35,10 @@ bool renumber(FaultStep& fault, NodeId removed) {
 // Returns false if the step makes no sense without the machine.
 bool renumber(Action& action, NodeId removed) {
     if (auto* fault = std::get_if<FaultStep>(&action)) return renumber(*fault, removed);
-    if (auto* request = std::get_if<Administration>(&action))
+    if (auto* request = std::get_if<Administration>(&action)) {
+        if (request->learners && !renumber(*request->learners, removed)) request->learners.reset();
         return renumber(request->who, removed);
+    }
     if (auto* operation = std::get_if<ClientOperation>(&action)) {
         if (operation->via && !renumber(*operation->via, removed)) operation->via.reset();
         if (operation->client == removed) return false;

@@ -11,8 +11,9 @@
 namespace whitewater {
 
 const char* name_of(CrashStyle style) {
-    static constexpr std::array names = {"losing", "keeping", "prefix", "any", "tearing"};
-    return name_in<CrashStyle::tearing>(names, style);
+    static constexpr std::array names = {"losing", "keeping", "prefix",
+                                         "any",    "tearing", "garbling"};
+    return name_in<CrashStyle::garbling>(names, style);
 }
 
 namespace {
@@ -93,6 +94,8 @@ std::string to_text(const LinkFault& fault, const std::string& links, const std:
         return fmt::format("slow {} by {}", links, to_text(slow->by));
     const auto& rule = std::get<MessageRule>(fault);
     std::string text = fmt::format("{} {}", row_of(fault).verb, kind);
+    if (rule.answer != ReplyAnswer::any)
+        text += rule.answer == ReplyAnswer::accepted ? " accepted" : " rejected";
     if (rule.nth != 0) text += fmt::format(" #{}", rule.nth);
     if (!links.empty()) text += " " + links;
     if (rule.share != Ratio::percent(100)) text += " " + to_text(rule.share);

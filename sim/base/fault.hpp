@@ -25,11 +25,12 @@ namespace whitewater {
 
 // The unsynced bytes that survive a crash. Traces store these numbers.
 enum class CrashStyle : std::uint8_t {
-    losing = 0,   // nothing
-    keeping = 1,  // everything
-    prefix = 2,   // the writes up to some byte, oldest first
-    any = 3,      // any mix of old and new 512-byte sectors
-    tearing = 4,  // the same, with one sector only partly written
+    losing = 0,    // nothing
+    keeping = 1,   // everything
+    prefix = 2,    // the writes up to some byte, oldest first
+    any = 3,       // any mix of old and new sectors
+    tearing = 4,   // the same, with one sector only partly written
+    garbling = 5,  // the same, with garbage in that sector
 };
 const char* name_of(CrashStyle style);
 
@@ -67,9 +68,19 @@ struct Resume {
     friend bool operator==(const Resume&, const Resume&) = default;
 };
 
-// "wipe A": replaces the disk by an empty one, so the server loses its identity and stays down.
+// "wipe A": replaces the disk by an empty one. Only a Restart brings the server back.
 struct Wipe {
     friend bool operator==(const Wipe&, const Wipe&) = default;
+};
+
+// "backup A": copies the durable bytes of the disk.
+struct DiskBackup {
+    friend bool operator==(const DiskBackup&, const DiskBackup&) = default;
+};
+
+// "restore A": stops the machine, and replaces its disk by the latest backup.
+struct DiskRestore {
+    friend bool operator==(const DiskRestore&, const DiskRestore&) = default;
 };
 
 // "disk A fails sync [once]".
@@ -126,9 +137,9 @@ struct ClockMends {
     friend bool operator==(const ClockMends&, const ClockMends&) = default;
 };
 
-using MachineFault =
-    std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails, DiskFull, DiskSlow, DiskRots,
-                 DiskMends, ClockStep, ClockDrift, ClockFreeze, ClockMends>;
+using MachineFault = std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails, DiskFull,
+                                  DiskSlow, DiskRots, DiskMends, ClockStep, ClockDrift, ClockFreeze,
+                                  ClockMends, DiskBackup, DiskRestore>;
 
 // Returns true if the fault costs a server its disk for good: a wipe, or rot in its log or
 // snapshot. The file `meta` has a second copy of everything.
@@ -149,6 +160,9 @@ struct Slow {
     friend bool operator==(const Slow&, const Slow&) = default;
 };
 
+// The answer of a reply. `any` selects all messages, and labels those that don't tell.
+enum class ReplyAnswer : std::uint8_t { any, accepted, rejected };
+
 // "delay append_entries #2 from A to B 20% by 30ms": a rule for messages of one kind.
 struct MessageRule {
     enum class Effect : std::uint8_t { drop, delay, duplicate, hold, damage };
@@ -156,6 +170,7 @@ struct MessageRule {
     std::uint64_t nth = 0;  // applies to the n-th such message on each link only; 0: to all
     Range<Ratio> share = Ratio::percent(100);  // of these messages
     Range<Duration> by{};                      // Effect::delay only: the added latency
+    ReplyAnswer answer = ReplyAnswer::any;     // `nth` counts only these replies
     friend bool operator==(const MessageRule&, const MessageRule&) = default;
 };
 
@@ -179,6 +194,7 @@ struct FaultRow {
         is_instant,  // nothing undoes it
         loses_disk,  // the same, and it costs a server its disk for good
         repairs,     // it ends other faults
+        is_manual,   // like is_instant, but chaos has no such clause
     };
     // The swarm adds this chaos clause to one of `rarity` phases. `key` names its random draws.
     // scenarios/swarm/random_steps.cpp fills in the braces.
@@ -261,6 +277,8 @@ inline constexpr auto fault_rows = [] {
         {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, "",
          {"freeze", 12, "clock freezes"}},
         {"clock_mends", ClockMends{}, "clock", "mends", repairs},
+        {"backup", DiskBackup{}, "backup", "", is_manual},
+        {"restore", DiskRestore{}, "restore", "", is_manual},
     });
     // clang-format on
 }();

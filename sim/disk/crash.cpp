@@ -4,13 +4,9 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/disk/disk.hpp"
-
 namespace whitewater::sim {
 
 namespace {
-
-constexpr std::uint64_t sector_size = Disk::sector_size;
 
 // A sector that pending writes touch.
 struct Dirty {
@@ -24,7 +20,7 @@ using DirtySectors = std::map<std::uint64_t, Dirty>;
 
 // Calls `act(sector, piece)` with each part of the write that lies in one sector.
 template <class Act>
-void for_each_sector(const PendingWrite& write, Act act) {
+void for_each_sector(const PendingWrite& write, std::uint64_t sector_size, Act act) {
     std::uint64_t at = write.offset;
     const std::uint64_t end = write.offset + write.bytes.size();
     while (at < end) {
@@ -35,10 +31,10 @@ void for_each_sector(const PendingWrite& write, Act act) {
     }
 }
 
-DirtySectors dirty_sectors(const std::vector<PendingWrite>& writes) {
+DirtySectors dirty_sectors(const std::vector<PendingWrite>& writes, std::uint64_t sector_size) {
     DirtySectors sectors;
     for (const PendingWrite& write : writes) {
-        for_each_sector(write, [&](std::uint64_t sector, const PendingWrite& piece) {
+        for_each_sector(write, sector_size, [&](std::uint64_t sector, const PendingWrite& piece) {
             Dirty& dirty = sectors[sector];
             const std::uint64_t end = piece.offset + piece.bytes.size();
             dirty.begin = dirty.writes == 0 ? piece.offset : std::min(dirty.begin, piece.offset);
@@ -75,10 +71,10 @@ std::uint64_t draw_prefix(Key key, const std::vector<PendingWrite>& writes) {
 
 // Applies the first `survivors` writes of each sector.
 std::uint64_t apply_sectors(FileImage& durable, const std::vector<PendingWrite>& writes,
-                            DirtySectors& sectors) {
+                            DirtySectors& sectors, std::uint64_t sector_size) {
     std::uint64_t survived = 0;
     for (const PendingWrite& write : writes) {
-        for_each_sector(write, [&](std::uint64_t sector, const PendingWrite& piece) {
+        for_each_sector(write, sector_size, [&](std::uint64_t sector, const PendingWrite& piece) {
             Dirty& dirty = sectors.find(sector)->second;
             if (dirty.applied++ >= dirty.survivors) return;
             durable.write(piece.offset, piece.bytes);
@@ -101,39 +97,52 @@ DirtySectors::iterator draw_torn(Key key, DirtySectors& sectors) {
     return sectors.end();
 }
 
-// Applies the newest bytes of the sector `torn` up to the file offset `cut`. REQUIRES: no write was
-// applied to the sector.
+// Applies the newest bytes from the offset `begin` up to `cut`. REQUIRES: no write was applied
+// there.
 std::uint64_t apply_torn(FileImage& durable, const std::vector<PendingWrite>& writes,
-                         std::uint64_t torn, std::uint64_t cut) {
+                         std::uint64_t begin, std::uint64_t cut) {
     std::uint64_t survived = 0;
     for (const PendingWrite& write : writes) {
-        for_each_sector(write, [&](std::uint64_t sector, const PendingWrite& piece) {
-            if (sector != torn || piece.offset >= cut) return;
-            const std::uint64_t size =
-                std::min<std::uint64_t>(cut - piece.offset, piece.bytes.size());
-            durable.write(piece.offset, piece.bytes.first(size));
-            survived += size;
-        });
+        const std::uint64_t from = std::max(begin, write.offset);
+        const std::uint64_t to = std::min<std::uint64_t>(cut, write.offset + write.bytes.size());
+        if (from >= to) continue;
+        durable.write(from, write.bytes.subspan(from - write.offset, to - from));
+        survived += to - from;
     }
     return survived;
 }
 
+// Fills the sector with random bytes. REQUIRES: no write was applied to the file.
+void garble(FileImage& durable, const Dirty& dirty, const CrashDraw& draw) {
+    const std::uint64_t first = dirty.begin - dirty.begin % draw.sector_size;
+    const std::uint64_t begin = dirty.begin >= durable.size() ? dirty.begin : first;
+    const std::uint64_t end = std::clamp(durable.size(), dirty.end, first + draw.sector_size);
+    const Key key = draw.key.with("garbage");
+    Bytes garbage;
+    for (std::uint64_t at = begin; at < end; ++at)
+        garbage.push_back(static_cast<std::uint8_t>(key.with(at).bits()));
+    durable.write(begin, garbage);
+}
+
 std::uint64_t apply_any(FileImage& durable, const std::vector<PendingWrite>& writes,
                         const CrashDraw& draw) {
-    DirtySectors sectors = dirty_sectors(writes);
+    DirtySectors sectors = dirty_sectors(writes, draw.sector_size);
     for (auto& [sector, dirty] : sectors)
         dirty.survivors = uniform(draw.key.with("sector").with(sector), 0, dirty.writes);
-    const auto torn = draw.style == CrashStyle::tearing ? draw_torn(draw.key.with("torn"), sectors)
-                                                        : sectors.end();
+    const auto torn =
+        draw.style != CrashStyle::any ? draw_torn(draw.key.with("torn"), sectors) : sectors.end();
     std::uint64_t survived = 0;
     if (torn != sectors.end()) {
         Dirty& dirty = torn->second;
         dirty.survivors = 0;
         const Key key = draw.key.with("cut").with(torn->first);
         const std::uint64_t cut = uniform(key, dirty.begin + 1, dirty.end - 1);
-        survived = apply_torn(durable, writes, torn->first, cut);
+        if (draw.style == CrashStyle::garbling)
+            garble(durable, dirty, draw);
+        else
+            survived = apply_torn(durable, writes, dirty.begin, cut);
     }
-    return survived + apply_sectors(durable, writes, sectors);
+    return survived + apply_sectors(durable, writes, sectors, draw.sector_size);
 }
 
 }  // namespace
@@ -151,6 +160,7 @@ std::uint64_t apply_survivors(FileImage& durable, const std::vector<PendingWrite
             return apply_stream(durable, writes, draw_prefix(draw.key, writes));
         case CrashStyle::any:
         case CrashStyle::tearing:
+        case CrashStyle::garbling:
             return apply_any(durable, writes, draw);
     }
     return 0;

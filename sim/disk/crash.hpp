@@ -20,13 +20,14 @@ struct PendingWrite {
 struct CrashDraw {
     Key key;  // made from the seed, the node, the number of its crash, and the file
     CrashStyle style{};
+    std::uint64_t sector_size = 512;
 };
 
 // Applies the writes that survive a crash to the durable bytes of a file. `writes` are the pending
 // writes, oldest first. Returns how many of their bytes survived.
 //
 // A page cache writes dirty sectors back at any time and in any order, so a crash can leave any mix
-// of old and new sectors on the disk. A sector is 512 aligned bytes. The styles are:
+// of old and new sectors on the disk. Sectors are aligned. The styles are:
 //
 //   losing   No write survives.
 //   keeping  Every write survives.
@@ -40,9 +41,11 @@ struct CrashDraw {
 //   tearing  Like `any`, but the power failed while one sector was being written. That sector holds
 //            the newest bytes up to a point inside the changed part, and durable bytes after it.
 //            If no sector has two changed bytes, this is the same as `any`.
+//   garbling Like `tearing`, but that sector holds random bytes, even where it was synced. Only an
+//            append spares the bytes before it, on which write-ahead logs rely.
 //
-// In all styles, synced bytes survive unless a later write touched them. The file ends with its
-// last durable or surviving byte, and bytes before that which were never written read as zero.
+// Otherwise, synced bytes survive unless a later write touched them. The file ends with its last
+// durable or surviving byte, and bytes before that which were never written read as zero.
 std::uint64_t apply_survivors(FileImage& durable, const std::vector<PendingWrite>& writes,
                               const CrashDraw& draw);
 

@@ -21,6 +21,22 @@ void Disk::install(std::uint8_t number, ByteView bytes) {
     file.end = bytes.size();
 }
 
+void Disk::back_up() {
+    backup_.clear();
+    for (const File& file : files_)
+        backup_.emplace_back(file.durable.begin(), file.durable.bytes());
+}
+
+void Disk::restore() {
+    wipe();
+    for (const auto& [offset, bytes] : backup_) {
+        File& file = files_.emplace_back();
+        file.durable.discard_before(offset);
+        file.durable.write(offset, bytes);
+        file.end = file.durable.size();
+    }
+}
+
 void Disk::write(std::uint8_t number, std::uint64_t offset, ByteView bytes) {
     File& file = at(number);
     file.pending.push_back({offset, bytes.size()});
@@ -96,14 +112,15 @@ std::vector<Disk::Loss> Disk::crash(CrashStyle style) {
     return losses;
 }
 
-std::uint64_t Disk::survive(File& file, Key key, CrashStyle style) {
+std::uint64_t Disk::survive(File& file, Key key, CrashStyle style) const {
     std::vector<PendingWrite> writes;
     std::size_t at = 0;
     for (const Write& write : file.pending) {
         writes.push_back({write.offset, file.pending_bytes.subspan(at, write.size)});
         at += write.size;
     }
-    const std::uint64_t survived = apply_survivors(file.durable, writes, {key, style});
+    const std::uint64_t survived =
+        apply_survivors(file.durable, writes, {key, style, settings_.sector});
     file.applied += file.pending.size();
     file.pending.clear();
     file.pending_bytes.clear();

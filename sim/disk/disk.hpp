@@ -21,7 +21,7 @@ namespace whitewater::sim {
 // when a sync ends.
 class Disk {
   public:
-    static constexpr std::uint64_t sector_size = 512;
+    static constexpr std::uint64_t sector_size = 512;  // unless the settings name another
 
     // All random draws derive from the seed, the node, and the file.
     Disk(std::uint64_t seed, NodeId node, const DiskSettings& settings);
@@ -60,6 +60,10 @@ class Disk {
     }
     // Removes all files.
     void wipe() { files_.clear(); }
+    // Keeps a copy of the durable bytes, which wipe() leaves alone.
+    void back_up();
+    // Replaces all files by that copy.
+    void restore();
 
     // The effect of a crash on a file with unsynced bytes.
     struct Loss {
@@ -93,13 +97,14 @@ class Disk {
 
     File& at(std::uint8_t file);
     static std::uint64_t apply_first(File& file, std::size_t count);
-    static std::uint64_t survive(File& file, Key key, CrashStyle style);
+    std::uint64_t survive(File& file, Key key, CrashStyle style) const;
 
     Key key_;
     DiskSettings settings_;
     std::uint64_t crashes_ = 0;
     std::uint64_t rots_ = 0;
-    std::vector<File> files_;  // by number
+    std::vector<File> files_;                              // by number
+    std::vector<std::pair<std::uint64_t, Bytes>> backup_;  // begin() and durable() of each file
 };
 
 }  // namespace whitewater::sim

@@ -84,6 +84,7 @@ void World::State::wipe(Host& host) {
     host.awaits_repair = false;
     mend_disk(host);
     host.disk.wipe();
+    host.restored.reset();
 }
 
 }  // namespace whitewater::sim

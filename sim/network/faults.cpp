@@ -74,6 +74,7 @@ bool Network::ActiveFault::acts_on(const OnLinks& on, const MessageInTransit& me
     if (healed.contains(message.from) || healed.contains(message.to)) return false;
     const auto* rule = std::get_if<MessageRule>(&on.fault);
     if (rule == nullptr) return true;
+    if (rule->answer != ReplyAnswer::any && rule->answer != message.answer) return false;
     if (is_released(message.kind, message.from, message.to)) return false;
     if (rule->nth != 0 && ++seen[message.link.number] != rule->nth) return false;
     return chance(message.key.with(text_hash), rule->share.value());

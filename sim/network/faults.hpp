@@ -36,6 +36,7 @@ struct Network::MessageInTransit {
     NodeId from;
     NodeId to;
     std::uint8_t kind = 0;
+    ReplyAnswer answer{};
     Time now;
     Link& link;
     Key key;  // all random draws for the message derive from it

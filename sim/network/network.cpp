@@ -43,20 +43,24 @@ Network::Link& Network::link(NodeId from, NodeId to) {
     return *links_[number - 1U];
 }
 
-std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to) const {
+std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to, ReplyAnswer answer) const {
     const auto number = link_numbers_[std::size_t{from.value} * max_addresses + to.value];
     if (number == 0) return 0;
     const std::vector<Traffic>& kinds = links_[number - 1U]->kinds;
-    if (kind != any_kind) return kind < kinds.size() ? kinds[kind].sent : 0;
+    const auto count = [answer](const Traffic& traffic) {
+        if (answer != ReplyAnswer::any) return traffic.sent[static_cast<std::size_t>(answer)];
+        return traffic.sent[0] + traffic.sent[1] + traffic.sent[2];
+    };
+    if (kind != any_kind) return kind < kinds.size() ? count(kinds[kind]) : 0;
     std::uint64_t sum = 0;
-    for (const Traffic& traffic : kinds) sum += traffic.sent;
+    for (const Traffic& traffic : kinds) sum += count(traffic);
     return sum;
 }
 
 Key Network::key_of(Link& link, const MessageLabel& label) {
     if (label.kind >= link.kinds.size()) link.kinds.resize(std::size_t{label.kind} + 1);
     Traffic& traffic = link.kinds[label.kind];
-    ++traffic.sent;
+    ++traffic.sent[static_cast<std::size_t>(label.answer)];
     const RepeatCounter::Key used{label.term, label.index};
     const std::uint64_t nth =
         label.is_numbered ? traffic.uses.count_unique(used) : traffic.uses.count(used);
@@ -77,6 +81,7 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     MessageInTransit message{.from = from,
                              .to = to,
                              .kind = label.kind,
+                             .answer = label.answer,
                              .now = now,
                              .link = on,
                              .key = key_of(on, label)};
@@ -86,7 +91,10 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     if (!is_connected(from, to)) return drop(DropCause::cut);
     if (acts_on_messages_) apply_faults(message);
     if (fate_.outcome != Fate::Outcome::delivered) return fate_;
-    if (happens(message.key, Draw::loss, settings_.loss)) return drop(DropCause::loss);
+    if (happens(message.key, Draw::loss, settings_.loss)) {
+        ++effects_.lost;
+        return drop(DropCause::loss);
+    }
     arrange_arrivals(message);
     return fate_;
 }
@@ -135,11 +143,17 @@ void Network::apply_faults(MessageInTransit& message) {
 void Network::arrange_arrivals(MessageInTransit& message) {
     Time arrival = message.now + latency(message.key) + message.delay;
     fate_.is_delayed = message.delay > Duration{};
-    if (!happens(message.key, Draw::reorder, settings_.reorder)) {
-        arrival = std::max(arrival, message.link.last_arrival);
-        message.link.last_arrival = arrival;
+    if (arrival > message.now + message.delay) ++effects_.delayed;
+    Link& on = message.link;
+    if (happens(message.key, Draw::reorder, settings_.reorder))
+        on.last_reordered = std::max(arrival, on.last_reordered);
+    else
+        on.last_arrival = arrival = std::max(arrival, on.last_arrival);
+    if (arrival < std::max(on.last_arrival, on.last_reordered)) ++effects_.reordered;
+    if (happens(message.key, Draw::duplicate, settings_.duplicate)) {
+        ++effects_.duplicated;
+        ++message.copies;
     }
-    if (happens(message.key, Draw::duplicate, settings_.duplicate)) ++message.copies;
     fate_.copies = std::min(message.copies, Fate::max_copies);
     fate_.arrivals[0] = arrival;
     for (std::size_t copy = 1; copy < fate_.copies; ++copy) {

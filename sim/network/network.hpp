@@ -53,7 +53,9 @@ class Network {
 
     // Returns the number of messages of this kind that were sent on the link. any_kind: of all
     // kinds.
-    std::uint64_t sent(std::uint8_t kind, NodeId from, NodeId to) const;
+    std::uint64_t sent(std::uint8_t kind, NodeId from, NodeId to,
+                       ReplyAnswer answer = ReplyAnswer::any) const;
+    const NetworkEffects& effects() const { return effects_; }
 
     // -- Faults -----------------------------------------------------------------------------------
 
@@ -92,14 +94,15 @@ class Network {
     const Fault* rest_of(std::uint64_t ordinal) const;
 
   private:
-    struct Traffic {  // the messages of one kind on one link
-        std::uint64_t sent = 0;
+    struct Traffic {                          // the messages of one kind on one link
+        std::array<std::uint64_t, 3> sent{};  // by the ReplyAnswer of their labels
         RepeatCounter uses;
     };
     struct Link {
         std::uint32_t number = 0;
         Key key{0};  // made from the seed, the sender, and the receiver
         Time last_arrival;
+        Time last_reordered;  // the latest arrival that no other message waits for
         std::vector<Traffic> kinds;
     };
     struct ActiveFault;
@@ -122,6 +125,7 @@ class Network {
 
     Key key_;
     NetworkSettings settings_;
+    NetworkEffects effects_;
     std::vector<std::string> message_kinds_;
 
     std::vector<std::uint16_t> link_numbers_;  // by sender and receiver; 0: unused link

@@ -1,4 +1,18 @@
 // Defines the layout of a binary trace around its chunks, in fixed-width little-endian numbers.
+//
+// Checksums are the CRC-32 of zlib. The header is JSON in UTF-8, and chunks are in the zlib format.
+// A file without the end mark was cut off. Later versions will keep the layout before the chunks,
+// and the header's `version`. Each chunk contains the state at its start. A trace without events
+// has a chunk only if it has facts or findings. A directory entry has 56 bytes:
+//
+//   u64  offset of the chunk in the file
+//   u32  its size in the file
+//   u32  its inflated size: at most 100 times that, so that readers can refuse a zip bomb
+//   u32  checksum of the compressed chunk
+//   u32  number of events: at most 65,536
+//   u64  `seq` of its first event
+//   u64  time of its first event, and u64 of its last, in microseconds
+//   u32  number of facts, and u32 of texts
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Writes and reads a chunk of a binary trace: consecutive events with their facts and texts, stored
-// in columns. This is their format; tools/docs/traces.md has that of the file around them.
+// in columns. This is their format; binary_layout.hpp has that of the file around them.
 //
 // An inflated chunk has 29 columns, and the last chunk of a failed run one more. Each is a u32 size
 // followed by that many bytes. A varint has seven bits per byte, the lowest first, and the top bit

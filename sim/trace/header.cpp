@@ -1,4 +1,12 @@
 // Converts the header of a trace file to JSON and back.
+//
+// The schema has these keys. The details and words that no event uses may be left out.
+//
+//   kinds    a list of {kind, name, label, a, b}
+//   labels   a list of {name, words}
+//   fields   the names of the fields of facts
+//   details  a list of [key, name, type]. The type is number, flag, node, nodes, groups (of nodes),
+//            or word, followed by the name of its list
 #include "sim/trace/header.hpp"
 
 #include <algorithm>

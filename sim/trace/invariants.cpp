@@ -1,4 +1,12 @@
 // Checks the invariants of a trace, one event at a time.
+//
+// - Events are numbered 1, 2, 3, and so on. 0 is no event, or the beginning of the run.
+// - A cause comes before its effect. The event that sent a message identifies it: msg <= seq.
+// - Time starts at 0 or later, and never goes back.
+// - Details, facts, and texts are in the order of their events. An event has at most one text.
+// - Addresses are n1 to n63 (the numbers 1 to 63), c1 to c63 (65 to 127), and nobody (0).
+// - The schema lists kinds in increasing order. Those below 64 belong to the simulator, and the
+//   others to the program that runs on it.
 #include "sim/trace/invariants.hpp"
 
 #include <fmt/format.h>

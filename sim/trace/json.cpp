@@ -1,4 +1,8 @@
 // Writes a trace as JSON Lines.
+//
+// A name in the schema is used only if it is UTF-8, doesn't start with a digit or a sign, and
+// doesn't occur earlier in its list. Otherwise the number is written. If the name of `a`, `b`, or
+// the label would collide with another key, the key is `a`, `b`, or `label`.
 #include "sim/trace/json.hpp"
 
 #include <algorithm>

@@ -75,10 +75,12 @@ void Server::send(const Send& send) {
         [&](const auto& m) {
             encode(m, bytes);
             message.kind += static_cast<std::uint32_t>(kind_of(m));  // both lists have this order
+            if (kind_of(m) > MessageKind::other) message.kind = WW_PLAIN_MESSAGE;
             message.term = m.term.value;
             message.index = index_of(m).value;
         },
         send.message);
+    if (std::holds_alternative<ReadIndexReply>(send.message)) shows(follower_reads);
     const auto* vote = std::get_if<RequestVoteReply>(&send.message);
     const bool accepts = send.promise.kind != Promise::Kind::none ||
                          (vote != nullptr && vote->answer == VoteAnswer::granted);

@@ -49,6 +49,7 @@ void declare(ww_raft& raft) {
     if (has(never_pre_vote)) raft.supports |= WW_NEVER_PRE_VOTE;
     if (has(always_check_quorum)) raft.supports |= WW_ALWAYS_CHECK_QUORUM;
     if (has(never_check_quorum)) raft.supports |= WW_NEVER_CHECK_QUORUM;
+    if (has(follower_reads)) raft.supports |= WW_SUPPORTS_FOLLOWER_READS;
     if (has(leaves)) raft.needs |= WW_NEEDS_NEW_IDS;
     if (has(small_commits)) {
         raft.quorums = std::begin(halves);

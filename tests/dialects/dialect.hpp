@@ -31,6 +31,7 @@ enum class Habit : std::uint8_t {
     always_check_quorum,
     never_check_quorum,
     leaves,  // a removed server shuts down for good
+    follower_reads,
 
     // The disk
     two_terms,  // in one call

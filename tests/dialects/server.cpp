@@ -33,6 +33,7 @@ Settings settings_of(const ww_start& from) {
     settings.learners = first.learners();
     settings.keep = from.keep;
     if (from.lease_reads != 0) settings.reads = ReadMode::lease;
+    if (has(follower_reads)) settings.follower_reads = Switch::on;
     settings.drift_bound = {from.drift_bound_ppm};
     settings.seed = from.seed;
     settings.incarnation = from.incarnation;

@@ -100,6 +100,10 @@ std::string to_text(const Message& message) {
                                    m.chunk.bytes.size(), m.size, m.chunk.offset);
             },
             [](const TimeoutNow&) { return std::string("take over"); },
+            [](const ReadIndex& m) { return fmt::format("read {}", m.id.value); },
+            [](const ReadIndexReply& m) {
+                return fmt::format("read {} at {}", m.id.value, to_text(m.commit));
+            },
             [](const InstallSnapshotReply& m) { return fmt::format("has {} bytes", m.received); },
             [](const AppendEntriesReply& m) {
                 return fmt::format("{}, round {}", answer_of(m), m.read_round);

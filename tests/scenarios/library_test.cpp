@@ -101,14 +101,6 @@ TEST(Library, EveryMutationHasAScenarioWithItsName) {
     EXPECT_EQ(shown, std::set<std::string>(names.begin(), names.end()));
 }
 
-TEST(Library, EachMissingFeatureIsReportedOnce) {
-    const auto missing =
-        missing_features(scenario_of("wait 1s\nexpect fired loss\nexpect fired reorder\n"));
-    ASSERT_EQ(missing.size(), 1U);
-    EXPECT_EQ(missing[0].place.line, 2);
-    EXPECT_TRUE(missing_features(scenario_of("wait 1s\ncrash n1\n")).empty());
-}
-
 TEST(Library, AnUnknownMutationOrPropertyIsRefused) {
     const auto unknown = missing_features(scenario_of("mutation no_such_thing\nwait 1s\n"));
     ASSERT_EQ(unknown.size(), 1U);

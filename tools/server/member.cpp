@@ -30,9 +30,9 @@ void Member::start() {
     raft.heartbeat = config_.heartbeat;
     raft.chunk = 1U << 20U;
     kv::ReplicaListener& listener = *this;
-    auto replica =
-        std::make_unique<kv::Replica>(machine_, std::make_unique<raft::Server>(raft), listener,
-                                      kv::ReplicaSettings{.reloads_snapshots = false});
+    auto replica = std::make_unique<kv::Replica>(
+        machine_, std::make_unique<raft::Server>(raft), listener,
+        kv::ReplicaSettings{.reloads_snapshots = false, .sector = 4'096});
     replica_ = replica.get();
     view_ = {};
     halt_reason_.clear();

@@ -123,10 +123,10 @@ void ExplanationBuilder::add_read(Seq served) {
     const BeliefClaim believed = belief(record.node, served);
     std::vector<Claim> claims{event_claim(served), believed};
     const ServerView& view = trace_.server(record.node, served);
+    const bool leads = view.role == raft::Role::leader;
     const EntryId committed{view.term_at(view.committed), view.committed};
-    const bool has_no_commit_in_term = view.role == raft::Role::leader &&
-                                       committed.term != Term{} && committed.term < view.term &&
-                                       believed.led == Term{};
+    const bool has_no_commit_in_term =
+        leads && committed.term != Term{} && committed.term < view.term && believed.led == Term{};
     if (has_no_commit_in_term)
         claims.emplace_back(NoCommitInTermClaim{served, record.node, view.term, committed});
     const std::vector<Seq>& elections = trace_.elections();
@@ -146,9 +146,10 @@ void ExplanationBuilder::add_read(Seq served) {
             const bool is_heard = each.kind == sim::Kind::deliver && each.node == record.node;
             if (is_heard && trace_.servers().contains(each.peer)) alone.heard.insert(each.peer);
         }
-        if (!trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
+        if (leads && !trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
             claims.emplace_back(alone);
-        else if (const auto replies = replies_to(trace_, served, RepliesClaim::Topic::time))
+        else if (const auto replies = replies_to(trace_, served, RepliesClaim::Topic::time);
+                 replies && leads)
             claims.emplace_back(*replies);
         add_election(*rival, Step::Importance::detail);
     }

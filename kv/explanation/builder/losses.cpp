@@ -167,8 +167,8 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
     for (Seq seq = end; seq >= 1; --seq) {
         if (trace.event(seq).kind != sim::Kind::fault_on) continue;
         const std::string_view fault = sim::row_of(trace.event(seq)).label;
-        const bool destroys =
-            fault == "log_rots" || fault == "sync_fails" || fault == "sync_fails_once";
+        const bool destroys = fault == "log_rots" || fault == "sync_fails" ||
+                              fault == "sync_fails_once" || fault == "wipe" || fault == "restore";
         if (destroys && trace.details(seq).nodes(sim::DetailKey::nodes).contains(server))
             return seq;
     }

@@ -53,7 +53,8 @@ class Milestones {
     std::optional<Milestone> kind_of(const Record& event) {
         const auto is = [&](TraceKind kind) { return trace_.is(event.seq, kind); };
         if (is_progress_of_a_step(event)) return Milestone::of_step;
-        if (trace_.begins<Wipe>(event.seq)) return Milestone::of_step;
+        if (trace_.begins<Wipe>(event.seq) || trace_.begins<DiskRestore>(event.seq))
+            return Milestone::of_step;
         if (event.kind == Kind::crash && !is_refused_start(event.cause))
             crashed_.insert(event.node);
         if (is_change_of_life(event))

@@ -79,7 +79,7 @@ bool ClaimChecker::holds(const WaitClaim& claim) const {
     for (const Record& each : trace_.records)
         if (each.kind == Kind::send && each.node == claim.node) receivers.insert(each.peer);
     std::vector<WaitClaim::Requests> all;
-    for (int number = 0; number < static_cast<int>(MessageKind::other); ++number) {
+    for (int number = 0; number < raft::message_kind_count; ++number) {
         WaitClaim::Requests requests{static_cast<MessageKind>(number), {}};
         if (!is_request(requests.kind)) continue;
         for (const NodeId peer : receivers)

@@ -29,6 +29,9 @@ std::string crash_sentence(NodeSet nodes, const Record& crash) {
         case CrashStyle::any:
             return fmt::format("{} crashed and may have lost any part of {} unsynced writes.",
                                names, is_one ? "its" : "their");
+        case CrashStyle::garbling:
+            return fmt::format("{} crashed, and a sector that was being written may hold garbage.",
+                               names);
         case CrashStyle::tearing:
             return fmt::format("{} crashed, and {} unsynced writes may be lost or torn.", names,
                                is_one ? "its" : "their");
@@ -195,6 +198,8 @@ const char* meaning_of(const FaultRow& fault) {
     constexpr std::pair<std::string_view, const char*> meanings[] = {
         {"crash_at", "The crash had to wait for that action"},
         {"wipe", "The disk lost everything"},
+        {"backup", "The disk was copied"},
+        {"restore", "The disk lost everything since its backup"},
         {"damage", "Such messages now arrived with wrong bits"},
         {"disk_slow", "Each sync now took that much longer"},
         {"disk_full", "No file could grow any more"},

@@ -16,7 +16,8 @@ constexpr bool is_replication(raft::MessageKind kind) {
 // Returns true if messages of this kind ask for a reply.
 constexpr bool is_request(raft::MessageKind kind) {
     using enum raft::MessageKind;
-    return is_replication(kind) || kind == request_vote || kind == pre_vote || kind == request;
+    return is_replication(kind) || kind == request_vote || kind == pre_vote || kind == request ||
+           kind == read_index;
 }
 
 // REQUIRES: is_request(kind).

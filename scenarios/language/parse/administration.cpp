@@ -1,7 +1,30 @@
 // Reads the steps that change the cluster's members, leader, or snapshots.
+#include <algorithm>
+
 #include "scenarios/language/parse/grammar.hpp"
 
 namespace whitewater::scenarios {
+
+namespace {
+
+// `learners` is also a selector. It begins a list only if a node or a name follows it.
+void split_off_learners(Cursor& line, Administration& request) {
+    std::vector<SelectorItem>& items = request.who.items;
+    const auto word =
+        std::adjacent_find(items.begin(), items.end(), [](const auto& one, const auto& next) {
+            return one.pick == Pick::learners && is_named(next);
+        });
+    if (word == items.end()) return;
+    if (word == items.begin() || !request.who.except.empty())
+        return line.fail(word->at,
+                         "write the voters and then the learners, without 'except': 'members n1 n2 "
+                         "learners n3'; to let today's learners vote, write 'learners' last");
+    request.learners = request.who;
+    request.learners->items.assign(word + 1, items.end());
+    items.erase(word, items.end());
+}
+
+}  // namespace
 
 Administration parse_administration(Cursor& line, std::string_view statement) {
     if (statement == "transfer") {
@@ -15,7 +38,7 @@ Administration parse_administration(Cursor& line, std::string_view statement) {
     if (statement == "promote") request.kind = promote;
     if (statement == "remove") request.kind = remove;
     if (statement == "members") request.kind = members;
-    if (request.kind == members) refuse_list_of_learners(line, request.who);
+    if (request.kind == members) split_off_learners(line, request);
     if (statement == "add") request.kind = line.accept("as") ? add_learner : add;
     if (request.kind == add_learner) line.expect("learner", "add n6 as learner");
     if (line.accept("for")) request.lasting = line.duration();

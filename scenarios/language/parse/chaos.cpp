@@ -50,6 +50,7 @@ ChaosOnLinks parse_chaos_message_rule(Cursor& line, MessageRule::Effect effect) 
     ChaosOnLinks chaos;
     MessageRule rule{effect};
     chaos.message_kind = line.word<MessageKind>();
+    rule.answer = parse_answer(line, chaos.message_kind);
     if (auto links = parse_optional_links(line, {"by", "every"})) chaos.links = std::move(*links);
     if (number_starts(line)) rule.share = line.ratios();
     if (effect == MessageRule::Effect::delay) {

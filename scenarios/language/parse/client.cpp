@@ -142,10 +142,13 @@ ClientOperation parse_client_operation(Cursor& line) {
     const Spot as = line.peek().at;
     if (line.accept("as")) operation.name = line.new_name(Meaning::operation);
     if (line.is("->")) operation.outcomes = parse_outcomes(line, operation.kind);
+    if (line.is("within") && operation.outcomes.empty())
+        line.fail_here("'within' follows an outcome, as in 'c1 put x 1 -> ok within 100ms'");
+    if (line.accept("within")) operation.within = line.duration();
     if (!operation.name.empty() && !operation.outcomes.empty()) {
         line.fail(as, "'->' checks the outcome here, so the operation needs no name");
     }
-    line.expect_end({"via", "as", "->"});
+    line.expect_end({"via", "as", "->", "within"});
     if (!operation.name.empty() && !line.failed()) {
         line.scope().bind(operation.name, {as.line, Meaning::operation, operation.kind});
     }

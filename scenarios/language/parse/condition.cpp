@@ -49,6 +49,7 @@ struct PartReader {
         *outcomes.operation = line.defined_name(Meaning::operation);
         if (!line.failed()) *outcomes.allowed = parse_outcomes(line, binding->operation);
     }
+    void operator()(Syntax::Answer reply) const { *reply.answer = parse_answer(line, *reply.kind); }
     template <class Enum>
     void operator()(Enum* value) const {
         *value = line.word<Enum>();
@@ -160,6 +161,11 @@ class ConditionParser {
         }
         Selector who = parse_selector(line_, Naming::nodes, {"is"});
         if (line_.accept("is")) {
+            if (line_.accept("in")) {
+                for (const char* each : {"joint", "configuration"})
+                    line_.expect(each, "n1 is in joint configuration");
+                return IsJoint{std::move(who)};
+            }
             const std::string& word = line_.peek().text;
             if (read_address(word).letter != 0 || line_.scope().bound_on(word) > 0)
                 line_.fail_here(fmt::format("expected a role; write '{} is leader'", word));

@@ -54,6 +54,8 @@ Heal parse_heal(Cursor& line) {
 Release parse_release(Cursor& line) {
     if (is_complete(line)) return {};
     const MessageKind kind = line.word<MessageKind>();
+    if (value_for<ReplyAnswer>(line.peek().text))
+        line.fail_here("'release' can't select by the answer; let 'hold' do that");
     return {kind, parse_links(line, {})};
 }
 
@@ -85,6 +87,7 @@ FaultStep parse_message_rule(Cursor& line, MessageRule::Effect effect) {
     MessageRule rule{effect};
     std::optional<Duration> lasting;
     on.message_kind = line.word<MessageKind>();
+    rule.answer = parse_answer(line, on.message_kind);
     if (line.peek().kind == Token::Kind::ordinal) rule.nth = line.ordinal();
     on.links = parse_links(line, {"by", "for"});
     parse_rule_options(line, rule, lasting);
@@ -116,6 +119,14 @@ FaultStep parse_any_fault(Cursor& line, std::string_view statement) {
 }
 
 }  // namespace
+
+ReplyAnswer parse_answer(Cursor& line, MessageKind kind) {
+    if (!value_for<ReplyAnswer>(line.peek().text)) return ReplyAnswer::any;
+    if (kind != MessageKind::request_vote_reply && kind != MessageKind::append_entries_reply &&
+        kind != MessageKind::reply)
+        line.fail_here("only request_vote_reply, append_entries_reply, and reply have an answer");
+    return line.word<ReplyAnswer>();
+}
 
 bool may_have_duration(const FaultStep& step) {
     if (const auto* on = std::get_if<OnMachines>(&step.fault)) {

@@ -93,4 +93,7 @@ Chaos parse_chaos(Cursor& line);
 // Reads one line of a chaos block.
 ChaosClause parse_chaos_clause(Cursor& line);
 
+// Reads the answer that may follow the kind of a reply, such as "rejected".
+ReplyAnswer parse_answer(Cursor& line, MessageKind kind);
+
 }  // namespace whitewater::scenarios

@@ -75,8 +75,8 @@ Range<Duration> parse_durations(Cursor& line, FaultUse use) {
 }
 
 Words words_after_machines(std::string_view statement) {
-    static const Words crash = {"losing",  "keeping", "prefix", "any",
-                                "tearing", "before",  "after",  "every"};
+    static const Words crash = {"losing",   "keeping", "prefix", "any",  "tearing",
+                                "garbling", "before",  "after",  "every"};
     static const Words disk = {"fails", "full", "slow", "rots", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
     static const Words others = {"for", "every"};
@@ -90,8 +90,9 @@ Words words_after_machines(std::string_view statement) {
 std::vector<const FaultRow*> machine_faults_with(std::string_view statement, FaultUse use) {
     std::vector<const FaultRow*> rows;
     for (const FaultRow& row : fault_rows) {
-        const bool is_for_steps =
-            row.course == FaultRow::Course::repairs || row.course == FaultRow::Course::acts_once;
+        const bool is_for_steps = row.course == FaultRow::Course::repairs ||
+                                  row.course == FaultRow::Course::acts_once ||
+                                  row.course == FaultRow::Course::is_manual;
         if (row.verb == statement && std::holds_alternative<MachineFault>(row.what) &&
             (use == FaultUse::step || !is_for_steps))
             rows.push_back(&row);

@@ -61,9 +61,14 @@ class SelectorParser {
                (read_count(line_.peek(1).text).value && !line_.is("of", 2));
     }
 
+    // Returns true if "garbling" is the style of a crash, and not a name.
+    bool is_style() const {
+        return line_.is("garbling") && line_.scope().find("garbling") == nullptr;
+    }
+
     std::vector<SelectorItem> items() {
         std::vector<SelectorItem> items;
-        while (selector_starts(line_) && !is_terms()) items.push_back(item());
+        while (selector_starts(line_) && !is_terms() && !is_style()) items.push_back(item());
         if (items.empty()) {
             const bool is_word = line_.peek().kind == Token::Kind::word;
             const std::string guess =
@@ -245,9 +250,9 @@ Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::stri
 void refuse_list_of_learners(Cursor& line, const Selector& voters) {
     for (std::size_t i = 1; i < voters.items.size(); ++i)
         if (voters.items[i - 1].pick == Pick::learners && is_named(voters.items[i]))
-            line.fail(voters.items[i - 1].at,
-                      "'members' lists only the voters; to make a learner, write 'add n2 as "
-                      "learner'; to let today's learners vote, write 'learners' last");
+            line.fail(
+                voters.items[i - 1].at,
+                "'members =' lists only the voters; to test a learner, write 'n2 is learner'");
 }
 
 bool is_named(const SelectorItem& item) {

@@ -73,10 +73,13 @@ struct ValueReader {
 
     std::uint64_t count(std::uint64_t largest) const {
         if (values.form == Form::positive_or_off && line.accept("off")) return 0;
-        if (values.form != Form::size)
+        if (values.form != Form::size && values.form != Form::sector)
             return line.count(values.noun, {values.form == Form::plain ? 0U : 1U,
                                             std::min(values.most, largest)});
-        const auto size = line.size(fmt::format("the size of {}, such as 64KiB", values.noun));
+        const auto size = line.size(fmt::format("the size of {}, such as {}", values.noun,
+                                                values.form == Form::size ? "64KiB" : "4KiB"));
+        if (values.form == Form::sector && size != 512 && size != 4'096)
+            line.fail(at, "a sector has 512B or 4KiB");
         if (size == 0) line.fail(at, fmt::format("{} must be at least 1B", values.noun));
         return size;
     }
@@ -199,6 +202,8 @@ bool is_setup_line(const Cursor& line) {
     if (line.is("network") && (line.is("partition", 1) || line.is("split", 1))) return false;
     // A step can start with these words, too.
     const bool needs_part = line.is("disk") || line.is("clock");
+    // `sector` can also be a name.
+    if (line.is("disk") && line.is("sector", 1)) return line.scope().find("sector") == nullptr;
     for (const SettingRow& row : setting_rows())
         if (line.is(row.statement()) && (!needs_part || line.is(row.part(), 1))) return true;
     return line.is("closing");  // the old word for "liveness"

@@ -88,6 +88,9 @@ struct PartPrinter {
     std::string operator()(Syntax::Outcomes outcomes) const {
         return *outcomes.operation + " " + print_outcomes(*outcomes.allowed);
     }
+    std::string operator()(Syntax::Answer reply) const {
+        return *reply.answer == ReplyAnswer::any ? "" : (*this)(reply.answer);
+    }
     template <class Enum>
     std::string operator()(Enum* value) const {
         return std::string(word_for(*value));

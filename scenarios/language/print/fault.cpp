@@ -72,8 +72,14 @@ std::string print_request(Administration::Kind kind, const std::string& who,
            (lasting ? " for " + to_text(*lasting) : "");
 }
 
+std::string print_members(NodeSet voters, NodeSet learners) {
+    return names_of(voters) + (learners.is_empty() ? "" : " learners " + names_of(learners));
+}
+
 Phrase phrase_of(const Administration& request) {
-    return split(print_request(request.kind, print_selector(request.who), request.lasting));
+    std::string who = print_selector(request.who);
+    if (request.learners) who += " learners " + print_selector(*request.learners);
+    return split(print_request(request.kind, who, request.lasting));
 }
 
 }  // namespace whitewater::scenarios

@@ -64,4 +64,7 @@ std::string print_terms(const std::vector<std::uint64_t>& terms);
 // Returns the settings that differ from their defaults, in the order of the reference.
 std::vector<Setting> changed_settings(const Setup& setup);
 
+// Returns "n1 n2", or "n1 n2 learners n3".
+std::string print_members(NodeSet voters, NodeSet learners);
+
 }  // namespace whitewater::scenarios

@@ -50,7 +50,8 @@ struct ValuePrinter {
     }
 
     std::string count(std::uint64_t value) const {
-        if (form == SettingRow::Form::size) return size_to_text(value);
+        if (form == SettingRow::Form::size || form == SettingRow::Form::sector)
+            return size_to_text(value);
         const bool is_off = form == SettingRow::Form::positive_or_off && value == 0;
         return is_off ? "off" : std::to_string(value);
     }

@@ -51,7 +51,9 @@ Phrase operation_phrase(const ClientOperation& operation) {
     }
     if (operation.via) body += " via " + print_selector(*operation.via);
     if (!operation.name.empty()) body += " as " + operation.name;
-    return {name_of(operation.client), std::move(body), print_outcomes(operation.outcomes)};
+    std::string tail = print_outcomes(operation.outcomes);
+    if (operation.within && !tail.empty()) tail += " within " + to_text(*operation.within);
+    return {name_of(operation.client), std::move(body), std::move(tail)};
 }
 
 Phrase load_phrase(const Load& load) {

@@ -44,6 +44,8 @@ std::optional<Exemption> exemption_of(const sim::Trace& trace) {
         const std::optional<sim::Fault> fault = sim::fault_of(trace, event.seq);
         const auto* on = fault ? std::get_if<sim::OnMachines>(&*fault) : nullptr;
         if (on != nullptr && is_permanent(on->fault)) lost.add(on->nodes, on->fault);
+        if (on != nullptr && std::holds_alternative<DiskRestore>(on->fault))
+            for (const NodeId id : on->nodes) lost.remove(id);
     }
     return exemption_for(lost, members);
 }

@@ -63,6 +63,18 @@ struct Evaluator {
         });
     }
 
+    bool operator()(const IsJoint& test) const {
+        look.needs(test.who, Running::all);
+        const auto used_by = [&](NodeId id) { return cluster.membership().used_by(id); };
+        const auto fits = [&](NodeId id) {
+            return cluster.view(id).is_up && used_by(id).is_joint();
+        };
+        return look.each(test.who, fits, [&](NodeId id) {
+            if (!cluster.view(id).is_up) return NodePredicate{"is down", "are down"};
+            return NodePredicate::has("the members " + describe(used_by(id)));
+        });
+    }
+
     bool operator()(const TermIs& test) const {
         look.needs(test.who, Running::all);  // the term of a node that is down can't change
         const auto base = at.named.terms.find(test.base);
@@ -234,6 +246,11 @@ std::string missing_input(const Conditions& conditions, const Condition& conditi
 }
 
 std::uint64_t Conditions::fired(FaultKind kind) const {
+    const sim::NetworkEffects& network = cluster.world().network_effects();
+    if (kind == FaultKind::loss) return network.lost;
+    if (kind == FaultKind::latency) return network.delayed;
+    if (kind == FaultKind::duplication) return network.duplicated;
+    if (kind == FaultKind::reorder) return network.reordered;
     std::uint64_t total = faults.fired(kind);
     for (const auto& chaos : chaos_runs)
         for (const ChaosRun::ClauseRecord& clause : chaos->record())

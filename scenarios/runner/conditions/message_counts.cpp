@@ -9,10 +9,11 @@ namespace whitewater::scenarios {
 
 namespace {
 
-constexpr std::size_t kind_count = static_cast<std::size_t>(raft::MessageKind::reply) + 1;
+constexpr std::size_t kind_count = raft::message_kind_count;
 
-std::size_t slot(std::uint8_t kind, NodeId from, NodeId to) {
-    return (kind * max_addresses + from.value) * max_addresses + to.value;
+std::size_t slot(std::uint8_t kind, NodeId from, NodeId to, ReplyAnswer answer) {
+    const std::size_t row = static_cast<std::size_t>(answer) * kind_count + kind;
+    return (row * max_addresses + from.value) * max_addresses + to.value;
 }
 
 }  // namespace
@@ -29,6 +30,7 @@ MessageCounts::~MessageCounts() {
 void MessageCounts::watch(const Condition& condition) {
     const auto* count = std::get_if<MessageCount>(&condition.test);
     if (count == nullptr) return;
+    last_answer_ = std::max(last_answer_, count->answer);
     if (!count->since_name.empty()) {
         at_named_[count->since_name] = {};
         return;
@@ -48,17 +50,17 @@ void MessageCounts::remember(const std::string& name) {
 }
 
 MessageCounts::Counts MessageCounts::counts() const {
-    Counts counts(kind_count * max_addresses * max_addresses);
+    Counts counts(slot(kind_count, nobody, nobody, last_answer_));
     const NodeSet everyone = cluster_.servers() | cluster_.clients();
     for (std::uint8_t kind = 0; kind < kind_count; ++kind)
         for (const NodeId from : everyone)
             for (const NodeId to : everyone)
-                if (from != to) counts[slot(kind, from, to)] = now(kind, from, to);
+                for (const ReplyAnswer answer :
+                     {ReplyAnswer::any, ReplyAnswer::accepted, ReplyAnswer::rejected})
+                    if (answer <= last_answer_)
+                        counts[slot(kind, from, to, answer)] =
+                            cluster_.world().messages_sent(kind, from, to, answer);
     return counts;
-}
-
-std::uint64_t MessageCounts::now(std::uint8_t kind, NodeId from, NodeId to) const {
-    return cluster_.world().messages_sent(kind, from, to);
 }
 
 std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSet to) const {
@@ -69,13 +71,16 @@ std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSe
     for (const std::uint8_t number : kinds_of(test.kind))
         for (const NodeId a : from)
             for (const NodeId b : to)
-                if (a != b) total += now(number, a, b) - then[slot(number, a, b)];
+                if (a != b)
+                    total += cluster_.world().messages_sent(number, a, b, test.answer) -
+                             then[slot(number, a, b, test.answer)];
     return total;
 }
 
 std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     using enum MessageKind;
-    // In the order of raft::MessageKind. The language counts pre-votes as votes.
+    // In the order of raft::MessageKind. The language counts pre-votes as votes, and doesn't count
+    // the other messages of a guest.
     constexpr std::array counted_as = {request_vote,
                                        request_vote_reply,
                                        request_vote,
@@ -86,11 +91,15 @@ std::vector<std::uint8_t> kinds_of(MessageKind kind) {
                                        install_snapshot_reply,
                                        timeout_now,
                                        request,
-                                       reply};
+                                       reply,
+                                       any,
+                                       read_index,
+                                       read_index_reply};
     static_assert(counted_as.size() == kind_count);
     std::vector<std::uint8_t> numbers;
     for (std::uint8_t number = 0; number < kind_count; ++number)
-        if (kind == any || kind == counted_as[number]) numbers.push_back(number);
+        if (counted_as[number] != any && (kind == any || kind == counted_as[number]))
+            numbers.push_back(number);
     return numbers;
 }
 

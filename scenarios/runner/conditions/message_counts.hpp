@@ -31,15 +31,15 @@ class MessageCounts : public sim::Actor {
     void act(std::uint64_t microseconds) override;
 
   private:
-    using Counts = std::vector<std::uint64_t>;  // by kind, sender, receiver
+    using Counts = std::vector<std::uint64_t>;  // by answer, kind, sender, receiver
 
     void watch(const Condition& condition);
     Counts counts() const;
-    std::uint64_t now(std::uint8_t kind, NodeId from, NodeId to) const;
 
     kv::Cluster& cluster_;
-    std::map<std::int64_t, Counts> at_;       // by time in microseconds; empty until then
-    std::map<std::string, Counts> at_named_;  // by the name of the time
+    ReplyAnswer last_answer_ = ReplyAnswer::any;  // the highest that a condition selects
+    std::map<std::int64_t, Counts> at_;           // by time in microseconds; empty until then
+    std::map<std::string, Counts> at_named_;      // by the name of the time
 };
 
 }  // namespace whitewater::scenarios

@@ -23,7 +23,7 @@ Configuration target_of(const Request& request, const Configuration& current) {
     const NodeSet who = request.who;
     const NodeSet voters = current.new_voters();
     const NodeSet learners = current.learners();
-    if (request.kind == Kind::members) return Configuration(who, learners);
+    if (request.kind == Kind::members) return Configuration(who, learners | request.learners);
     if (request.kind == Kind::remove) return Configuration(voters - who, learners - who);
     if (request.kind == Kind::add_learner) return Configuration(voters - who, learners | who);
     return Configuration(voters | who, learners);
@@ -60,9 +60,9 @@ NodeSet possible_successors(const kv::Cluster& cluster) {
 
 sim::Seq announce(const Request& request, kv::Cluster& cluster) {
     return cluster.emitter().emit_request(
-        print_request(request.kind, names_of(request.who), request.lasting),
-        static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1), request.who,
-        request.lasting);
+        print_request(request.kind, print_members(request.who, request.learners), request.lasting),
+        static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1),
+        Configuration(request.who, request.learners), request.lasting);
 }
 
 EmptyStep without_effect(const Step& step, std::string reason) {
@@ -152,7 +152,7 @@ bool Administrator::advance(Job& job) {
     if (cluster_.world().now() > job.ends) return end(job, no_leader);
     if (std::string why = obstacle(job); !why.empty()) return end(job, std::move(why));
     if (const auto feature = refuse(job)) return end(job, std::string(row_of(*feature).if_lacking));
-    for (const NodeId id : (job.who & cluster_.world().lost_disks().all())) {
+    for (const NodeId id : ((job.who | job.learners) & cluster_.world().lost_disks().all())) {
         if (job.kind == Kind::remove || cluster_.replace(id)) continue;
         const std::string why =
             name_of(id) + " had lost its disk, and its old vote could still count";
@@ -262,7 +262,7 @@ const Step* Administrator::unfinished() const {
 NodeSet Administrator::newcomers() const {
     NodeSet needed;
     for (const Job& job : jobs_)
-        if (job.kind != Kind::remove) needed = needed | job.who;
+        if (job.kind != Kind::remove) needed = needed | job.who | job.learners;
     return needed;
 }
 

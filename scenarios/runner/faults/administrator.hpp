@@ -18,6 +18,7 @@ struct Request {
     NodeSet who;
     std::optional<Duration> lasting{};
     const Step* step = nullptr;  // null: chaos has drawn it
+    NodeSet learners{};          // `members` only: these become learners
 };
 
 // Calls each server that believes that it leads, as a person at its console would. So a request can

@@ -5,6 +5,7 @@
 
 #include <variant>
 
+#include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/runner/conditions/message_counts.hpp"
 #include "sim/base/check.hpp"
 #include "sim/chaos/choose_nodes.hpp"
@@ -17,11 +18,17 @@ namespace {
 using Plan = std::variant<std::vector<sim::Fault>, Unmatched>;
 
 // Returns what is wrong if the fault makes no sense for this node now, or null.
-const char* objection(const MachineFault& fault, const sim::World& world, NodeId id) {
+const char* objection(const FaultStep& step, const sim::World& world, NodeId id) {
+    const auto& [who, fault] = std::get<OnMachines>(step.fault);
+    const bool is_deliberate =
+        !step.is_precaution && std::all_of(who.items.begin(), who.items.end(), is_named);
+    if (std::holds_alternative<DiskRestore>(fault) && !world.would_affect(id, fault))
+        return "has no backup";
     if (std::holds_alternative<Crash>(fault) && !world.is_up(id)) return "is down already";
     if (std::holds_alternative<Restart>(fault) && world.is_up(id)) return "is not down";
-    if (std::holds_alternative<Restart>(fault) && world.lost_disks().wiped.contains(id))
-        return "was wiped, so it can't restart";
+    if (std::holds_alternative<Restart>(fault) && world.lost_disks().wiped.contains(id) &&
+        !is_deliberate)
+        return "was wiped, so only a step that names it can restart it";
     if (std::holds_alternative<Resume>(fault) && !world.is_paused(id)) return "is not paused";
     return nullptr;
 }
@@ -67,7 +74,7 @@ struct Injector::Planner {
         if (chosen.is_empty()) return std::vector<sim::Fault>();
         NodeSet nodes = chosen;
         for (const NodeId id : chosen) {
-            const char* problem = objection(on.fault, world, id);
+            const char* problem = objection(step, world, id);
             if (problem == nullptr) continue;
             nodes.erase(id);
             if (!step.is_precaution || nodes.is_empty())

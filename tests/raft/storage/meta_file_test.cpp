@@ -95,6 +95,29 @@ TEST(MetaFile, FileWithoutAnIntactSectorIsCorrupt) {
     EXPECT_EQ(version_in(file), -1);
 }
 
+// Returns the file with garbage in `count` sectors of 4 KiB.
+Bytes garbled(Bytes file, std::ptrdiff_t first, std::ptrdiff_t count) {
+    file.resize(std::size_t{5} * 4'096);
+    std::fill_n(file.begin() + first * 4'096, count * 4'096, 0xA5);
+    return file;
+}
+
+TEST(MetaFile, MovesToLargeSectorsOfWhichAnyOneMayBeLost) {
+    for (const std::uint64_t old : {0U, 1U, 2U, 3U}) {
+        Bytes file = versions(old);
+        MetaFile meta(old, 4'096);
+        for (std::uint64_t v = old + 1; v <= old + 3; ++v) {
+            const auto version = static_cast<std::int64_t>(v);
+            write_to(file, meta, term(v));
+            for (const int lost : {0, 1, 2, 3, 4})
+                EXPECT_EQ(version_in(garbled(file, lost, 1)), version);
+            EXPECT_EQ(version_in(garbled(file, v % 2 == 0 ? 1 : 3, 2)), version - 1)
+                << "a torn write";
+        }
+        EXPECT_EQ(version_in(garbled(file, 1, 4)), -1) << "the small sectors are outdated";
+    }
+}
+
 TEST(MetaFile, RejectsImpossibleContents) {
     const auto is_believed = [](std::uint64_t version, HardState hard_state) {
         Bytes file;

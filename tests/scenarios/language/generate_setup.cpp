@@ -20,7 +20,9 @@ struct ValueDraw {
         *value = static_cast<std::uint32_t>(count(20));  // so that all machines fit
     }
     void operator()(std::uint64_t* value) const {
-        if (values.form == Form::size)
+        if (values.form == Form::sector)
+            *value = maybe() ? 512 : 4'096;
+        else if (values.form == Form::size)
             *value = between(1, 5'000) * (maybe() ? 1024 : 1);
         else
             *value = count(maybe() ? 3 : values.most);

@@ -48,7 +48,7 @@ TEST(ScenarioParts, NameMistakes) {
     EXPECT_EQ(mistake("missing.scenario"),
               std::string("there is no file missing.scenario here or next to ") + __FILE__);
     EXPECT_NE(mistake("nodes 3\nawait lieder within 5s\n").find(":2:"), std::string::npos);
-    EXPECT_NE(mistake("nodes 3\nexpect fired loss\n").find("not supported yet"), std::string::npos);
+    EXPECT_NE(mistake("nodes 3\nmutation nope\nwait 1s\n").find("no mutation"), std::string::npos);
 }
 
 TEST(ScenarioFailures, AreShrunkAndSaved) {

@@ -100,7 +100,7 @@ class Durability(ClusterTest):
                 ("'synced' is missing", (data / "synced").unlink),
                 ("far beyond the others", (data / "log.999999").touch),
                 ("wrong checksum", lambda: flip("manifest", 30)),
-                ("in version 2 of the format", lambda: flip("manifest", 3, ord("1") ^ ord("2"))),
+                ("in version 3 of the format", lambda: flip("manifest", 3, ord("2") ^ ord("3"))),
                 ("'starts' has a wrong checksum", lambda: flip("starts", 9)),
                 ("'manifest' is missing", (data / "manifest").unlink),
                 ("belongs to n2", lambda: shutil.copy(self.cluster / "n2/manifest", data)),

@@ -36,7 +36,8 @@ func main() {
 	ww.Serve(ww.Raft{Name: "etcd raft", Version: version,
 		Supports: ww.SupportsReads | ww.SupportsPreVote | ww.SupportsCheckQuorum |
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsSnapshots |
-			ww.SupportsTransfer | ww.SupportsJointConsensus | ww.AppliesMembers,
+			ww.SupportsTransfer | ww.SupportsJointConsensus | ww.AppliesMembers |
+			ww.SupportsFollowerReads,
 		Needs:   ww.NeedsNewIDs, // the package forbids using an ID twice
 		Obeys:   ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options: []ww.Option{{Name: "forwarding", Values: "off on"}}}, start)

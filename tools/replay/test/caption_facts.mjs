@@ -258,7 +258,7 @@ const rules = [
   'The first one whose election timeout expires asks for votes', 'If it crashes, nobody can take over',
   'As long as they arrive, no other \\w+ asks for votes', 'The others will notice, because its heartbeats stop',
   'Only what is on their disks survives', 'Messages wait until it resumes, and its memory stays as it is',
-  'A new server has an empty disk', 'They read their logs from disk', 'A later term always wins',
+  'The new disk is empty or older', 'They read their logs from disk', 'A later term always wins',
   'Each server votes only once per term, so at most one of them can win', 'So its own vote is enough',
   'So it can’t win an election', 'So nothing has changed', 'Too many of its entries aren’t committed yet',
   'With a session, the servers can recognize a client’s retries', 'It no longer has the later one',

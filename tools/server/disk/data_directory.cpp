@@ -16,7 +16,9 @@ namespace {
 
 // A manifest begins with these letters and a digit, which is the version of the whole folder.
 constexpr std::string_view manifest_magic = "WWM";
-constexpr char data_version = '1';
+// Version 2 has sectors of 4 KiB in `meta`. A reader of version 1 would find an old vote there.
+constexpr char oldest_version = '1';
+constexpr char data_version = '2';
 
 // Syncs the parent of each new folder, or a power failure could remove it with all its files.
 const fs::path& created(const fs::path& path) {
@@ -34,11 +36,11 @@ struct flock whole_file() {
     return lock;
 }
 
-Bytes encode(const Manifest& manifest) {
+Bytes encode(const Manifest& manifest, char version) {
     Bytes bytes;
     Writer to(bytes);
     to.raw(as_bytes(manifest_magic));
-    to.u8(data_version);
+    to.u8(static_cast<std::uint8_t>(version));
     to.u64(manifest.cluster);
     to.u32(manifest.server.value);
     to.u64(manifest.identity);
@@ -71,7 +73,8 @@ std::optional<Manifest> decode(const Bytes& bytes) {
         const NodeId peer{from.u32()};
         manifest.peers[peer] = from.u64();
     }
-    if (encode(manifest) != bytes) return std::nullopt;
+    if (encode(manifest, data_version) != bytes && encode(manifest, oldest_version) != bytes)
+        return std::nullopt;
     return manifest;
 }
 
@@ -112,11 +115,12 @@ Manifest DataDirectory::load() const {
     const Descriptor file(path() / "manifest", O_RDONLY);
     Bytes bytes(std::min<std::uint64_t>(file.size(), 4'096));
     file.read(0, bytes);
-    if (const auto version = version_named_in(as_text(bytes)); version && version != data_version)
+    if (const auto version = version_named_in(as_text(bytes));
+        version && version != data_version && version != oldest_version)
         throw Refusal(
             fmt::format("the data in {} is in version {} of the format, but this Whitewater reads "
-                        "only version {}; use the one that wrote it",
-                        path().string(), *version, data_version));
+                        "only versions {} and {}; use the one that wrote it",
+                        path().string(), *version, oldest_version, data_version));
     const std::optional<Manifest> manifest = decode(bytes);
     if (!manifest) throw damage("the file 'manifest' has a wrong checksum");
     return *manifest;
@@ -131,7 +135,7 @@ void DataDirectory::replace(const std::string& name, ByteView contents) const {
 }
 
 void DataDirectory::save(const Manifest& manifest) {
-    replace("manifest", encode(manifest));
+    replace("manifest", encode(manifest, data_version));
     manifest_ = manifest;
 }
 

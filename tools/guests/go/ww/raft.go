@@ -43,6 +43,7 @@ const (
 	AlwaysCheckQuorum
 	NeverCheckQuorum
 	SupportsThreads // package sim sets it
+	SupportsFollowerReads
 )
 
 // Needs is a set of things that a Raft relies on, so Whitewater doesn't violate them.

@@ -16,6 +16,7 @@ export interface Fault {
   isBothWays: boolean;
   messages: string; // their kind, or "any"
   nth: number; // 0: each
+  answer: string; // of the replies: 'accepted', 'rejected', or '' for any
   share: number; // percent
   rate: number; // percent
   by: number; // µs
@@ -25,6 +26,7 @@ export interface Fault {
 
 // Faults that happen at one instant, so nothing ends them.
 const instantaneous = new Set(['heal', 'release', 'crash', 'crash_at', 'restart', 'resume', 'wipe',
+  'backup', 'restore',
   'meta_rots', 'log_rots', 'snapshot_rots', 'disk_mends', 'clock_mends', 'other']);
 
 function faultAt(run: Source, on: Seq): Fault {
@@ -36,6 +38,7 @@ function faultAt(run: Source, on: Seq): Fault {
     from: details.nodes(on, 'from'), to: details.nodes(on, 'to'),
     isBothWays: details.flag(on, 'both_ways') ?? false,
     messages: details.word(on, 'messages') ?? 'any', nth: details.number(on, 'nth') ?? 0,
+    answer: ['rejected', 'accepted'][details.number(on, 'accepted') ?? -1] ?? '',
     share: (details.number(on, 'share_ppm') ?? 1e6) / 1e4,
     rate: (details.number(on, 'rate_ppm') ?? 0) / 1e4, by: details.number(on, 'by_us') ?? 0,
     before: details.word(on, 'before'), after: details.word(on, 'after'),

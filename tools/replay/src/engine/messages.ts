@@ -82,6 +82,7 @@ export class Messages {
     const { a, b, cause, kind, label, msg } = this.events;
     if (word.includes('snapshot')) return 'snapshot';
     if (word === 'request' || word === 'reply') return 'client';
+    if (word.startsWith('read_index')) return 'client'; // on a client's behalf
     if (word === 'append_entries') {
       const previous = this.details.number(send, 'prev_index');
       const isEmpty = previous === undefined ? b[send] === this.emptyAppend : previous === a[send];

@@ -105,7 +105,7 @@ const phrases: Record<string, Phrase> = {
   leased: (e) => `${e.node} has ${e.b === 0 ? 'no lease anymore' : `a lease ${untilText(e.b)}`}`,
   overloaded: (e) => `${e.node} refuses a command, because too many entries are uncommitted`,
   stall: (e) => `${e.node} stalls a thread for ${e.a} µs`,
-  replaced: (e) => `${e.node} is replaced by a new server with an empty disk`,
+  replaced: (e) => `${e.node} returns with another disk`,
 };
 
 export function eventText(run: Run, seq: Seq): string {
@@ -182,6 +182,7 @@ function crashText(style: string): string {
     prefix: ', and its disk keeps only the first unsynced writes',
     any: ', and its disk keeps any part of its unsynced writes',
     tearing: ', and a write may be torn',
+    garbling: ', and a sector may hold garbage',
   };
   return known[style] ?? '';
 }

@@ -98,7 +98,7 @@ function restartCaption(run: Run, group: Seq[]): Caption {
   const who = subject(run, group);
   if (run.kindName(first - 1) === 'replaced' && node[first - 1] === node[first])
     return caption(run, first, 'repair',
-      [`${who} ${group.length > 1 ? 'are' : 'is'} replaced.`, 'A new server has an empty disk.']);
+      [`${who} ${group.length > 1 ? 'are' : 'is'} replaced.`, 'The new disk is empty or older.']);
   if (group.length > 1)
     return caption(run, first, 'repair', [`${who} restart.`, 'They read their logs from disk.']);
   const recovered = effectsAtOnce(run, first).find((seq) => run.kindName(seq) === 'recovered');

@@ -35,6 +35,8 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   pause: [verbFor('pauses', 'pause'), resumes],
   resume: [resumes],
   wipe: [(fault, servers) => `${gets(fault, servers)} a new, empty disk`],
+  backup: [disk('is backed up')],
+  restore: [disk('is replaced by its backup')],
 
   disk_slow: [
     (fault, servers) => disk(`takes ${durationWords(fault.by)} longer to sync`)(fault, servers),
@@ -155,9 +157,10 @@ const messageNouns = new Map([
 function rule(verb: 'be' | 'arrive', how: (fault: Fault) => string): Phrase {
   const [singular, plural] = verb === 'be' ? ['is', 'are'] : ['arrives', 'arrive'];
   return (fault) => {
-    const { messages, nth, share } = fault;
-    const [one, many] =
-      messageNouns.get(messages) ?? [`${messages} message`, `${messages} messages`];
+    const { answer, messages, nth, share } = fault;
+    const nouns = messageNouns.get(messages) ?? [`${messages} message`, `${messages} messages`];
+    const sign = answer === 'accepted' ? 'positive' : 'negative';
+    const [one, many] = nouns.map((noun) => answer ? `${sign} ${noun}` : noun);
     const rest = (form: string) => `${linkWords(fault)} ${form} ${how(fault)}`;
     const part = 100 / share;
     if (nth > 0) return `The ${ordinal(nth)} ${one} ${rest(`will ${verb}`)}`;
