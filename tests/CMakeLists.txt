@@ -82,7 +82,7 @@ foreach(guest smallest libraft etcd hashicorp python)
 endforeach()
 
 # The Go module in tools/guests/go.
-foreach(part example build determinism explanations go_test leaks races units)
+foreach(part example build determinism explanations go_test leaks races transports units)
   whitewater_script(go/${part} guests COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()

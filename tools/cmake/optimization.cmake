@@ -17,12 +17,12 @@ endif()
 function(whitewater_optimization_of group options)
   if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release) OR group MATCHES "^tests/")
     set(chosen "")
-  elseif(WHITEWATER_LTO AND group MATCHES "^(sim|sim/base|raft|raft/safety|kv|kv/replica)$")
+  elseif(WHITEWATER_LTO AND group MATCHES "^(sim|sim/base|raft|raft/(safety|guest)|kv|kv/replica)$")
     # Each event passes through these. They alone are optimized a second time when the program is
     # linked, which makes runs 8% faster. SLP vectorization merges the stores of two fields into one
     # of 16 bytes, and a load that soon follows then has to wait.
     set(chosen -O2 -fno-tree-slp-vectorize -flto -ffat-lto-objects)
-  elseif(group MATCHES
+  elseif(group STREQUAL tools/whitewater/guest OR group MATCHES
       "^(sim|sim/(base|trace)|raft.*|kv|kv/(replica|linearizability)|scenarios/runner)$")
     set(chosen -O2)
   else()

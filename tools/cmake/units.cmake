@@ -21,6 +21,8 @@ function(whitewater_group_of path group)
     set(folder ${CMAKE_MATCH_1})
   elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # without the runner
     set(folder tools/whitewater/traces)
+  elseif(folder MATCHES "^tools/whitewater/guest")  # each event of a program passes through it
+    set(folder tools/whitewater/guest)
   elseif(folder MATCHES "^(tools/whitewater|tests/tools)/")
     set(folder ${CMAKE_MATCH_1})
   endif()

@@ -1,15 +1,13 @@
-// A program that runs beside us and answers through its standard output.
+// A program that runs beside us and answers what we write.
 #pragma once
 
-#include <sched.h>
-#include <sys/types.h>
-
-#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "sim/base/bytes.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"
+#include "tools/whitewater/guest/transport/transport.hpp"
 
 namespace whitewater::tools {
 
@@ -17,16 +15,21 @@ namespace whitewater::tools {
 // or if it takes very long to start. After that, the pool watches for hangs.
 class Child {
   public:
-    // Starts the command with a shell.
-    explicit Child(const std::string& command);
-    ~Child();  // ends the program
-    Child(const Child&) = delete;
+    // Starts the command, which ends with this object. `executable` is the command's, or null.
+    Child(const std::string& command, const Executable* executable);
 
-    void write(const Bytes& bytes);
+    void write(ByteView bytes);
     // Returns the next `size` bytes, valid until the next call.
-    ByteView read(std::size_t size);
+    ByteView read(std::size_t size) {
+        const ByteView result = peek(size).first(size);
+        taken_ += size;
+        return result;
+    }
     // Returns the next bytes that have arrived, at least `size`, and leaves them for read().
-    ByteView peek(std::size_t size);
+    ByteView peek(std::size_t size) {
+        while (received_.size() - taken_ < size) receive();
+        return ByteView(received_).subspan(taken_);
+    }
 
   private:
     void receive();
@@ -34,12 +37,9 @@ class Child {
     [[noreturn]] void report_end();
 
     std::string command_;
-    pid_t process_ = 0;  // 0: it has ended
-    int to_ = -1;
-    int from_ = -1;
     std::optional<CapturedOutput> own_errors_;  // unless this process captures its own
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
-    cpu_set_t cores_{};  // where this process may run without the program
+    std::unique_ptr<Transport> transport_;
     Bytes received_;
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };

@@ -18,15 +18,22 @@ class FrameWriter {
   public:
     // Begins a frame. end() must follow.
     void begin(char letter);
-    void number(std::uint64_t value);
+    void number(std::uint64_t value) { store_le(value, extend(8)); }
     void bytes(const void* data, std::size_t size);
     void end();
 
-    const Bytes& frames() const { return frames_; }
-    void clear() { frames_.clear(); }
+    ByteView frames() const { return {room_.data(), size_}; }
+    void clear() { size_ = 0; }
 
   private:
-    Bytes frames_;
+    std::uint8_t* extend(std::size_t more) {
+        size_ += more;
+        if (size_ > room_.size()) room_.resize(2 * size_);
+        return room_.data() + size_ - more;
+    }
+
+    Bytes room_;
+    std::size_t size_ = 0;
     std::size_t begin_ = 0;
 };
 
@@ -36,7 +43,15 @@ class FrameReader {
     FrameReader(char letter, ByteView fields) : letter_(letter), rest_(fields) {}
 
     char letter() const { return letter_; }
-    std::uint64_t number();
+    std::uint64_t number() {
+        if (rest_.size() < 8) {
+            ok_ = ok_ && rest_.empty();
+            return 0;
+        }
+        const std::uint64_t value = load_le64(rest_.data());
+        rest_ = rest_.subspan(8);
+        return value;
+    }
     std::uint32_t short_number() { return static_cast<std::uint32_t>(number()); }
     ByteView bytes();  // valid as long as the frame
     // Returns the number of items in a list, which each have at least one field.

@@ -32,13 +32,17 @@ bool starts_too_large_frame(ByteView bytes) {
            bytes[4] >= 'A' && bytes[4] <= 'Z' && text_in_front(bytes.first(4)).size() < 4;
 }
 
-// Returns why no frame starts with these bytes, of which there are at least four; empty if one may.
-// Nobody may wait for the rest of a frame whose size is really a piece of text.
-std::string problem_with_frame(ByteView bytes) {
-    constexpr std::size_t longest_quote = 200;
+// REQUIRES: at least four bytes. Nobody may wait for the rest of a frame whose size is really a
+// piece of text.
+bool may_start_frame(ByteView bytes) {
     const auto size = load_le<std::uint32_t>(bytes.data());
     const bool has_letter = bytes.size() == 4 || (bytes[4] >= 'A' && bytes[4] <= 'Z');
-    if (size > 0 && size <= largest_frame && has_letter) return {};
+    return size > 0 && size <= largest_frame && has_letter;
+}
+
+// Returns why no frame starts with these bytes.
+std::string problem_with_frame(ByteView bytes) {
+    constexpr std::size_t longest_text = 200;
     std::string_view text = text_in_front(bytes);
     const std::size_t line_end = text.rfind('\n');
     if (line_end != std::string_view::npos || text.size() >= 4)
@@ -46,7 +50,7 @@ std::string problem_with_frame(ByteView bytes) {
             "wrote \"{}\" to its standard output, which is only for frames; print to standard "
             "error "
             "instead",
-            utf8_prefix(text.substr(0, line_end), longest_quote));
+            utf8_prefix(text.substr(0, line_end), longest_text));
     return fmt::format("answered with bytes that start no frame: {:02x}",
                        fmt::join(bytes.first(std::min<std::size_t>(bytes.size(), 16)), " "));
 }
@@ -56,7 +60,7 @@ std::string problem_with_frame(ByteView bytes) {
 void Program::ensure_started() {
     if (!child_ || started_by_ != getpid()) {
         activity().program = Activity::Program::starting;
-        child_.emplace(command_);
+        child_.emplace(command_, executable_.get());
         started_by_ = getpid();
         hello();
     }
@@ -101,8 +105,11 @@ FrameReader Program::ask(char letter) {
 }
 
 FrameReader Program::next() {
-    std::string problem;
     try {
+        if (may_start_frame(child_->peek(4)) && may_start_frame(child_->peek(5))) {
+            const ByteView frame = child_->read(load_le<std::uint32_t>(child_->read(4).data()));
+            return {static_cast<char>(frame[0]), frame.subspan(1)};
+        }
         if (starts_too_large_frame(child_->peek(4)))
             throw ConsensusFailure{
                 "too much",
@@ -110,17 +117,11 @@ FrameReader Program::next() {
                             "128 MiB; look for a wrong size",
                             command_),
                 "", "bytes"};
-        problem = problem_with_frame(child_->peek(4));
-        if (problem.empty()) problem = problem_with_frame(child_->peek(5));
-        if (problem.empty()) {
-            const ByteView frame = child_->read(load_le<std::uint32_t>(child_->read(4).data()));
-            return {static_cast<char>(frame[0]), frame.subspan(1)};
-        }
     } catch (const ConsensusFailure&) {
         stop();
         throw;
     }
-    fail(problem);
+    fail(problem_with_frame(child_->peek(4)));
 }
 
 void Program::expect_end(const FrameReader& frame) {

@@ -4,12 +4,14 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "tools/whitewater/guest/child.hpp"
 #include "tools/whitewater/guest/frame.hpp"
 #include "tools/whitewater/guest/hello.hpp"
+#include "tools/whitewater/guest/transport/executable.hpp"
 
 namespace whitewater::tools {
 
@@ -17,7 +19,8 @@ namespace whitewater::tools {
 // Then the next run starts it again.
 class Program {
   public:
-    explicit Program(std::string command) : command_(std::move(command)) {}
+    explicit Program(std::string command)
+        : command_(std::move(command)), executable_(Executable::named_by(command_)) {}
 
     // Starts the program and says hello, unless this process already has.
     void ensure_started();
@@ -44,6 +47,7 @@ class Program {
     void hello();
 
     std::string command_;
+    std::unique_ptr<Executable> executable_;  // null: only a shell can start it
     std::optional<Child> child_;
     pid_t started_by_ = 0;
     FrameWriter out_;

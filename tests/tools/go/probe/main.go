@@ -14,15 +14,21 @@ import (
 
 var activities = map[string]func(*server){"orders": noteOrders, "leftovers": noteLeftovers,
 	"stuck": sendToNobody, "panic": readPastTheEnd, "fatal": giveUp, "loop": spin,
-	"status-loop": spinInStatus, "status": keepTheLock, "socket": listen, "poll": poll}
+	"status-loop": spinInStatus, "status": keepTheLock, "socket": listen, "poll": poll,
+	"process": noteProcess, "sometimes": failSometimes, "asleep": sleepInKernel}
 
 type server struct {
 	*sim.Node
 	lock     sync.Mutex // Status takes it, which it must not
 	inStatus func()
+
+	matchIndex []uint64
 }
 
 func main() {
+	if os.Args[1] == "picky" {
+		insistOnOwnFile()
+	}
 	adapter := sim.Adapter{Library: main, Raft: ww.Raft{Name: "probe"}}
 	sim.Main(adapter, func(n *sim.Node) *server {
 		s := &server{Node: n, inStatus: func() {}}
@@ -39,7 +45,7 @@ func (s *server) Status() ww.Status {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	s.inStatus()
-	return ww.Status{Role: ww.Follower}
+	return ww.Status{Role: ww.Follower, MatchIndex: s.matchIndex}
 }
 
 func (s *server) peer() uint64 { return s.ID%uint64(len(s.Members)) + 1 }

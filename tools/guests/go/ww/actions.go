@@ -94,7 +94,7 @@ type Status struct {
 // Harness takes the actions of the server whose step is running. They take effect in the order of
 // the calls, and a crash can fall between any two.
 type Harness struct {
-	pipe *pipe
+	pipe transport
 	out  *writer
 }
 

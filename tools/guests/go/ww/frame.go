@@ -7,6 +7,9 @@ import (
 	"time"
 )
 
+// sizeOfFrame includes the four bytes that start the frame.
+func sizeOfFrame(start []byte) uint32 { return 4 + binary.LittleEndian.Uint32(start) }
+
 // reader holds the fields of a frame that are still to be read. Missing ones are 0 or empty.
 type reader []byte
 
@@ -57,8 +60,14 @@ func (out *writer) take() []byte {
 }
 
 func (out *writer) numbers(values ...uint64) *writer {
-	for _, value := range values {
-		out.data = binary.LittleEndian.AppendUint64(out.data, value)
+	begin := len(out.data)
+	for cap(out.data)-begin < 8*len(values) {
+		out.data = append(out.data[:cap(out.data)], 0)
+	}
+	out.data = out.data[:begin+8*len(values)]
+	room := out.data[begin:]
+	for i, value := range values {
+		binary.LittleEndian.PutUint64(room[8*i:8*i+8], value)
 	}
 	return out
 }

@@ -4,7 +4,6 @@ package ww
 
 import (
 	"bufio"
-	"encoding/binary"
 	"fmt"
 	"io"
 	"os"
@@ -40,7 +39,7 @@ func (p *pipe) read() (letter byte, fields reader) {
 	if err != nil {
 		os.Exit(0)
 	}
-	frame := make([]byte, 4+binary.LittleEndian.Uint32(size))
+	frame := make([]byte, sizeOfFrame(size))
 	if _, err := io.ReadFull(p.input, frame); err != nil {
 		os.Exit(0)
 	}

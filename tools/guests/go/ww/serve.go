@@ -15,12 +15,25 @@ type Threaded interface {
 	Stacks() string // says where they have been waiting for long
 }
 
+// A transport carries the frames.
+type transport interface {
+	read() (letter byte, fields reader)
+	write(frames []byte)
+}
+
+func connect() transport {
+	if offered != nil {
+		return &sharedMemory{mailbox: offered}
+	}
+	return openPipe()
+}
+
 // Serve runs servers until Whitewater closes the pipe, and then ends the program. start creates a
 // server from what has survived on its disk. The same starts and events must lead to the same
 // actions, so take the time and all random numbers from Whitewater.
 func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	out := &writer{}
-	h := &Harness{openPipe(), out}
+	h := &Harness{connect(), out}
 	defer h.Flush() // keeps the actions and the log before a panic
 	servers := map[uint64]Server{}
 	for {

@@ -32,7 +32,8 @@ type Build struct {
 // Prepare makes the overlay for an adapter. The arguments are those of `go list`: a package, or its
 // files. tags are the user's own, separated by commas.
 func Prepare(adapter []string, tags string) (b *Build, err error) {
-	b = &Build{files: overlay{}, tags: "-tags=whitewater," + tags}
+	// With the C library, which net and os/user would bring, Whitewater needs the slower pipe.
+	b = &Build{files: overlay{}, tags: "-tags=whitewater,netgo,osusergo," + tags}
 	if b.toolchain, err = findToolchain(); err != nil {
 		return nil, err
 	}

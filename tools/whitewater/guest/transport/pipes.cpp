@@ -1,0 +1,117 @@
+// Exchanges bytes with a program through its standard input and output.
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+
+#include "sim/base/check.hpp"
+#include "tools/whitewater/guest/transport/transport.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Keeps this process and those that it starts on the core where it runs. The two programs take
+// turns, and waking another core for each message would take longer than the work.
+void stay_on_this_core() {
+    const int core = sched_getcpu();
+    if (core < 0) return;
+    cpu_set_t cores;
+    CPU_ZERO(&cores);
+    CPU_SET(static_cast<std::size_t>(core), &cores);
+    sched_setaffinity(0, sizeof cores, &cores);  // if that fails, it is only slower
+}
+
+// Becomes the command, in a group of its own so that everything it starts can be ended.
+[[noreturn]] void become(const std::string& command, int input, int output, int errors) {
+    setpgid(0, 0);
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    dup2(input, STDIN_FILENO);
+    dup2(output, STDOUT_FILENO);
+    dup2(errors, STDERR_FILENO);
+    for (const int signal : {SIGPIPE, SIGTERM, SIGXFSZ}) std::signal(signal, SIG_DFL);
+    std::signal(SIGINT, SIG_IGN);  // Ctrl-C is for whitewater
+    execl("/bin/sh", "sh", "-c", command.c_str(), nullptr);
+    _exit(127);
+}
+
+class Pipes final : public Transport {
+  public:
+    Pipes(const std::string& command, int errors) {
+        int input[2];
+        int output[2];
+        const bool has_pipes = pipe2(input, O_CLOEXEC) == 0 && pipe2(output, O_CLOEXEC) == 0;
+        CHECK(has_pipes, "cannot start '{}': {}", command, std::strerror(errno));
+        std::signal(SIGPIPE, SIG_IGN);
+        sched_getaffinity(0, sizeof cores_, &cores_);
+        stay_on_this_core();
+        process_ = fork();
+        if (process_ == 0) become(command, input[0], output[1], errors);
+        close(input[0]);
+        close(output[1]);
+        to_ = input[1];
+        from_ = output[0];
+    }
+
+    ~Pipes() override {
+        sched_setaffinity(0, sizeof cores_, &cores_);
+        close(to_);
+        close(from_);
+        if (process_ == 0) return;
+        kill(-process_, SIGKILL);
+        kill(process_, SIGKILL);  // if it has no group yet
+        waitpid(process_, nullptr, 0);
+    }
+
+    bool write(ByteView bytes) override {
+        while (!bytes.empty()) {
+            const ssize_t count = ::write(to_, bytes.data(), bytes.size());
+            if (count < 0 && errno == EINTR) continue;
+            if (count < 0) return false;
+            bytes = bytes.subspan(static_cast<std::size_t>(count));
+        }
+        return true;
+    }
+
+    bool receive(Bytes& into) override {
+        std::array<std::uint8_t, 65'536> part;
+        const ssize_t count = ::read(from_, part.data(), part.size());
+        if (count <= 0) return count < 0 && errno == EINTR;
+        into.insert(into.end(), part.begin(), part.begin() + count);
+        return true;
+    }
+
+    bool answers_soon() override {
+        pollfd waiting{from_, POLLIN, 0};
+        return poll(&waiting, 1, 1'000) > 0;
+    }
+
+    int final_status() override {
+        kill(-process_, SIGTERM);  // if it only closed its output
+        int status = 0;
+        waitpid(process_, &status, 0);
+        process_ = 0;
+        return status;
+    }
+
+  private:
+    pid_t process_ = 0;  // 0: it has ended
+    int to_ = -1;
+    int from_ = -1;
+    cpu_set_t cores_{};  // where this process may run without the program
+};
+
+}  // namespace
+
+std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors) {
+    return std::make_unique<Pipes>(command, errors);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,39 @@
+// The two ways to start a program and exchange bytes with it.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "sim/base/bytes.hpp"
+
+namespace whitewater::tools {
+
+class Executable;
+
+// On a busy machine, a program may need long to start.
+inline constexpr int longest_start_s = 120;
+
+class Transport {
+  public:
+    Transport() = default;
+    Transport(const Transport&) = delete;
+    virtual ~Transport() = default;  // ends the program
+
+    // Returns false if the program has ended.
+    virtual bool write(ByteView bytes) = 0;
+    // Waits for the program, and appends what it wrote. Returns false if it has ended.
+    virtual bool receive(Bytes& into) = 0;
+    // Returns false if the program stays silent for a second.
+    virtual bool answers_soon() = 0;
+    // Returns the status as waitpid() does. REQUIRES: the program has ended.
+    virtual int final_status() = 0;
+};
+
+// Starts the command with a shell. The file `errors` becomes its standard error.
+std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors);
+
+// Starts a program that shares our memory, standard output, and standard error. Returns null if
+// that fails. REQUIRES: this is a worker; see turns.hpp.
+std::unique_ptr<Transport> start_in_our_memory(const Executable& executable);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,234 @@
+// Switches stacks and thread pointers on x86-64.
+#include "tools/whitewater/guest/transport/turns.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/auxv.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <csignal>
+
+#include "tools/whitewater/guest/transport/transport.hpp"
+
+#ifdef __x86_64__
+
+// Saves the running coroutine in `from`, continues the one in `to`, and sets that to null. Go
+// expects xmm15 to be zero.
+extern "C" void whitewater_switch_stacks(void** from, void** to);
+asm(R"(
+    .pushsection .text
+    .globl whitewater_switch_stacks
+    .type whitewater_switch_stacks, @function
+whitewater_switch_stacks:
+    push %rbp; push %rbx; push %r12; push %r13; push %r14; push %r15
+    mov %rsp, (%rdi)
+    mov (%rsi), %rsp
+    movq $0, (%rsi)
+    pop %r15; pop %r14; pop %r13; pop %r12; pop %rbx; pop %rbp
+    pxor %xmm15, %xmm15
+    ret
+    .size whitewater_switch_stacks, . - whitewater_switch_stacks
+    .popsection
+)");
+
+// Null unless this program has a sanitizer.
+extern "C" [[gnu::weak]] void sanitizer_function() asm("__sanitizer_print_stack_trace");
+
+namespace whitewater::tools::turns {
+
+namespace {
+
+struct Side {
+    void* stack = nullptr;  // null during its turn
+    // Both the C library and Go find their thread-local variables through the register FS.
+    std::uint64_t thread_pointer = 0;
+    std::array<struct sigaction, 32> handlers{};
+};
+
+struct alignas(16) SpareStack {
+    std::array<std::uint64_t, 65'536> words;
+};
+
+Side ours, theirs;
+SpareStack for_waiting, for_ending, for_program;
+std::uint64_t first_instruction = 0;
+std::uint64_t* first_word = nullptr;
+pid_t our_process = 0;
+std::atomic<bool> has_started = false;
+std::optional<int> end_status;
+
+constexpr int never_started = W_EXITCODE(127, 0);
+
+// No function that returns with another thread pointer may have a canary, which is thread-local.
+[[gnu::always_inline]] inline void set_thread_pointer(std::uint64_t value) {
+    asm volatile("wrfsbase %0" : : "r"(value) : "memory");
+}
+
+[[gnu::always_inline]] inline std::uint64_t current_thread_pointer() {
+    std::uint64_t value = 0;
+    asm volatile("rdfsbase %0" : "=r"(value) : : "memory");
+    return value;
+}
+
+// Go may end each turn on another thread.
+[[gnu::always_inline]] inline void begin_our_turn() {
+    theirs.thread_pointer = current_thread_pointer();
+    set_thread_pointer(ours.thread_pointer);
+}
+
+// Returns a coroutine that calls `function`, which must not return.
+void* coroutine_for(void (*function)(), SpareStack& stack) {
+    constexpr std::size_t saved_registers = 6;
+    std::uint64_t* return_address = &stack.words.back() - 1;
+    *return_address = reinterpret_cast<std::uint64_t>(function);
+    return return_address - saved_registers;
+}
+
+bool is_crash(int signal) {
+    return signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL ||
+           signal == SIGTRAP || signal == SIGABRT;
+}
+
+// Go sends itself signals at any time, for example to preempt a goroutine.
+void route_signal(int signal, siginfo_t* info, void* context) {
+    const auto number = static_cast<std::size_t>(signal);
+    const std::uint64_t interrupted = current_thread_pointer();
+    if (interrupted == ours.thread_pointer && is_crash(signal)) {
+        ::sigaction(signal, &ours.handlers[number], nullptr);
+        std::raise(signal);
+        return;
+    }
+    if (interrupted == ours.thread_pointer) set_thread_pointer(theirs.thread_pointer);
+    theirs.handlers[number].sa_sigaction(signal, info, context);
+    set_thread_pointer(interrupted);
+}
+
+void note_handlers(Side& side) {
+    for (std::size_t signal = 1; signal < side.handlers.size(); ++signal)
+        ::sigaction(static_cast<int>(signal), nullptr, &side.handlers[signal]);
+}
+
+// Signals that a worker ignores, such as that of Ctrl-C, must not end it through the program.
+void route_signals() {
+    note_handlers(theirs);
+    for (std::size_t signal = 1; signal < theirs.handlers.size(); ++signal) {
+        struct sigaction action = theirs.handlers[signal];
+        if (action.sa_handler == SIG_DFL || action.sa_handler == SIG_IGN) continue;
+        action.sa_sigaction = route_signal;
+        if (signal == SIGINT || signal == SIGTERM) action = ours.handlers[signal];
+        ::sigaction(static_cast<int>(signal), &action, nullptr);
+    }
+}
+
+// Returns the earlier mask. After its first call, it works with any thread pointer.
+std::uint64_t mask_signals(int how, std::uint64_t mask) {
+    std::uint64_t before = 0;
+    ::syscall(SYS_rt_sigprocmask, how, &mask, &before, sizeof mask);
+    return before;
+}
+
+int enter_program(void*) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (::getppid() != our_process) return 1;
+    ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    for (std::size_t signal = 1; signal < ours.handlers.size(); ++signal)
+        if (ours.handlers[signal].sa_handler != SIG_IGN)
+            std::signal(static_cast<int>(signal), SIG_DFL);
+    asm volatile("mov %0, %%rsp; xor %%ebp, %%ebp; jmp *%1"
+                 :
+                 : "a"(first_word), "c"(first_instruction)
+                 : "memory");
+    __builtin_unreachable();
+}
+
+// Our code uses this thread's variables meanwhile, so only syscall() is safe here.
+int run_to_its_end() {
+    pollfd end{-1, POLLIN, 0};
+    const pid_t process =
+        ::clone(enter_program, first_word, CLONE_VM | CLONE_PIDFD | SIGCHLD, nullptr, &end.fd);
+    int status = never_started;
+    if (process < 0) return status;
+    if (::syscall(SYS_poll, &end, 1, longest_start_s * 1'000) == 0 && !has_started)
+        ::syscall(SYS_kill, process, SIGKILL);
+    while (::syscall(SYS_poll, &end, 1, -1) < 0) {
+    }
+    ::waitpid(process, &status, 0);
+    ::close(end.fd);
+    return status;
+}
+
+void wait_for_program() {
+    const int status = run_to_its_end();
+    end_status = status;
+    if (ours.stack != nullptr) whitewater_switch_stacks(&theirs.stack, &ours.stack);
+    if (WIFSIGNALED(status)) {
+        std::signal(WTERMSIG(status), SIG_DFL);
+        std::raise(WTERMSIG(status));
+    }
+    ::_exit(WEXITSTATUS(status));
+}
+
+}  // namespace
+
+bool are_possible() {
+    constexpr std::uint64_t may_set_thread_pointer = 2;  // HWCAP2_FSGSBASE
+    std::uint64_t shadow_stack = 0;
+    asm volatile("rdsspq %0" : "+r"(shadow_stack));  // does nothing if there is none
+    return (::getauxval(AT_HWCAP2) & may_set_thread_pointer) != 0 && shadow_stack == 0 &&
+           sanitizer_function == nullptr;
+}
+
+void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words) {
+    const std::size_t half = for_program.words.size() / 2;
+    if (words.size() > half) {
+        end_status = never_started;
+        return;
+    }
+    end_status.reset();
+    has_started = false;
+    first_instruction = entry;
+    first_word = &for_program.words[half];
+    std::copy(words.begin(), words.end(), first_word);
+    our_process = ::getpid();
+    ours.thread_pointer = current_thread_pointer();
+    note_handlers(ours);
+    mask_signals(SIG_BLOCK, 0);  // so the dynamic linker finds syscall() now
+
+    void* waiting = coroutine_for(wait_for_program, for_waiting);
+    whitewater_switch_stacks(&ours.stack, &waiting);
+    const std::uint64_t mask = mask_signals(SIG_BLOCK, ~std::uint64_t{0});
+    begin_our_turn();
+    has_started = true;
+    if (!end_status) route_signals();
+    mask_signals(SIG_SETMASK, mask);
+}
+
+void continue_program() {
+    set_thread_pointer(theirs.thread_pointer);
+    whitewater_switch_stacks(&ours.stack, &theirs.stack);
+    begin_our_turn();
+}
+
+void end_program() {
+    void* ending = coroutine_for([] { ::_exit(0); }, for_ending);
+    whitewater_switch_stacks(&ours.stack, &ending);
+}
+
+std::optional<int> status_of_program() {
+    return end_status;
+}
+
+void end_of_turn() {
+    whitewater_switch_stacks(&theirs.stack, &ours.stack);
+}
+
+}  // namespace whitewater::tools::turns
+
+#endif
