@@ -103,7 +103,7 @@ func (d *driver) runAndLeave() {
 // observe reads the status, and returns true if it has changed in a way whose order matters.
 func (d *driver) observe() bool {
 	d.isInStatus = true
-	before, now := d.status, d.server.Status()
+	before, now := &d.status, d.server.Status()
 	d.isInStatus = false
 	now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
 	// While a library saves a new term, it has changed only some of its fields, or none.
@@ -113,7 +113,8 @@ func (d *driver) observe() bool {
 			now.Role = ww.Follower
 		}
 	}
-	d.status = now
-	return now.Role != before.Role || now.Term != before.Term ||
+	hasChanged := now.Role != before.Role || now.Term != before.Term ||
 		now.CommitIndex != before.CommitIndex || now.MembersIndex != before.MembersIndex
+	d.status = now
+	return hasChanged
 }

@@ -17,6 +17,10 @@ import (
 type library struct {
 	path   string           // of its package, as the names of functions have it
 	places map[uintptr]bool // true for those in the library
+	recent [1024]struct {   // a cache for places, because each lock and channel asks
+		pc       uintptr
+		isInside bool
+	}
 }
 
 func newLibrary(function any) (*library, error) {
@@ -25,7 +29,8 @@ func newLibrary(function any) (*library, error) {
 		return nil, fmt.Errorf("Adapter.Library must be a function of the library, not %T",
 			function)
 	}
-	return &library{packageOf(runtime.FuncForPC(value.Pointer()).Name()), map[uintptr]bool{}}, nil
+	return &library{path: packageOf(runtime.FuncForPC(value.Pointer()).Name()),
+		places: map[uintptr]bool{}}, nil
 }
 
 // packageOf returns "example.com/raft" for "example.com/raft.(*Raft).run".
@@ -36,6 +41,14 @@ func packageOf(function string) string {
 }
 
 func (l *library) has(pc uintptr) bool {
+	slot := &l.recent[pc%uintptr(len(l.recent))]
+	if slot.pc != pc {
+		slot.pc, slot.isInside = pc, l.lookUp(pc)
+	}
+	return slot.isInside
+}
+
+func (l *library) lookUp(pc uintptr) bool {
 	isInside, ok := l.places[pc]
 	if !ok {
 		isInside = strings.HasPrefix(packageOf(frameAt(pc).Function)+"/", l.path+"/")

@@ -27,6 +27,7 @@ var hooks = []hook{
 	{proc, "func procresize(…{", "@ nprocs = 1;"},
 	{proc, "newg.bubble = callergp.bubble", "@; newg.ww = wwGoroutine{hasYielded: !parked}"},
 	{proc, "func runqput(…{", "@ if wwHoldsBack(gp) { return };"},
+	{proc, "func schedule() {", "@ wwRunSuccessor();"},
 	{proc, "func gopark(…{", "@ wwWillPark(reason);"},
 	{proc, "\t\tbubble.decActive()\n\t}\n", "@ wwHasParked(gp)"},
 	{proc, "func goexit0(gp *g) {", "@ wwEndTurn(gp);"},
@@ -39,6 +40,11 @@ var hooks = []hook{
 	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
 		"var startingStackSize uint32 = 8192"},
 	{"runtime/stack.go", "func gcComputeStartingStackSize() {", "@ if true { return };"},
+	// The monitor would wake every 20 µs, the scheduler would read the clock for its statistics, and
+	// a new process would fetch its heap in small pages.
+	{proc, "usleep(delay)", "usleep(max(delay, 5000))"},
+	{proc, "if !gp.tracking {", "if true {"},
+	{"runtime/mem.go", "\tsysMapOS(…)", "@; if n >= 4<<20 { sysHugePage(v, n) }"},
 
 	// Crashes, and the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},

@@ -83,7 +83,7 @@ func (w *World) RunOne() {
 	next := w.queue.pop()
 	next.ww.hasYielded = false
 	gopark(func(_ *g, next unsafe.Pointer) bool {
-		runqput(getg().m.p.ptr(), (*g)(next), true)
+		wwHandOver((*g)(next))
 		return true
 	}, unsafe.Pointer(next), waitReasonSynctestRun, traceBlockSynctest, 0)
 }
@@ -150,7 +150,33 @@ func wwHasParked(gp *g) {
 func wwEndTurn(gp *g) {
 	if w := wwOf(gp); w != nil {
 		gp.ww.hasYielded, gp.ww.since = true, w.bubble.now
-		ready(w.driver.ptr(), 0, true)
+		if traceEnabled() {
+			ready(w.driver.ptr(), 0, true)
+			return
+		}
+		casgstatus(w.driver.ptr(), _Gwaiting, _Grunnable)
+		wwHandOver(w.driver.ptr())
+	}
+}
+
+// wwSuccessor runs next, without a search by Go's scheduler.
+var wwSuccessor guintptr
+
+// wwHandOver lets a runnable goroutine follow the one that is stopping. The collector, and now and
+// then the goroutines outside of worlds, need the usual way.
+func wwHandOver(gp *g) {
+	w := wwOf(gp)
+	if gcphase != _GCoff || w.turns%64 == 0 || w.driver.ptr().lockedm != 0 {
+		runqput(getg().m.p.ptr(), gp, true)
+	} else {
+		wwSuccessor.set(gp)
+	}
+}
+
+func wwRunSuccessor() {
+	if gp := wwSuccessor.ptr(); gp != nil {
+		wwSuccessor = 0
+		execute(gp, true)
 	}
 }
 
