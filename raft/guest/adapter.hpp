@@ -16,10 +16,9 @@ namespace whitewater::raft::guest {
 // Copies a struct of the adapter. Fields that its version of the header lacks are 0.
 template <class Struct>
 Struct complete(const Struct& given) {
+    if (given.struct_size >= sizeof(Struct)) return given;
     Struct result{};
-    const std::size_t known =
-        given.struct_size < sizeof(Struct) ? given.struct_size : sizeof(Struct);
-    std::copy_n(reinterpret_cast<const std::uint8_t*>(&given), known,
+    std::copy_n(reinterpret_cast<const std::uint8_t*>(&given), given.struct_size,
                 reinterpret_cast<std::uint8_t*>(&result));
     return result;
 }

@@ -78,12 +78,16 @@ func (d *disk) compact(index uint64, state []byte, members raftpb.ConfState) {
 
 // write blocks if `id` is 0.
 func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot) {
-	metadata, err := snapshot.Metadata.Marshal()
-	check(err)
+	var commit [8]byte
+	binary.LittleEndian.PutUint64(commit[:], d.state.Commit)
 	save := ww.Save{Term: d.state.Term, VotedFor: d.state.Vote, ID: id,
-		Keys: []ww.Key{{Name: "commit", Value: bytesOf(d.state.Commit)}},
-		Snapshot: ww.Snapshot{Index: snapshot.Metadata.Index, Term: snapshot.Metadata.Term,
-			State: snapshot.Data, Metadata: metadata}}
+		Keys: []ww.Key{{Name: "commit", Value: commit[:]}}, Entries: make([]ww.Entry, 0, 4)}
+	if about := &snapshot.Metadata; about.Index != 0 {
+		metadata, err := about.Marshal()
+		check(err)
+		save.Snapshot = ww.Snapshot{Index: about.Index, Term: about.Term, State: snapshot.Data,
+			Metadata: metadata}
+	}
 	for _, entry := range entries {
 		save.FirstIndex = entries[0].Index
 		save.Entries = append(save.Entries, ww.Entry{Term: entry.Term, Kind: kindOf(entry), Data: entry.Data})

@@ -13,6 +13,7 @@ import (
 
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/etcd/raft/tracker"
 
 	"whitewater/ww"
 )
@@ -29,7 +30,8 @@ type server struct {
 	isRecorded             bool
 	applied                uint64
 	members                raftpb.ConfState // as applied
-	membersIndex           uint64           // of their entry; 0 if they are from a snapshot
+	tracker                *tracker.ProgressTracker
+	told                   ww.Status // the latest one, whose lists are used again
 }
 
 func main() {
@@ -48,7 +50,8 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 		random:       rand.New(rand.NewSource(int64(from.Seed))),
 		tickInterval: from.HeartbeatInterval / ticksPerHeartbeat,
 		life:         append(bytesOf(from.ID), bytesOf(from.Incarnation)...)}
-	s.nextTick, s.applied, s.members = from.Now+s.tickInterval, from.Snapshot.Index, s.initial
+	s.nextTick, s.applied = from.Now+s.tickInterval, from.Snapshot.Index
+	s.setMembers(s.initial, 0)
 	var logs io.Writer = io.Discard
 	if from.IsRecorded {
 		logs = harness
@@ -66,7 +69,7 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 		DisableProposalForwarding: from.Options["forwarding"] == "off",
 		Logger:                    &raft.DefaultLogger{Logger: log.New(logs, "", 0)}})
 	check(err)
-	s.node = node
+	s.node, s.tracker = node, trackerOf(node)
 	s.handleReady()
 	return s
 }
@@ -98,7 +101,7 @@ func (s *server) Step(e ww.Event) {
 	case ww.TransferLeadership:
 		s.node.TransferLeader(e.Peer)
 	case ww.SnapshotTaken:
-		if e.ID >= s.membersIndex { // otherwise, the members are newer than the state
+		if e.ID >= s.told.MembersIndex { // otherwise, the members are newer than the state
 			s.compact(e.ID, e.Data, s.members)
 		}
 	}
@@ -118,7 +121,8 @@ func (s *server) handleReady() {
 func (s *server) apply(ready raft.Ready) {
 	if snapshot := ready.Snapshot; !raft.IsEmptySnap(snapshot) {
 		s.Restore(snapshot.Metadata.Index, snapshot.Data)
-		s.applied, s.members, s.membersIndex = snapshot.Metadata.Index, snapshot.Metadata.ConfState, 0
+		s.applied = snapshot.Metadata.Index
+		s.setMembers(snapshot.Metadata.ConfState, 0)
 	}
 	for _, entry := range ready.CommittedEntries {
 		switch kindOf(entry) {
@@ -137,27 +141,24 @@ func (s *server) apply(ready raft.Ready) {
 }
 
 func (s *server) Status() ww.Status {
-	status := s.node.Status()
-	told := ww.Status{Role: roles[status.RaftState], Leader: status.Lead, Term: status.Term,
-		CommitIndex: status.Commit, AppliedIndex: s.applied, NextTick: s.nextTick,
-		MembersIndex: s.membersIndex}
-	for id := uint64(1); id <= maxID; id++ {
-		if voter, isMember := voterField(s.members, id); isMember {
-			told.Members = append(told.Members, ww.Member{ID: id, Voter: voter})
-			if status.RaftState == raft.StateLeader {
-				told.MatchIndex = append(told.MatchIndex, status.Progress[id].Match)
-			} else if status.RaftState == raft.StateCandidate {
-				told.VotesReceived = append(told.VotesReceived, hasVoteFrom(s.node, id))
-			}
+	status, told := s.node.BasicStatus(), &s.told
+	told.Role, told.Leader, told.Term = roles[status.RaftState], status.Lead, status.Term
+	told.CommitIndex, told.AppliedIndex, told.NextTick = status.Commit, s.applied, s.nextTick
+	told.MatchIndex, told.VotesReceived = told.MatchIndex[:0], told.VotesReceived[:0]
+	for _, member := range told.Members {
+		if status.RaftState == raft.StateLeader {
+			told.MatchIndex = append(told.MatchIndex, s.tracker.Progress[member.ID].Match)
+		} else if status.RaftState == raft.StateCandidate {
+			told.VotesReceived = append(told.VotesReceived, s.tracker.Votes[member.ID])
 		}
 	}
 	if status.RaftState == raft.StateFollower && contains(s.members.Learners, status.ID) {
 		told.Role = ww.Learner
 	}
-	return told
+	return *told
 }
 
-var roles = map[raft.StateType]ww.Role{raft.StateFollower: ww.Follower,
+var roles = [...]ww.Role{raft.StateFollower: ww.Follower,
 	raft.StatePreCandidate: ww.PreCandidate, raft.StateCandidate: ww.Candidate,
 	raft.StateLeader: ww.Leader}
 

@@ -44,6 +44,16 @@ func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember boo
 	return voter, voter > 0 || contains(members.Learners, id)
 }
 
+// setMembers takes the index of their entry, or 0 if they are from a snapshot.
+func (s *server) setMembers(members raftpb.ConfState, index uint64) {
+	s.members, s.told.Members, s.told.MembersIndex = members, nil, index
+	for id := uint64(1); id <= maxID; id++ {
+		if voter, isMember := voterField(members, id); isMember {
+			s.told.Members = append(s.told.Members, ww.Member{ID: id, Voter: voter})
+		}
+	}
+}
+
 // changeMembers proposes the next step. The package ignores it while another one is in progress.
 func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	status := s.node.BasicStatus()
@@ -103,6 +113,6 @@ func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
 	check(change.Unmarshal(entry.Data))
 	s.Report(s.Status()) // the old members have committed the entry
-	s.members, s.membersIndex = *s.node.ApplyConfChange(change), entry.Index
+	s.setMembers(*s.node.ApplyConfChange(change), entry.Index)
 	s.TakeSnapshot(entry.Index)
 }

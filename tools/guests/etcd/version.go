@@ -9,6 +9,7 @@ import (
 	"unsafe"
 
 	"go.etcd.io/etcd/raft"
+	"go.etcd.io/etcd/raft/tracker"
 )
 
 const version = "3.4.23"
@@ -27,9 +28,9 @@ func drawFrom(source *rand.Rand) {
 	})(globalRand).rand = source
 }
 
-// hasVoteFrom returns true if a candidate has counted the vote of `id`.
-func hasVoteFrom(candidate *raft.RawNode, id uint64) bool {
-	core := reflect.ValueOf(candidate).Elem().FieldByName("raft").Elem()
-	vote := core.FieldByName("prs").FieldByName("Votes").MapIndex(reflect.ValueOf(id))
-	return vote.IsValid() && vote.Bool()
+// trackerOf returns the match indexes and votes. Status would copy the former, and lacks the latter.
+func trackerOf(node *raft.RawNode) *tracker.ProgressTracker {
+	field := reflect.ValueOf(node).Elem().FieldByName("raft").Elem().FieldByName("prs")
+	pointer := reflect.NewAt(field.Type(), field.Addr().UnsafePointer())
+	return pointer.Interface().(*tracker.ProgressTracker)
 }

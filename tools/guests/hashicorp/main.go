@@ -41,8 +41,12 @@ type server struct {
 	machine   *machine
 	*transport
 
-	isChanging bool              // its members
-	matches    map[uint64]uint64 // of the latest status
+	isChanging bool // its members
+
+	// Status is called after each turn of a goroutine, so it keeps its lists.
+	servers []raft.Server
+	members []ww.Member // the same ones
+	matches []uint64    // one for each
 }
 
 func start(n *sim.Node) *server {
@@ -70,13 +74,14 @@ func start(n *sim.Node) *server {
 }
 
 func (s *server) Status() ww.Status {
+	s.followMembers()
 	status := ww.Status{Role: ww.Follower, Term: *s.private.term, Leader: idOf(*s.private.leader),
 		// The library doesn't raise its commit index for a snapshot.
 		CommitIndex: max(*s.private.commitIndex, s.machine.applied),
-		Members:     membersOf(*s.private.members), MembersIndex: *s.private.membersIndex}
+		Members:     s.members, MembersIndex: *s.private.membersIndex}
 	switch state := s.raft.State(); {
 	case state == raft.Leader:
-		status.Role, status.MatchIndex = ww.Leader, s.matchIndexes(status.Members)
+		status.Role, status.MatchIndex = ww.Leader, s.matchIndexes()
 		return status
 	case state == raft.Candidate && s.stable.voteIn(status.Term) == s.ID:
 		status.Role = ww.Candidate
@@ -85,19 +90,33 @@ func (s *server) Status() ww.Status {
 	case slices.Contains(status.Members, ww.Member{ID: s.ID}):
 		status.Role = ww.Learner
 	}
-	s.matches = nil
+	clear(s.matches)
 	return status
 }
 
-// matchIndexes remembers those of demoted voters, because the library has none for learners.
-func (s *server) matchIndexes(members []ww.Member) []uint64 {
-	list, now, ofVoters := make([]uint64, len(members)), map[uint64]uint64{}, s.private.matches()
-	for i, member := range members {
-		list[i] = max(s.matches[member.ID], ofVoters[raft.ServerID(nameOf(member.ID))])
-		now[member.ID] = list[i]
+// followMembers relies on the library making a new list for each change.
+func (s *server) followMembers() {
+	servers := s.private.members.Servers
+	if len(servers) == len(s.servers) && (len(servers) == 0 || &servers[0] == &s.servers[0]) {
+		return
 	}
-	s.matches = now
-	return list
+	known := map[uint64]uint64{}
+	for i, member := range s.members {
+		known[member.ID] = s.matches[i]
+	}
+	s.servers, s.members, s.matches = servers, membersOf(*s.private.members), nil
+	for _, member := range s.members {
+		s.matches = append(s.matches, known[member.ID])
+	}
+}
+
+// matchIndexes remembers those of demoted voters, because the library has none for learners.
+func (s *server) matchIndexes() []uint64 {
+	ofVoters := s.private.matches()
+	for i, each := range s.servers {
+		s.matches[i] = max(s.matches[i], ofVoters[each.ID])
+	}
+	return s.matches
 }
 
 // nameOf returns both the ID and the address that the library has for a server.

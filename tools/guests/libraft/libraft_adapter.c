@@ -24,12 +24,14 @@ typedef struct callback {
     struct raft_io_append *appended;
 } callback;
 
+typedef struct { callback *first, *last; } queue;
+
 typedef struct {
     struct raft raft;
     struct raft_io io; /* its `impl` points to this server; `data` belongs to libraft */
     struct raft_fsm fsm;
     struct raft_tracer tracer;
-    block memory;
+    server_memory memory;
     ww_harness *harness;
     const ww_start *from; /* valid during start() */
 
@@ -39,7 +41,7 @@ typedef struct {
 
     uint64_t term, last_index, last_save, saved;
     uint32_t voted_for;
-    callback *callbacks;
+    queue appends, sends;
     void *scratch;
     size_t scratch_size;
     uint64_t match_index[MAX_SERVERS];
@@ -65,23 +67,21 @@ static void *scratch(server *self, size_t size) {
     return memset(self->scratch, 0, size);
 }
 
-static void call_later(server *self, callback what) {
-    callback **end = &self->callbacks;
-    while (*end != NULL) end = &(*end)->next;
-    *end = raft_malloc(sizeof what);
+static void call_later(queue *into, callback what) {
+    callback **end = into->first == NULL ? &into->first : &into->last->next;
+    *end = into->last = raft_malloc(sizeof what);
     **end = what;
 }
 
 static void run_callbacks(server *self) {
-    callback **at = &self->callbacks;
-    while (*at != NULL) {
-        callback now = **at;
-        if (now.after_save > self->saved) {
-            at = &(*at)->next;
-            continue;
-        }
-        raft_free(*at);
-        *at = now.next;
+    for (;;) {
+        const callback *oldest = self->appends.first;
+        const bool is_saved = oldest != NULL && oldest->after_save <= self->saved;
+        queue *due = is_saved ? &self->appends : &self->sends;
+        if (due->first == NULL) return;
+        const callback now = *due->first;
+        raft_free(due->first);
+        due->first = now.next;
         if (now.sent != NULL) now.sent->cb(now.sent, 0);
         if (now.appended != NULL) now.appended->cb(now.appended, 0);
     }
@@ -140,7 +140,7 @@ static int append(struct raft_io *io, struct raft_io_append *request,
                          .entries = copy, .entry_count = count});
     self->last_index += count;
     request->cb = done;
-    call_later(self, (callback){.after_save = self->last_save, .appended = request});
+    call_later(&self->appends, (callback){.after_save = self->last_save, .appended = request});
     return 0;
 }
 
@@ -168,7 +168,7 @@ static int send(struct raft_io *io, struct raft_io_send *request,
     to_send.data = (ww_bytes){bytes.data, bytes.size};
     self->harness->send(self->harness, &to_send);
     request->cb = done; /* libraft still uses the request when send() has returned */
-    if (done != NULL) call_later(self, (callback){.sent = request});
+    if (done != NULL) call_later(&self->sends, (callback){.sent = request});
     return 0;
 }
 
@@ -321,7 +321,7 @@ static void crash(void *server_) {
 
 /* Entry 1 must be the same configuration on all servers. */
 static ww_entry bootstrap_entry(const ww_member *members, uint32_t count) {
-    static block own_memory;
+    static server_memory own_memory;
     memory = &own_memory;
     release_all();
     struct raft_configuration configuration;
