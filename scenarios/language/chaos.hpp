@@ -54,7 +54,7 @@ struct ChaosRequest {
         snapshot,     // "snapshot 1..2 nodes"
     };
     Kind kind{};
-    Victims who = Range<std::uint32_t>(1);  // snapshot only
+    Victims who = Range<std::uint32_t>(1);  // of a snapshot, or A in "members any learners A"
     friend bool operator==(const ChaosRequest&, const ChaosRequest&) = default;
 };
 

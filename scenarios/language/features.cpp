@@ -77,8 +77,12 @@ void add_requests(const Scenario& scenario, std::set<Feature>& used) {
         }
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* request = std::get_if<ChaosRequest>(&clause.action))
+                if (const auto* request = std::get_if<ChaosRequest>(&clause.action)) {
                     used.insert(of_chaos[static_cast<int>(request->kind)]);
+                    if (request->kind == ChaosRequest::Kind::any_members &&
+                        std::holds_alternative<Selector>(request->who))
+                        used.insert(learners);
+                }
     }
 }
 

@@ -39,7 +39,11 @@ class FaultDraw {
     // `all` are the draws of the whole scenario.
     void add_requests(const Draws& all, const Swarm& swarm) {
         if (uses(Feature::membership, all, swarm)) add_churn(swarm);
-        if (uses(Feature::joint_consensus, all, swarm)) add("members", 2, "members any");
+        const bool demotes = draws_["demotes"].one_in(2) &&
+                             !swarm.missing.contains(Feature::learners) &&
+                             !swarm.missing.contains(Feature::demotion);
+        if (uses(Feature::joint_consensus, all, swarm))
+            add("members", 2, demotes ? "members any learners voters" : "members any");
         if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
         if (uses(Feature::transfers, all, swarm)) add("late transfer", 3, "hold timeout_now 100%");
         if (uses(Feature::snapshots, all, swarm) &&

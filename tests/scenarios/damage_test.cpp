@@ -138,8 +138,8 @@ TEST(LostDisks, AreAMinorityUnderChaosAndNeverInTheCore) {
     }
 }
 
-TEST(LostDisks, CannotBeRestartedAfterAWipe) {
-    EXPECT_NE(complaint(play("wipe n1\nrestart n1\n")).find("n1 was wiped"), std::string::npos);
+TEST(LostDisks, AreNotRestartedByAccident) {
+    EXPECT_NE(complaint(play("wipe all\nrestart all\n")).find("n1 was wiped"), std::string::npos);
 }
 
 TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {

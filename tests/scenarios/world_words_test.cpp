@@ -43,6 +43,12 @@ TEST(JointCondition, HoldsOnlyDuringTheChange) {
     expect_complaint_with(play("members n1 n2 learners n2\n"), "both as voter and as learner");
 }
 
+TEST(JointChanges, OfChaosCanDemote) {
+    EXPECT_EQ(complaint(play("chaos for 5s\n  members any learners n1 every 300ms\n"
+                             "await n1 is learner within 5s\n")),
+              "");
+}
+
 TEST(ReplyAnswers, SelectInStepsChaosAndCounts) {
     for (const std::string fault :
          {"drop append_entries_reply rejected from all to all\n",
@@ -63,6 +69,14 @@ TEST(FollowerReads, NeedTheSetting) {
     const std::string steps = "elect n1\nc1 put x 1 -> ok\nc1 get x via n2 -> ";
     EXPECT_EQ(complaint(play(steps + "refused\n")), "");
     EXPECT_EQ(complaint(play("raft follower-reads on audit on\n" + steps + "1\n")), "");
+}
+
+// Under a lease, no round of messages brings the commit index.
+TEST(FollowerReads, WaitForNoHeartbeat) {
+    EXPECT_EQ(
+        complaint(play("raft follower-reads on reads lease election 1s..2s heartbeat 300ms\n"
+                       "elect n1\nwait 1s\nc1 put x 1 -> ok\nc1 get x via n2 -> 1 within 30ms\n")),
+        "");
 }
 
 // Both reads have the same ID, because n2 counts from 1 again.

@@ -117,9 +117,10 @@ TEST_F(DiskFaults, AWipedMachineIsEmptyAndOutlastsItsCrash) {
     inject(Crash{}, milliseconds(10));
     inject(Wipe{}, milliseconds(10));
     wait(20);
-    inject(Restart{});
     EXPECT_FALSE(world.is_up(n1));
     EXPECT_EQ(durable(), "");
+    inject(Restart{});
+    EXPECT_EQ(world.forgetful_starts().size(), 1U);
 }
 
 TEST_F(DiskFaults, ARepairDoesNotStartAWipedMachine) {

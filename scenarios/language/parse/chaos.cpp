@@ -87,7 +87,12 @@ ChaosAction parse_chaos_action(Cursor& line) {
     if (line.accept("snapshot"))
         return ChaosRequest{ChaosRequest::Kind::snapshot, parse_victims(line, {"every"})};
     if (line.accept("members")) {
-        if (line.accept("any")) return ChaosRequest{ChaosRequest::Kind::any_members};
+        if (line.accept("any")) {
+            ChaosRequest request{ChaosRequest::Kind::any_members};
+            if (line.accept("learners"))
+                request.who = parse_selector(line, Naming::nodes, {"every"});
+            return request;
+        }
         if (!line.accept("by") || !line.accept("one"))
             line.fail_here("write 'members any' or 'members by one'");
         return ChaosRequest{ChaosRequest::Kind::one_member};

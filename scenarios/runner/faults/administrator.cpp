@@ -85,9 +85,11 @@ void Administrator::submit(const Request& request) {
     work();
 }
 
-bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key key) {
+bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key key,
+                                  NodeSet learners) {
     Request request = random_request(kind, cluster_, key);
     request.lasting = lasting;
+    request.learners = learners - request.who;
     if (request.kind == Kind::add_learner && lacking_.contains(Feature::learners))
         request.kind = (request.who & cluster_.configuration().members()).is_empty() ? Kind::add
                                                                                      : Kind::remove;

@@ -40,7 +40,8 @@ class Administrator : public sim::Actor {
     // Requests without a duration wait for each other. The others begin at once.
     void submit(const Request& request);
     // Draws a request that makes sense now, and submits it. Returns true if a leader got one.
-    bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key);
+    // Those of `learners` that it doesn't draw as voters become learners.
+    bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key, NodeSet learners = {});
     // Takes a snapshot and returns null, or says why that is impossible: "is down".
     const char* take_snapshot(NodeId id);
 

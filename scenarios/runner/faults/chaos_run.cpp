@@ -62,11 +62,15 @@ struct Translator {
     }
     Actions operator()(const ChaosRequest& request) const {
         if (request.kind == ChaosRequest::Kind::snapshot) return {snapshots(victims(request.who))};
-        return {sim::ChaosCall([*this, kind = request.kind](Key key) {
+        return {sim::ChaosCall([*this, &request](Key key) {
             const Duration lasting =
                 sim::draw(key.with("for"), clause.lasting.value_or(clause.every));
             const Duration rest = end - targets.cluster.world().now();
-            return targets.administrator.submit_random(kind, std::min(lasting, rest), key);
+            const auto* who = std::get_if<Selector>(&request.who);
+            const NodeSet learners =
+                who != nullptr ? resolver(*who)(key.with("learners")) : NodeSet();
+            return targets.administrator.submit_random(request.kind, std::min(lasting, rest), key,
+                                                       learners);
         })};
     }
 

@@ -57,6 +57,10 @@ Condition Generator::condition() {
             if (!terms_.empty() && maybe()) *term.name = terms_[below(terms_.size())];
         },
         [&](Syntax::Terms* terms) { *terms = log_terms(); },
+        [&](Syntax::Answer reply) {
+            if (*reply.kind == MessageKind::reply)
+                *reply.answer = static_cast<ReplyAnswer>(below(3));
+        },
         [&](Syntax::Moment moment) {
             if (!times_.empty() && maybe())
                 *moment.name = times_[below(times_.size())];

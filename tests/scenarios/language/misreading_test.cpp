@@ -28,9 +28,9 @@ std::string with_each(std::string_view text, char old, std::string_view other) {
     return result;
 }
 
-TEST(Misreading, MembersHasNoListOfLearners) {
-    expect_only_error("members n1 n4 n5 learners n2 n3\n", "1:18", "'add n2 as learner'");
-    expect_only_error("members voters n1 learners n2..n3\n", "1:19", "only the voters");
+TEST(Misreading, OnlyTheStepMembersHasAListOfLearners) {
+    expect_no_warning("members n1 n4 n5 learners n2 n3\n");
+    expect_only_error("members all learners n2 except n3\n", "1:13", "without 'except'");
     expect_only_error("let a = n2\nexpect members = n1 learners a\n", "2:21", "only the voters");
     expect_no_warning("members n1 n2 learners\nmembers voters learners\n");
 }

@@ -167,7 +167,8 @@ TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
         EXPECT_TRUE(is_reserved(word)) << word;
     }
     for (const std::string_view word : step_words())
-        EXPECT_EQ(is_reserved(word), word != "elect" && word != "repeat" && word != "damage")
+        EXPECT_EQ(is_reserved(word), word != "elect" && word != "repeat" && word != "damage" &&
+                                         word != "backup" && word != "restore")
             << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",
                                         "candidate", "brutal", "any", "via", "refused", "rots"}) {
