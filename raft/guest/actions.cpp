@@ -39,10 +39,14 @@ std::optional<MessageContent> content_of(const ww_message& message) {
     const MessageContent content{message.accepted == WW_ACCEPTED ? Refusal::none : Refusal::untold,
                                  {message.last_term},
                                  {{message.prev_term}, {message.prev_index}},
-                                 {message.commit_index}};
+                                 {message.commit_index},
+                                 message.chunk_offset,
+                                 message.chunk_end,
+                                 message.snapshot_size};
     const MessageKind kind = message_kinds[message.kind];
     if (kind == MessageKind::install_snapshot || kind == MessageKind::install_snapshot_reply)
-        return std::nullopt;
+        return (content.offset | content.end | content.size) != 0 ? std::optional(content)
+                                                                  : std::nullopt;
     const bool is_told = is_reply(kind)
                              ? message.accepted != WW_NOT_TOLD
                              : (message.last_term | message.prev_index | message.commit_index) != 0;
@@ -271,7 +275,7 @@ void Guest::send(const ww_message& message) {
     const auto begin = static_cast<std::uint32_t>(call_.bytes.size());
     envelope.write(call_.bytes);
     outgoing.bytes = {begin, append(view_of(message.data), call_.bytes).end};
-    if (settings_.is_recorded || is_reply(outgoing.kind)) outgoing.content = content_of(message);
+    outgoing.content = content_of(message);
     if (!settings_.is_recorded || message.text == nullptr) return;
     const ByteRange text = append(as_bytes(message.text), call_.bytes);
     outgoing.text_size = text.end - text.begin;

@@ -26,6 +26,26 @@ ww_message message_to(NodeId to, std::uint32_t kind) {
     return message;
 }
 
+// Fills in the optional fields. `log` is the sender's.
+void add_details(const Message& sent, const Log& log, ww_message& message) {
+    if (const auto* request = std::get_if<RequestVote>(&sent)) {
+        message.last_term = request->last.term.value;
+    } else if (const auto* append = std::get_if<AppendEntries>(&sent)) {
+        message.last_term = log.id_if_known({message.index}).term.value;
+        message.prev_index = append->prev.index.value;
+        message.prev_term = append->prev.term.value;
+        message.commit_index = append->commit.value;
+    } else if (const auto* part = std::get_if<InstallSnapshot>(&sent)) {
+        message.last_term = part->last.term.value;
+        message.chunk_offset = part->chunk.offset;
+        message.chunk_end = part->chunk.offset + part->chunk.bytes.size();
+        message.snapshot_size = part->size;
+    } else if (const auto* reply = std::get_if<InstallSnapshotReply>(&sent)) {
+        message.chunk_offset = reply->offset;
+        message.chunk_end = reply->received;
+    }
+}
+
 }  // namespace
 
 void Server::act(std::uint64_t id) {
@@ -81,6 +101,7 @@ void Server::send(const Send& send) {
         },
         send.message);
     if (std::holds_alternative<ReadIndexReply>(send.message)) shows(follower_reads);
+    if (!has(declares_nothing)) add_details(send.message, raft_.log(), message);
     const auto* vote = std::get_if<RequestVoteReply>(&send.message);
     const bool accepts = send.promise.kind != Promise::Kind::none ||
                          (vote != nullptr && vote->answer == VoteAnswer::granted);

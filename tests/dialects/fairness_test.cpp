@@ -133,10 +133,13 @@ TEST(Mixtures, CompleteAChangeThatWasFirstSeenUnderTheWrongEntry) {
 
 TEST(Mixtures, PassTheSwarm) {
     shown = {};
+    DutySums duties;
     for (std::uint64_t seed = 1; seed <= 600; ++seed) {
         speak(random_mixture(seed));
-        expect_silence(swarm_scenario(seed));
+        const Scenario scenario = swarm_scenario(seed);
+        EXPECT_EQ(alarm_of(scenario, duties.run(scenario)), "");
     }
+    for (const std::string& alarm : duties.alarms()) ADD_FAILURE() << alarm;
     for (const Habit habit : all_habits()) EXPECT_TRUE(shown.has(habit)) << name_of({habit});
 }
 

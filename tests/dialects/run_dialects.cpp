@@ -50,9 +50,10 @@ int run_seeds(const Words& words) {
     const std::uint64_t first = seed_in(words[0]);
     const std::uint64_t last = seed_in(words[1]);
     std::uint64_t alarms = 0;
+    DutySums duties;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         const scenarios::Scenario scenario = prepare(seed, words);
-        const std::string alarm = alarm_of(scenario, run(scenario));
+        const std::string alarm = alarm_of(scenario, duties.run(scenario));
         alarms += alarm.empty() ? 0 : 1;
         fmt::print("{}", alarm);
         std::fflush(stdout);
@@ -62,7 +63,8 @@ int run_seeds(const Words& words) {
             fmt::print("seeds {}..{}: {} alarms\n", first, seed, alarms);
         std::fflush(stdout);
     }
-    return alarms == 0 ? 0 : 1;
+    for (const std::string& alarm : duties.alarms()) fmt::print("{}", alarm);
+    return alarms == 0 && duties.alarms().empty() ? 0 : 1;
 }
 
 }  // namespace

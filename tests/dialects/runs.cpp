@@ -9,6 +9,8 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/budgets/run_meter.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"
@@ -62,6 +64,33 @@ RunResult run(const Scenario& scenario) {
     RunResult result = run_here(scenario, testing::run_options());
     if (scenario.source.is_random) excuse_vacuous(result);
     return result;
+}
+
+RunResult DutySums::run(const Scenario& scenario) {
+    scenarios::RunOptions options = testing::run_options();
+    Scenario fitted = scenario;
+    options.guest->fit(fitted);
+    scenarios::RunMeter meter(fitted.setup, options.guest->unsupported_features());
+    options.recording = &meter;
+    options.consensus = meter.watching(options.consensus);
+    RunResult result = run_here(scenario, options);
+    if (scenario.source.is_random) excuse_vacuous(result);
+    const scenarios::Counts counts = meter.counts();
+    for (std::size_t i = scenarios::budgets.size(); i < counts.size(); ++i) {
+        if (sums_[i].add(counts[i])) worst_seeds_[i] = result.seed;
+    }
+    return result;
+}
+
+std::vector<std::string> DutySums::alarms() const {
+    std::vector<std::string> lines;
+    for (std::size_t i = 0; i < sums_.size(); ++i)
+        if (const scenarios::Budget& budget = scenarios::all_budgets()[i]; sums_[i].is_over(budget))
+            lines.push_back(fmt::format("budget.{}  seed {}, {} at {}: {}\n", budget.name,
+                                        worst_seeds_[i], name_of(sums_[i].worst.server),
+                                        to_text(sums_[i].worst.at),
+                                        to_text(sums_[i].total, budget)));
+    return lines;
 }
 
 std::string alarm_of(const Scenario& scenario, const RunResult& result) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/budgets/counts.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tests/dialects/dialect.hpp"
@@ -25,5 +26,18 @@ scenarios::Scenario swarm_scenario(std::uint64_t seed);
 scenarios::RunResult run(const scenarios::Scenario& scenario);
 // Returns a line with the finding's ID, the dialect, and the seed; empty if the run passed.
 std::string alarm_of(const scenarios::Scenario& scenario, const scenarios::RunResult& result);
+
+// Adds up the budgets of the duties. The others are about needless work, which some habits do.
+class DutySums {
+  public:
+    // Does what run() above does, and counts.
+    scenarios::RunResult run(const scenarios::Scenario& scenario);
+    // Returns a line for each budget that is exceeded.
+    std::vector<std::string> alarms() const;
+
+  private:
+    std::vector<scenarios::BudgetSum> sums_{scenarios::all_budgets().size()};
+    std::vector<std::uint64_t> worst_seeds_ = std::vector<std::uint64_t>(sums_.size());
+};
 
 }  // namespace whitewater::dialects

@@ -138,19 +138,38 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
     ASSERT_EQ(explore({"--swarm", "--seeds", "1..100", "--out", out}).code, 0);
     const auto result = [&](std::uint64_t slow_runs) {
         std::string log;
-        for (RunRecord record; ++record.run.seed <= 100; log += to_json(record))
-            record.costs.back() = {record.run.seed <= slow_runs ? 500U : 0U, 500 / record.run.seed};
+        for (RunRecord record; ++record.run.seed <= 100; log += to_json(record)) {
+            record.counts.resize(scenarios::budgets.size());
+            record.counts.back() = {
+                {record.run.seed <= slow_runs ? 500U : 0U, 500 / record.run.seed},
+                node(2),
+                {7'000}};
+        }
         write_bytes(out + "/results.jsonl", as_bytes(log));
         return result_of(merge_command, {out});
     };
     expect_result(result(1), 0, "passed");
     expect_result(result(2), 5, "budget.slow_reads");
+    expect_result(result(2), 5, "seed 1, first on n2 at 0.007");
     for (const char* known : {"budget.slow_reads", "budget: slow_reads"}) {
         Plan plan = CampaignFolder(out).read_plan().value();
         plan.options.known = {known};
         write_bytes(out + "/campaign.json", as_bytes(to_json(plan)));
         expect_result(result(2), 0, "exempt in all runs together: known.budget");
     }
+}
+
+TEST(Explore, FailsFastOnABudgetAndStaysFinished) {
+    const std::string out = new_folder();
+    const std::string file = out + ".scenario";
+    write_bytes(
+        file,
+        as_bytes("nodes 3\nmutation rejection_keeps_timer\nelect n1\ncrash n3\nc1 put x 1\nelect "
+                 "n2\ndrop append_entries_reply from n3 to all\nrestart n3\nwait 1s\n"));
+    expect_result(explore({file, "--seeds", "1..5000", "--fail-fast", "--out", out}), 5,
+                  "budget.needless_votes");
+    expect_result(explore({"--resume", out}), 5, "expectation: 100 runs");
+    expect_result(result_of(merge_command, {out}), 5, "first on n3 at");
 }
 
 TEST(Explore, DrawsScenariosThatFitTheGivenSettings) {

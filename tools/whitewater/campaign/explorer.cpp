@@ -72,6 +72,7 @@ struct Explorer {
         if (plan.lasting) record.elapsed = at_start.elapsed + watch.elapsed();
         const std::size_t ways = summary.total().failures.size();
         summary.add(record, folder);
+        record.is_conclusive = plan.ends_at_failure && summary.is_far_over_a_budget();
         if (!folder.append(record)) return Next::nothing;
         progress.add(record, plan);
         if (summary.total().failures.size() > ways) {

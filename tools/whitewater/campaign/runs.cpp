@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/budgets/cost_meter.hpp"
+#include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -104,18 +104,22 @@ Task Runs::task() const {
         const RunId run = plan_.at(assignment.seed);
         std::vector<Scenario> only;
         only.push_back(scenario(run));
+        ScenarioTask task{run_options(options_)};
+        if (!is_measured(run)) return task_of(only, task)({0, run.seed, assignment.should_stop});
         Scenario fitted = only.front();
         if (options_.guest) options_.guest->raft().fit(fitted);
-        scenarios::CostMeter meter(fitted.setup);
-        ScenarioTask task{run_options(options_)};
+        scenarios::RunMeter meter(fitted.setup, swarms_.front().missing);
         FeatureMeter features(meter);
-        if (is_measured(run)) task.options.recording = &features;
+        task.options.recording = &features;
+        task.options.consensus = meter.watching(task.options.consensus);
         Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
         Writer writer(answer);  // these numbers take the place of a trace
         writer.u64(features.worked());
-        for (const scenarios::Cost& cost : meter.costs()) {
-            writer.u64(cost.needless);
-            writer.u64(cost.all);
+        for (const scenarios::Count& count : meter.counts()) {
+            writer.u64(count.cost.needless);
+            writer.u64(count.cost.all);
+            writer.u32(count.server.value);
+            writer.u64(static_cast<std::uint64_t>(count.at.us));
         }
         return answer;
     };
@@ -133,7 +137,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         record.result.verdict = Verdict::vacuous;
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
-    Reader reader(answer.trace);  // empty if the worker died
+    Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died
     const std::uint64_t worked = answer.trace.empty() ? 0 : reader.u64();
     record.is_watched = options_.guest == nullptr && is_measured(run);
     if (record.is_watched) record.result.figures.worked = FeatureMeter::names_in(worked);
@@ -144,10 +148,10 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
                      [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
     if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
         return record;
-    for (scenarios::Cost& cost : record.costs) {
-        cost.needless = reader.u64();
-        cost.all = reader.u64();
-    }
+    while (reader.remaining() > 0)
+        record.counts.push_back({{reader.u64(), reader.u64()},
+                                 {reader.u32()},
+                                 {static_cast<std::int64_t>(reader.u64())}});
     return record;
 }
 

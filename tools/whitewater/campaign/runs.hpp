@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/budgets/budgets.hpp"
+#include "scenarios/budgets/counts.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -19,8 +19,10 @@ struct RunRecord {
     // figures that a Tally adds up are saved.
     scenarios::RunResult result;
     Words faults;  // the kinds that took effect
-    scenarios::Costs costs{};
-    bool is_watched = false;          // for the features that worked, although the Raft is ours
+    scenarios::Counts counts;
+    bool is_conclusive =
+        false;                // with this run, a budget was so far exceeded that the search ended
+    bool is_watched = false;  // for the features that worked, although the Raft is ours
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
 
     // A vacuous run is no failure, as long as other runs of its scenario test something.

@@ -12,7 +12,7 @@
 
 namespace whitewater::tools {
 
-using scenarios::budgets;
+using scenarios::all_budgets;
 using scenarios::make_finding;
 using scenarios::RunResult;
 using scenarios::Verdict;
@@ -44,14 +44,15 @@ Result<ShardProgress> Summary::add_saved(CampaignFolder& folder, const Plan& sha
 }
 
 void Summary::add_costs(const RunRecord& record) {
-    for (std::size_t i = 0; i < budgets.size(); ++i) {
-        const scenarios::Cost& cost = record.costs[i];
+    if (record.is_conclusive) has_ended_early_ = true;
+    for (std::size_t i = 0; i < record.counts.size(); ++i) {
+        const scenarios::Count& count = record.counts[i];
         OfBudget& budget = budgets_[i];
-        budget.total.needless += cost.needless;
-        budget.total.all += cost.all;
-        if (cost.needless < budget.most) continue;
-        if (cost.needless > budget.most || record.run < budget.worst) budget.worst = record.run;
-        budget.most = cost.needless;
+        const bool wins_tie =
+            count.cost.needless == budget.worst.cost.needless && record.run < budget.worst_run;
+        if (!budget.add(count) && !wins_tie) continue;
+        budget.worst = count;
+        budget.worst_run = record.run;
     }
 }
 
@@ -61,36 +62,59 @@ void Summary::add_gap(Verdict verdict, const std::string& sentence, std::size_t 
     finished_ = scenario;
 }
 
-bool Summary::is_judged(const OfBudget& budget) const {
-    return total_.runs >= 100 && is_significant(budget.total);
+bool Summary::is_judged(std::size_t row) const {
+    return total_.runs >= 100 && budgets_[row].can_judge(all_budgets()[row]);
+}
+
+bool Summary::fails_on_advice() const {
+    return plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft)) ==
+           raft::Gravity::advice;
+}
+
+scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
+    const scenarios::Budget& budget = all_budgets()[row];
+    const OfBudget& sum = budgets_[row];
+    const std::string place =
+        sum.worst.server == nobody
+            ? ""
+            : fmt::format(", first on {} at {}", name_of(sum.worst.server), to_text(sum.worst.at));
+    scenarios::Finding finding =
+        make_finding(Verdict::expectation, fmt::format("budget.{}", budget.name),
+                     fmt::format("{}. The worst run is {}{}; --print shows its scenario.",
+                                 to_text(sum.total, budget), run_name(sum.worst_run), place),
+                     {std::string(budget.name)});
+    finding.gravity = raft::Gravity::advice;
+    return finding;
 }
 
 // Returns a finding or advice for each budget that is exceeded, or an exemption if that is known.
 RunResult Summary::judge_budgets() const {
     RunResult all;
-    const bool fails =
-        plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft)) == raft::Gravity::advice;
-    std::vector<scenarios::Finding>& exceeded = fails ? all.findings : all.advice;
-    for (std::size_t i = 0; i < budgets.size(); ++i) {
-        const OfBudget& budget = budgets_[i];
-        // A single unlucky run must not decide.
-        const scenarios::Cost others{budget.total.needless - budget.most, budget.total.all};
-        if (!is_judged(budget) || !exceeds(others, budgets[i])) continue;
-        exceeded.push_back(
-            make_finding(Verdict::expectation, fmt::format("budget.{}", budgets[i].name),
-                         fmt::format("{}. The worst run is {}; --print shows its scenario.",
-                                     to_text(budget.total, budgets[i]), run_name(budget.worst)),
-                         {std::string(budgets[i].name)}));
-        exceeded.back().gravity = raft::Gravity::advice;
-    }
+    for (std::size_t i = 0; i < budgets_.size(); ++i)
+        if (is_judged(i) && budgets_[i].is_over(all_budgets()[i]))
+            (fails_on_advice() ? all.findings : all.advice).push_back(finding_of_budget(i));
     ignore_known(all, plan_.options.known);
     return all;
+}
+
+bool Summary::is_far_over_a_budget() const {
+    if (!fails_on_advice()) return false;
+    RunResult all;
+    for (std::size_t i = 0; i < budgets_.size(); ++i)
+        if (is_judged(i) && budgets_[i].is_far_over(all_budgets()[i]))
+            all.findings.push_back(finding_of_budget(i));
+    ignore_known(all, plan_.options.known);
+    return !all.findings.empty();
 }
 
 // Until all runs are there, nobody knows what they lack.
 RunResult Summary::judge_together() const {
     RunResult all = judge_budgets();
     if (gap_) return all;
+    if (has_ended_early_ && all.findings.empty())
+        all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",
+                                            "a shard stopped at a budget that all shards together "
+                                            "keep; search again without --fail-fast"));
     const RunResult lacks = judge_substance(total_, plan_.options.known);
     all.findings.insert(all.findings.end(), lacks.findings.begin(), lacks.findings.end());
     all.exemptions.insert(all.exemptions.end(), lacks.exemptions.begin(), lacks.exemptions.end());

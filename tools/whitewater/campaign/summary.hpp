@@ -1,7 +1,6 @@
 // Adds up the results of a campaign, judges them, and reports them to people and CI servers.
 #pragma once
 
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -50,6 +49,8 @@ class Summary {
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }
+    // Returns true if a budget fails the campaign, and more runs would hardly change that.
+    bool is_far_over_a_budget() const;
 
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
@@ -68,14 +69,14 @@ class Summary {
     int finish(const std::string& junit_file) const;
 
   private:
-    struct OfBudget {
-        scenarios::Cost total;
-        std::uint64_t most = 0;  // needless cases in one run
-        RunId worst;
+    struct OfBudget : scenarios::BudgetSum {
+        RunId worst_run;
     };
 
     void add_costs(const RunRecord& record);
-    bool is_judged(const OfBudget& budget) const;
+    bool is_judged(std::size_t row) const;
+    scenarios::Finding finding_of_budget(std::size_t row) const;
+    bool fails_on_advice() const;
     scenarios::RunResult judge_budgets() const;
     // Returns the findings, the advice, and the exemptions that only all runs together have.
     scenarios::RunResult judge_together() const;
@@ -88,6 +89,7 @@ class Summary {
     std::string lines_of(const std::vector<Problem>& alike, const Ending& ending) const;
     void add_findings_of_runs(CampaignPage& page) const;
     void add_findings_of_campaign(CampaignPage& page) const;
+    void add_budgets(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
     std::string junit() const;
 
@@ -100,7 +102,8 @@ class Summary {
     std::vector<Problem> others_;
     std::optional<Problem> gap_;
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
-    std::array<OfBudget, scenarios::budgets.size()> budgets_{};
+    std::vector<OfBudget> budgets_{scenarios::all_budgets().size()};
+    bool has_ended_early_ = false;                 // a shard has, because of a budget
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
     std::uint64_t watched_ = 0;                    // runs of our own Raft whose features are known
     std::uint64_t simulated_us_ = 0;

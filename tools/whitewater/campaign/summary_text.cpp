@@ -16,7 +16,7 @@
 
 namespace whitewater::tools {
 
-using scenarios::budgets;
+using scenarios::all_budgets;
 using scenarios::Verdict;
 
 namespace {
@@ -96,9 +96,13 @@ std::string Summary::report(std::string next) const {
     std::string text =
         faults.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults);
     text += fmt::format("operations that were answered: {}\n", total_.answered);
-    std::vector<std::string_view> unjudged;
-    for (std::size_t i = 0; i < budgets.size(); ++i)
-        if (!is_judged(budgets_[i])) unjudged.push_back(budgets[i].name);
+    Words unjudged;
+    for (std::size_t i = 0; i < budgets_.size(); ++i)
+        if (!is_judged(i)) unjudged.emplace_back(all_budgets()[i].name);
+    if (constexpr std::size_t most = 9; unjudged.size() > most + 1) {
+        unjudged[most] = fmt::format("and {} more on the campaign's page", unjudged.size() - most);
+        unjudged.resize(most + 1);
+    }
     if (total_.failed == 0) text += list_line("budgets with too few cases to judge", unjudged);
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)

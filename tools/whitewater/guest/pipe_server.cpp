@@ -70,6 +70,9 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.prev_index = frame.number();
     message.prev_term = frame.number();
     message.commit_index = frame.number();
+    message.chunk_offset = frame.number();
+    message.chunk_end = frame.number();
+    message.snapshot_size = frame.number();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }

@@ -62,9 +62,10 @@ type Message struct {
 	Index     uint64 // the last entry that it carries; if accepted, the match index
 	AfterSave uint64 // it leaves once the save with this ID is on disk
 
-	// Only traces show these.
+	// Only traces and budgets read these.
 	Text                                       string
 	LastTerm, PrevIndex, PrevTerm, CommitIndex uint64
+	ChunkOffset, ChunkEnd, SnapshotSize        uint64
 }
 
 // Role is the state of a server in the algorithm.
@@ -116,7 +117,11 @@ func (h *Harness) Save(s Save) {
 func (h *Harness) Send(to uint64, m Message) {
 	h.out.begin('M').numbers(to, uint64(m.Kind), uint64(m.Answer)).bytes(m.Data)
 	h.out.numbers(m.Term, m.Index, m.AfterSave).text(m.Text)
-	h.out.numbers(m.LastTerm, m.PrevIndex, m.PrevTerm, m.CommitIndex).end()
+	h.out.numbers(m.LastTerm, m.PrevIndex, m.PrevTerm, m.CommitIndex)
+	if m.ChunkOffset|m.ChunkEnd|m.SnapshotSize != 0 {
+		h.out.numbers(m.ChunkOffset, m.ChunkEnd, m.SnapshotSize)
+	}
+	h.out.end()
 }
 
 // Apply applies a committed command: each one once, and in order. Index 0 is the next one.

@@ -157,6 +157,25 @@ void Summary::add_findings_of_campaign(CampaignPage& page) const {
             {CampaignPage::Kind::known, word, known_sentence(total_, "known." + word)});
 }
 
+void Summary::add_budgets(CampaignPage& page) const {
+    CampaignPage::Coverage coverage{
+        "Budgets",
+        "These count what features and settings did, in a third of the runs. A budget is exercised "
+        "once a run reaches one of its cases."};
+    for (std::size_t i = 0; i < budgets_.size(); ++i) {
+        const scenarios::Budget& budget = scenarios::all_budgets()[i];
+        const std::string name(budget.name);
+        if (budgets_[i].total.all == 0)
+            coverage.never.push_back(
+                {name, fmt::format("no run could show whether {}", budget.what)});
+        else
+            coverage.exercised.push_back(
+                {name, to_text(budgets_[i].total, budget) +
+                           (is_judged(i) ? "" : ", but these are too few to judge")});
+    }
+    page.coverage.push_back(std::move(coverage));
+}
+
 CampaignPage Summary::page(Stage stage) const {
     using enum CampaignPage::State;
     CampaignPage page;
@@ -166,6 +185,7 @@ CampaignPage Summary::page(Stage stage) const {
     add_findings_of_runs(page);
     page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
                      coverage_of_features(total_, plan_, watched_)};
+    add_budgets(page);
     for (const scenarios::Exemption& each : plan_.left_out)
         page.exemptions.push_back({each.what, "not applicable: " + each.reason});
     if (stage == Stage::running) {

@@ -30,6 +30,7 @@ void ShardProgress::add(const RunRecord& record, const Plan& plan) {
     ++runs;
     elapsed = record.elapsed.value_or(elapsed);
     if (record.has_failed() && !plan.is_planned_failure(record.run)) has_failed = true;
+    if (record.is_conclusive) has_failed = true;
 }
 
 bool ShardProgress::is_complete(const Plan& plan) const {

@@ -6,7 +6,7 @@
 
 namespace whitewater::tools {
 
-using scenarios::budgets;
+using scenarios::all_budgets;
 
 namespace {
 
@@ -23,12 +23,32 @@ Duration duration_in(const Json& json) {
     return {static_cast<std::int64_t>(us)};
 }
 
-scenarios::Costs costs_in(const Json& json) {
-    scenarios::Costs costs{};
-    for (std::size_t i = 0; i < budgets.size(); ++i)
-        if (const auto cost = json.find(std::string(budgets[i].name)); cost != json.end())
-            costs[i] = {count_in(cost->at(0)), count_in(cost->at(1))};
-    return costs;
+// Each budget has its bad cases and all cases. The server and the time of the first may follow.
+void write_counts(const scenarios::Counts& counts, Json& json) {
+    if (!counts.empty()) json["costs"] = Json::object();
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        const auto& [cost, server, at] = counts[i];
+        if (cost.all == 0) continue;
+        json["costs"][std::string(all_budgets()[i].name)] =
+            server == nobody ? Json{cost.needless, cost.all}
+                             : Json{cost.needless, cost.all, server.value, at.us};
+    }
+}
+
+scenarios::Counts counts_in(const Json& json) {
+    scenarios::Counts counts;
+    for (const scenarios::Budget& budget : all_budgets()) {
+        scenarios::Count& count = counts.emplace_back();
+        const auto saved = json.find(std::string(budget.name));
+        if (saved == json.end()) continue;
+        count.cost = {count_in(saved->at(0)), count_in(saved->at(1))};
+        if (saved->size() == 2) continue;
+        const std::uint64_t server = count_in(saved->at(2));
+        if (server > max_nodes) throw std::invalid_argument("there is no such server");
+        count.server = node(static_cast<std::uint32_t>(server));
+        count.at = Time{} + duration_in(saved->at(3));
+    }
+    return counts;
 }
 
 std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* field) {
@@ -146,9 +166,8 @@ std::string to_json(const RunRecord& record) {
     if (!record.faults.empty()) json["faults"] = record.faults;
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
-    for (std::size_t i = 0; i < budgets.size(); ++i)
-        if (const scenarios::Cost& cost = record.costs[i]; cost.all > 0)
-            json["costs"][std::string(budgets[i].name)] = {cost.needless, cost.all};
+    write_counts(record.counts, json);
+    if (record.is_conclusive) json["conclusive"] = true;
     if (record.elapsed) json["elapsed_us"] = record.elapsed->us;
     return json_line(json);
 }
@@ -179,7 +198,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.is_watched = json.value("watched", false);
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
-        if (json.contains("costs")) record.costs = costs_in(json["costs"]);
+        if (json.contains("costs")) record.counts = counts_in(json["costs"]);
+        record.is_conclusive = json.value("conclusive", false);
         if (json.contains("elapsed_us")) record.elapsed = duration_in(json["elapsed_us"]);
     });
     if (!errors.empty()) return errors;

@@ -1,0 +1,156 @@
+// Our Raft neglects no duty, and one that ignores a setting, an input, or a message does.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <variant>
+
+#include "scenarios/budgets/run_meter.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tests/scenarios/judge/altered_raft.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+struct Neglect {
+    std::string duty;
+    std::string scenario;
+    Alteration alteration{};
+    void (*misreads)(raft::Settings&) = [](raft::Settings&) {};
+};
+
+Counts counts_of(const Scenario& scenario, const Neglect& neglect, std::set<Feature> lacking = {}) {
+    RunMeter meter(scenario.setup, std::move(lacking));
+    RunOptions options;
+    options.seed = scenario.setup.seed;
+    options.recording = &meter;
+    options.consensus = meter.watching([&neglect](raft::Settings settings) {
+        neglect.misreads(settings);
+        return std::make_unique<AlteredRaft>(settings, neglect.alteration);
+    });
+    run(scenario, options);
+    return meter.counts();
+}
+
+Count count_of(const Neglect& neglect, std::set<Feature> lacking = {}) {
+    const Scenario scenario =
+        parse("nodes 3\nclients 5\nliveness off\n" + neglect.scenario + "wait 1s\n", "test")
+            .value();
+    const auto all = all_budgets();
+    const auto row = std::find_if(all.begin(), all.end(),
+                                  [&](const Budget& each) { return each.name == neglect.duty; });
+    return counts_of(scenario, neglect, std::move(lacking))
+        .at(static_cast<std::size_t>(row - all.begin()));
+}
+
+void expect_noticed(const Neglect& neglect) {
+    const Cost correct = count_of({neglect.duty, neglect.scenario}).cost;
+    EXPECT_GT(correct.all, 0U) << neglect.duty;
+    EXPECT_EQ(correct.needless, 0U) << neglect.duty;
+    const Count wrong = count_of(neglect);
+    EXPECT_GT(wrong.cost.needless, 0U) << neglect.duty;
+    EXPECT_NE(wrong.server, nobody) << neglect.duty;
+}
+
+template <class Input>
+Alteration deaf_to() {
+    return {.ignores = [](const raft::Input& in) { return std::holds_alternative<Input>(in); }};
+}
+
+Alteration never_sending(raft::MessageKind kind) {
+    return {.change = [kind](raft::Effects& effects) {
+        std::erase_if(effects.messages, [kind](const auto& each) { return each.kind == kind; });
+    }};
+}
+
+const std::string writes =
+    "load c1..c5 put 100% on 3 keys every 1ms for 150 operations\nawait load done within 9s\n";
+const std::string backlog = "elect n1\nwait 100ms\ncrash n3\n" + writes + "restart n3\n";
+const std::string reads = "elect n1\nload c1 get 100% on 1 keys every 70ms for 1s\n";
+
+TEST(Duties, NoticeASettingWithoutItsEffect) {
+    using S = raft::Settings;
+    const std::string compacts = "raft snapshot-every 20 keep 0 chunk 40B\n" + backlog;
+    const Neglect all[] = {
+        {"ignored_batch", "raft batch 2\n" + backlog, {}, [](S& s) { s.batch = 3; }},
+        {"small_batches", backlog, {}, [](S& s) { s.batch = 1; }},
+        {"ignored_inflight", "raft inflight 2\n" + writes, {}, [](S& s) { s.inflight = 3; }},
+        {"late_entries",
+         "network latency 20ms\nload c1..c5 put 100% on 1 keys every 1ms..90ms for 1s\n",
+         {},
+         [](S& s) { s.inflight = 1; }},
+        {"ignored_chunk", compacts, {}, [](S& s) { s.chunk = 41; }},
+        {"uncompacted_logs", compacts, {}, [](S& s) { s.keep = 1000; }},
+        {"early_snapshots", compacts, {}, [](S& s) { s.snapshot_every = 2; }},
+        {"late_snapshots", compacts, deaf_to<raft::Compact>()},
+        {"ignored_pre_vote", "", {}, [](S& s) { s.pre_vote = raft::Switch::off; }},
+        {"late_step_downs",
+         "elect n1\nisolate n1\n",
+         {},
+         [](S& s) { s.check_quorum = raft::Switch::off; }},
+        {"late_heartbeats", "", {}, [](S& s) { s.heartbeat = milliseconds(140); }},
+        {"late_elections",
+         "",
+         {},
+         [](S& s) { s.election_min = s.election_max = milliseconds(400); }},
+        {"same_timeouts", "isolate all\n", {}, [](S& s) { s.election_max = s.election_min; }},
+        {"unused_leases",
+         "raft reads lease\nnetwork latency 9ms\n" + reads,
+         {},
+         [](S& s) { s.reads = raft::ReadMode::index; }},
+        {"unused_follower_reads",
+         "raft follower-reads on\nload c2 get 100% on 1 keys every 70ms via n2 for 1s just in "
+         "case\nload c1 get 100% on 1 keys every 70ms via n3 for 1s just in case\n",
+         {},
+         [](S& s) { s.follower_reads = raft::Switch::off; }},
+        {"refused_requests", writes, {}, [](S& s) { s.uncommitted = 1; }},
+        {"ignored_overload", "raft uncommitted 2\n" + writes, {}, [](S& s) { s.uncommitted = 3; }},
+    };
+    for (const Neglect& each : all) expect_noticed(each);
+}
+
+TEST(Duties, NoticeAFeatureWithoutItsEffect) {
+    using enum raft::MessageKind;
+    const std::string leads = "elect n1\nwait 100ms\n";
+    const Neglect all[] = {
+        {"late_transfers", leads + "transfer leadership to n2 for 300ms\n",
+         deaf_to<raft::TransferLeadership>()},
+        {"ignored_changes", leads + "remove n3 for 300ms\n", deaf_to<raft::ChangeMembers>()},
+        {"missed_handovers", leads + "remove n1\n", never_sending(timeout_now)},
+        {"late_reads", reads, deaf_to<raft::ReadRequest>()},
+        {"unanswered_votes", "raft pre-vote off check-quorum off\n",
+         never_sending(request_vote_reply)},
+        {"unanswered_appends", "", never_sending(append_entries_reply)},
+        {"silent_leaders", "", never_sending(append_entries)},
+    };
+    for (const Neglect& each : all) expect_noticed(each);
+}
+
+TEST(Duties, DemandNoSettingThatARaftDoesNotDeclare) {
+    const Neglect large{
+        "ignored_batch", "raft batch 2\n" + backlog, {}, [](raft::Settings& s) { s.batch = 3; }};
+    EXPECT_EQ(count_of(large, {Feature::batch}).cost.all, 0U);
+}
+
+TEST(Duties, AreDoneByOurRaftUnderRandomFaults) {
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Counts counts = counts_of(random_scenario(seed, {}), {});
+        for (std::size_t i = budgets.size(); i < counts.size(); ++i)
+            EXPECT_TRUE(counts[i].cost.needless == 0 || all_budgets()[i].percent > 0)
+                << all_budgets()[i].name << ", seed " << seed;
+    }
+}
+
+TEST(BudgetSums, AllowAFewBadRunsAndMoreInALongCampaign) {
+    const Budget none{"none", 0, ""};
+    BudgetSum sum;
+    for (int bad = 1; bad <= 8; ++bad) {
+        sum.add({{1, 1}});
+        EXPECT_EQ(sum.is_over(none), bad >= 4);
+        EXPECT_EQ(sum.is_far_over(none), bad == 8);
+    }
+    while (sum.runs < 5'000) sum.add({});
+    EXPECT_FALSE(sum.is_over(none));
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
