@@ -51,8 +51,10 @@ void Replication::follow_disk(const Record& event) {
 
 void Replication::on_request(const Record& event) {
     const Situation::Server& server = at_[event.node];
-    if (server.role != raft::Role::leader || !at_.is_healthy(now_)) return;
-    ++healthy_requests_;
+    if (!at_.is_healthy(now_)) return;
+    const bool leads = server.role == raft::Role::leader;
+    if (leads || at_.setup.raft.follower_reads) ++healthy_requests_;
+    if (!leads) return;
     // A small window makes requests wait on purpose, and a new leader first repairs the logs.
     const bool is_ready = at_.setup.raft.inflight >= 4 * std::uint64_t{at_.setup.clients} &&
                           at_.setup.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
