@@ -103,6 +103,9 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
     else if (m.request == own.chunk)
         at.count("dropped_chunks", s,
                  {m.end < (m.offset == own.end && m.offset > 0 ? own.chunk->end : own.end)});
+    if (m.end == own.chunk->size && s.committed < own.chunk->index)
+        at.expect_in_role("dropped_chunks", s, at.at_once,
+                          [&s, index = own.chunk->index] { return s.committed >= index; });
     if (m.end != own.end) own.is_written = s.wrote_in == event.record.cause;
     own.end = m.end;
     own.has_restarted = false;

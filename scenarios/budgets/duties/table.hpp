@@ -69,7 +69,7 @@ inline constexpr std::array table = {
     Budget{"late_chunks", 0, "answers to a chunk didn't make the leader send the next one at once"},
     Budget{"repeated_chunks", 0, "chunks were sent again without waiting for an answer"},
     Budget{"dropped_chunks", 0,
-           "chunks weren't accepted although the follower had all earlier ones"},
+           "chunks weren't accepted or installed although the follower had all earlier ones"},
     Budget{"forgotten_chunks", 0, "restarts lost the chunks that the follower had synced"},
     // Clients, reads, and leases
     Budget{"ignored_requests", 0, "requests to a follower were neither answered nor forwarded"},
