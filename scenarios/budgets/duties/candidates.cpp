@@ -14,7 +14,7 @@ void on_timeout(Model& at, Server& s) {
     at.count("late_elections", s);
     if (!may_have_been_called(s))
         at.count("needless_votes", s,
-                 {s.heard_leader < at.now() && at.is_recent(s, s.heard_leader)});
+                 {s.heeded_leader < at.now() && at.is_recent(s, s.heeded_leader)});
     // A server that is no voter may be the only one whose log can win (§4.2.2).
     at.count("non_voter_elections", s,
              {!s.is_voter() && s.committed >= std::max(s.members_index, s.last_change) &&

@@ -94,6 +94,8 @@ void Model::follow_sent(const Event& event) {
     const bool is_reply = m.answers_vote() || m.answers_leader();
     const bool answers_several = link.unanswered > 1;
     if (is_reply) link.unanswered = 0;
+    if (m.answers_leader() && event.record.peer == event.server.leader)
+        event.server.heeded_leader = event.server.heard_leader;
     if (!is_reply && m.kind != MessageKind::other) return;
     link.answered = seq_;
     if (m.answer != Message::Answer::no) link.agreed = seq_;

@@ -198,7 +198,8 @@ struct Life {
     std::array<bool, raft::file_count> is_dirty{};
 
     Time heard_leader = long_ago;
-    NodeId heard_from;  // in this term
+    Time heeded_leader = long_ago;  // and answered, so no transport of its own dropped the message
+    NodeId heard_from;              // in this term
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
     Number highest_term_heard = 0;
