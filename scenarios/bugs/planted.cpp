@@ -7,6 +7,8 @@
 
 namespace whitewater::bugs {
 
+unsigned long long memory[64][64];  // of the planted bug in each server; see weave/weave.cpp
+
 // The number of the planted bug: its position in names(), from 1. 0: none. The woven sources read
 // it.
 extern int planted;

@@ -35,6 +35,13 @@ enum class LivenessScope {
     all,
     core,  // a random quorum of the smallest size; the other members are crashed for good
     off,   // there is no liveness phase: the run ends with its last step
+    // These are like `all`. Then a majority must serve, while the other members have this fault:
+    cut_off,
+    one_way,
+    partial,
+    flapping,
+    stalled_disk,
+    each_voter,  // like `all`; then each voter must lead and serve
 };
 
 // "must violate PROPERTY or ALTERNATIVE within N seeds", for a Raft that is broken on purpose.

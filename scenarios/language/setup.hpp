@@ -89,6 +89,7 @@ struct Setup {
     InitialLogs logs;
     Requirements requirements{};  // another Raft runs the scenario only if it has them
     OptionValues options{};       // of another Raft's adapter
+    bool is_lenient = false;      // a step that fails is skipped, and none has to have an effect
 
     // Returns the number of voters, learners, and spares. The last machine is n`machines()`.
     std::uint32_t machines() const { return nodes + learners + spares; }
@@ -141,6 +142,7 @@ enum class Setting {
     raft_longest_stall,
     raft_follower_reads,
     disk_sector,
+    lenient,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -264,6 +266,7 @@ inline SettingRows of_test(Setup& s) {
     return {
         {liveness, "liveness", &s.liveness, {},
          {.swarm = {4, "core", all, "core"}, .shrinker = keeps_it}},
+        {lenient, "lenient", &s.is_lenient, {}, {.shrinker = keeps_it}},
         {mutation, "mutation", &s.mutation, {plain, "the name of a mutation"},
          {.guests = only_ours, .shrinker = keeps_it}},
         {must, "must", &s.must, {}, {.shrinker = keeps_it}},

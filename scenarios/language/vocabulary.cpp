@@ -33,7 +33,9 @@ VOCABULARY(ReadMode, "a read mode",  //
 VOCABULARY(LatencyShape, "a latency distribution",  //
            {"uniform", uniform}, {"exponential", exponential})
 
-VOCABULARY(LivenessScope, "the nodes to repair", {"all", all}, {"core", core}, {"off", off})
+VOCABULARY(LivenessScope, "the nodes to repair", {"all", all}, {"core", core}, {"off", off},
+           {"cut-off", cut_off}, {"one-way", one_way}, {"partial", partial}, {"flapping", flapping},
+           {"stalled-disk", stalled_disk}, {"each-voter", each_voter})
 
 // The selectors that are a single word. Pick::node and Pick::name have no word of their own.
 VOCABULARY(Pick, "a selector",                            //
@@ -174,10 +176,11 @@ std::vector<std::string_view> words_of_all() {
 }
 
 std::vector<std::string_view> all_words() {
-    auto words = words_of_all<CrashStyle, ReadMode, LatencyShape, LivenessScope, Pick, MessageKind,
-                              FaultKind, Role, Presence, MessageRule::Effect, CrashAt::Moment,
+    auto words = words_of_all<CrashStyle, ReadMode, LatencyShape, Pick, MessageKind, FaultKind,
+                              Role, Presence, MessageRule::Effect, CrashAt::Moment,
                               CrashAt::IoAction, DiskFails::Operation, DiskRots::Area,
                               Watch::Demand, OperationKind, Outcome::Kind>();
+    words.insert(words.end(), {"core", "off"});  // the other values of `liveness` are free
     words.insert(words.end(), reserved_setup_words.begin(), reserved_setup_words.end());
     words.insert(words.end(), step_statements.begin(), step_statements.end());
     words.insert(words.end(), other_words.begin(), other_words.end());

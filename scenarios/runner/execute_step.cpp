@@ -173,8 +173,10 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
         const Time now = cluster_.world().now();
         cursor_ = Answer{
             &operation, &step, {}, operation.within ? now + *operation.within : Time::never()};
-        task.done = [this](const kv::OperationResult& result) {
-            std::get<Answer>(cursor_).result = result;
+        // With `lenient on`, the steps may have gone on without the answer.
+        task.done = [this, event = last_step_event_](const kv::OperationResult& result) {
+            auto* answer = std::get_if<Answer>(&cursor_);
+            if (answer != nullptr && last_step_event_ == event) answer->result = result;
         };
     }
     cluster_.submit(ordinal, std::move(task));

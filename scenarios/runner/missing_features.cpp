@@ -11,6 +11,7 @@
 #include "raft/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
+#include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -19,7 +20,8 @@ namespace {
 
 bool names_liveness(std::string_view word) {
     return word == scenarios::name_of(Verdict::liveness) ||
-           std::find(recovery_ids.begin(), recovery_ids.end(), word) != recovery_ids.end();
+           std::find(recovery_ids.begin(), recovery_ids.end(), word) != recovery_ids.end() ||
+           std::find(service_ids.begin(), service_ids.end(), word) != service_ids.end();
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
+#include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/checks/vacuity_check.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
@@ -131,15 +132,34 @@ class Run {
     // got what it waited for, because no stall can explain it then.
     void check_liveness(const Setup& setup) {
         steps_.stop_everything();
-        const bool is_strict = options_.lightest_failure() == raft::Gravity::advice;
+        const Patience patience = fails_on_advice() ? Patience::usual : Patience::generous;
         std::optional<LivenessPhase> phase;
         cluster_.note_failures([&] {
-            phase.emplace(setup, cluster_, steps_.administrator(), options_.seed,
-                          is_strict ? Patience::usual : Patience::generous);
+            phase.emplace(setup, cluster_, steps_.administrator(), options_.seed, patience);
         });
         if (!phase) return;
         await_recovery(*phase);
         result_.exemptions = phase->exemptions();
+        if (!result_.figures.recovery || cluster_.first_property()) return;
+        if (const auto check = service_check(setup, cluster_, patience))
+            await_service(*check, *phase);
+    }
+
+    bool fails_on_advice() const { return options_.lightest_failure() == raft::Gravity::advice; }
+
+    void await_service(ServiceCheck& check, LivenessPhase& phase) {
+        for (bool is_over = false; !is_over && !is_finished();) {
+            cluster_.note_failures([&] {
+                phase.stop_removed_servers();
+                is_over = check.advance();
+            });
+            const Time soon = cluster_.world().now() + scenario_.setup.raft.heartbeat;
+            if (!is_over && !has_failed()) advance(std::min(check.wakes_at(), soon));
+        }
+        for (const Exemption& each : check.exemptions) result_.exemptions.push_back(each);
+        if (!check.failure) return;
+        const bool fails = fails_on_advice() || check.failure->gravity != raft::Gravity::advice;
+        (fails ? result_.findings : result_.advice).push_back(*check.failure);
     }
 
     void await_recovery(LivenessPhase& phase) {
@@ -253,12 +273,13 @@ class Run {
         judge_history();
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
         if (result_.findings.empty() && !options_.until) {
-            for (const Finding& each : vacuity.vacuous()) add_of_step(each);
+            if (!scenario_.setup.is_lenient)
+                for (const Finding& each : vacuity.vacuous()) add_of_step(each);
             if (cluster_.world().steps() == 0)
                 add(Verdict::vacuous, "vacuity_check.nothing_happened",
                     "the run ended before anything happened");
         }
-        result_.warnings = vacuity.warnings();
+        if (!scenario_.setup.is_lenient) result_.warnings = vacuity.warnings();
         judge_unobserved_violations();
         rank(result_.findings);
         if (!result_.findings.empty()) result_.verdict = result_.findings.front().verdict;
@@ -317,8 +338,12 @@ class Run {
         std::vector<Exemption>& list = result_.exemptions;
         if (scenario_.setup.liveness == LivenessScope::off)
             list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
-        if (scenario_.setup.raft.audit && options_.lightest_failure() != raft::Gravity::advice)
+        if (scenario_.setup.raft.audit && !fails_on_advice())
             list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
+        if (const auto& step = steps_.first_skipped())
+            list.push_back({"step.skipped",
+                            fmt::format("steps that failed, first in line {}", step->where.line),
+                            "the scenario has `lenient on`"});
         fitted_.exempt(steps_.administrator(), list);
         exempt_void(cluster_, list);
         result_.void_reason = void_reason(cluster_);
@@ -362,35 +387,6 @@ RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options)
         set_findings(*options.trace, result.findings);
     }
     return result;
-}
-
-MustResult judge_must(const Scenario& scenario, const RunResult& result) {
-    const MustViolate& must = *scenario.setup.must;
-    const auto may_be_first = [&must](std::string_view name) {
-        return std::find(must.alternatives.begin(), must.alternatives.end(), name) !=
-               must.alternatives.end();
-    };
-    if (!raft::check_named(must.property)) {
-        if (result.findings.empty()) return MustResult::inconclusive;
-        const Finding& first = result.findings.front();
-        if (first.id == must.property || name_of(first.verdict) == must.property)
-            return MustResult::expected;
-        return may_be_first(first.name) || may_be_first(name_of(first.verdict))
-                   ? MustResult::inconclusive
-                   : MustResult::unexpected;
-    }
-    const bool wants_property = is_property(*raft::check_named(must.property));
-    // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
-    for (const Finding& finding : result.findings) {
-        const std::optional<raft::Check> check = raft::check_named(finding.name);
-        if (!check.has_value())
-            return may_be_first(name_of(finding.verdict)) ? MustResult::inconclusive
-                                                          : MustResult::unexpected;
-        if (is_property(*check) != wants_property) continue;
-        if (finding.name == must.property) return MustResult::expected;
-        return may_be_first(finding.name) ? MustResult::inconclusive : MustResult::unexpected;
-    }
-    return MustResult::inconclusive;
 }
 
 }  // namespace whitewater::scenarios

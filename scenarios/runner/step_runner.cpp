@@ -68,6 +68,18 @@ Conditions StepRunner::conditions() const {
 
 void StepRunner::wake_up() {
     if (failure_.has_value()) return;
+    for (run_due_steps(); failure_.has_value() && scenario_.setup.is_lenient; run_due_steps()) {
+        // These say what must hold, and the others only how to get there.
+        if (failure_->name == "expect" || failure_->name == "always" || failure_->name == "never")
+            return;
+        if (!first_skipped_) first_skipped_ = failure_;
+        failure_.reset();
+        has_missed_answer_ = false;
+        cursor_ = Nothing{};
+    }
+}
+
+void StepRunner::run_due_steps() {
     check_watches();
     while (!failure_.has_value() && can_continue()) {
         const bool waited_for_event = std::holds_alternative<Awaiting>(cursor_) ||

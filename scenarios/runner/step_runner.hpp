@@ -51,7 +51,9 @@ class StepRunner {
 
     // Returns the failure of a step. No step runs after it.
     const std::optional<Finding>& failure() const { return failure_; }
-    // Returns true if that step has failed because an operation got no answer in time.
+    // With `lenient on`, returns the first step that failed and was skipped.
+    const std::optional<Finding>& first_skipped() const { return first_skipped_; }
+    // Returns true if the step of failure() has failed because an operation got no answer in time.
     bool has_missed_answer() const { return has_missed_answer_; }
     // Returns true if that step's wait would be over now. For an operation, `later` ones stand in.
     bool is_met_too_late(const RecoveryClients& later) const;
@@ -117,6 +119,7 @@ class StepRunner {
     // Adds a step to the trace, or a round if `action` is null. It causes the next events.
     void announce(const std::string& text, int line, const Action* action, sim::Seq cause);
     void wake_up();
+    void run_due_steps();
     Time earliest_change() const;
     bool can_continue();
     bool is_met(const Awaiting& awaiting);
@@ -175,6 +178,7 @@ class StepRunner {
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
     std::uint64_t answered_operations_ = 0;  // operations without `->`
     std::optional<Finding> failure_;
+    std::optional<Finding> first_skipped_;
     bool has_missed_answer_ = false;
 };
 

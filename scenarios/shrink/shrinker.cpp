@@ -204,6 +204,8 @@ void Shrinker::write_repairs() {
 
 void Shrinker::drop_cautions() {
     tried_.clear();  // the original may have had none
+    if (Draft strict = draft(); std::exchange(strict.setup.is_lenient, false))
+        adopt_first({strict}, 0);
     for (std::size_t i = draft().steps.size(); i-- > 0;)
         adopt_first(without_caution(draft(), i), 0);
 }

@@ -35,6 +35,7 @@ bool renumber(FaultStep& fault, NodeId removed) {
 // Returns false if the step makes no sense without the machine.
 bool renumber(Action& action, NodeId removed) {
     if (auto* fault = std::get_if<FaultStep>(&action)) return renumber(*fault, removed);
+    if (auto* elect = std::get_if<Elect>(&action)) return renumber(elect->who, removed);
     if (auto* request = std::get_if<Administration>(&action)) {
         if (request->learners && !renumber(*request->learners, removed)) request->learners.reset();
         return renumber(request->who, removed);

@@ -80,6 +80,9 @@ class StepVariants {
     void simplify(const Administration& request) {
         if (request.lasting) change<Administration>([](Administration& r) { r.lasting.reset(); });
     }
+    void simplify(const Elect& elect) {
+        if (elect.within) change<Elect>([](Elect& e) { e.within.reset(); });
+    }
     void simplify(const Load& load) {
         if (load.is_precaution) change<Load>([](Load& l) { l.is_precaution = false; });
         if (load.keys > 1) change<Load>([](Load& l) { l.keys = 1; });

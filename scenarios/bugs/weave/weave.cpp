@@ -32,6 +32,9 @@
 //   context if it doesn't.
 // - Statements end with `;`, or with the `}` of a block. Anything else is an expression. Text
 //   inside a macro such as CHECK can't be changed, so replace the whole statement.
+// - A bug can't add a member. It may keep numbers in `bugs::memory[SERVER]`, which guards.bug
+// clears
+//   when that server starts.
 //
 // The changes of guards.bug apply whenever any bug is planted. A file that doesn't end in .bug is
 // no bug. Its changes apply whenever the C++ condition in its line `# when: ...` is true, also
@@ -221,8 +224,9 @@ class Weaver {
     Weaver(const std::string& source, std::string path) : source_(source), path_(std::move(path)) {}
 
     std::string weave(const std::vector<Edit>& edits) const {
-        return "namespace whitewater::bugs {\nextern int planted;\n}\n#line 1 \"" + path_ + "\"\n" +
-               render(0, source_.size(), edits);
+        return "namespace whitewater::bugs {\nextern int planted;\nextern unsigned long long "
+               "memory[64][64];\n}\n#line 1 \"" +
+               path_ + "\"\n" + render(0, source_.size(), edits);
     }
 
   private:

@@ -214,7 +214,8 @@ std::vector<Diagnostic> warnings_about(const Scenario& scenario) {
     constexpr std::size_t longest_warning = 400;  // bytes; it may quote a long value
     std::vector<Warning> found;
     for (const auto part : {doubtful_words, doubtful_settings, doubtful_steps})
-        for (Warning& warning : part(scenario)) found.push_back(std::move(warning));
+        if (part != doubtful_steps || !scenario.setup.is_lenient)
+            for (Warning& warning : part(scenario)) found.push_back(std::move(warning));
     std::stable_sort(found.begin(), found.end(),
                      [](const Warning& a, const Warning& b) { return a.at.line < b.at.line; });
     if (found.size() > most_warnings + 1) {

@@ -1,0 +1,112 @@
+// Checks that each voter can lead and serve. A server may be broken in a way that only shows then.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/checks/service_probe.hpp"
+#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/runner/faults/elect.hpp"
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class EachVoter final : public ServiceCheck {
+  public:
+    EachVoter(const Setup& setup, kv::Cluster& cluster, Patience patience)
+        : setup_(setup),
+          cluster_(cluster),
+          patience_(patience),
+          limit_(std::in_place, setup, cluster, patience),
+          probe_(cluster, Key(cluster.settings().seed).with("each voter"), limit_->usual() / 8),
+          waiting_(cluster.up() - cluster.world().lost_disks().all()) {
+        // The present leader has just served.
+        waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));
+        next_voter();
+    }
+
+    bool advance() override {
+        if (probe_.take_success()) next_voter();
+        if (voter_ == nobody) return true;
+        const Time now = cluster_.world().now();
+        if (campaign_) {
+            if (campaign_->advance()) campaign_.reset();
+        } else if (cluster_.leader(cluster_.servers()) == voter_) {
+            has_led_ = true;
+            probe_.ask(voter_);
+        } else if (cluster_.is_converged()) {
+            campaign_.emplace(cluster_, setup_, voter_, limit_->deadline() - now);
+        }
+        if (now < (campaign_ ? campaign_->deadline() : limit_->deadline())) return false;
+        if (const std::string reason = excuse(); reason.empty())
+            fail_now(finding(), cluster_.world());
+        else
+            exemptions.push_back(
+                {"recovery.each_voter",
+                 fmt::format("that {} and the voters after it can lead", name_of(voter_)), reason});
+        return true;
+    }
+
+    Time wakes_at() const override {
+        return campaign_ ? campaign_->wakes_at() : limit_->deadline();
+    }
+
+  private:
+    void next_voter() {
+        if (exemptions.empty()) exemptions = limit_->exemptions();
+        if (campaign_) campaign_->end();
+        campaign_.reset();
+        voter_ = (waiting_ & cluster_.configuration().voters()).lowest();
+        waiting_.erase(voter_);
+        has_led_ = false;
+        limit_.emplace(setup_, cluster_, patience_);
+    }
+
+    // Returns why a correct Raft may not have elected the voter; empty if there is no such reason.
+    std::string excuse() const {
+        if (!cluster_.configuration().voters().contains(voter_)) return "it was no longer a voter";
+        if (!campaign_) return {};
+        const NodeId leader = cluster_.leader(cluster_.servers()).value_or(voter_);
+        if (leader == voter_ || setup_.raft.check_quorum ||
+            cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader)))
+            return {};
+        return "it needed the vote of the leader, which need not step down without check-quorum";
+    }
+
+    Finding finding() const {
+        const bool is_elected = has_led_ && !campaign_;
+        const std::string problem =
+            !is_elected ? "had not become the leader, although the others were held back for it"
+                        : fmt::format("was elected, but had served no {}",
+                                      probe_.has_written() ? "read" : "write");
+        Finding made = make_finding(
+            Verdict::liveness, is_elected ? "recovery.cannot_serve" : "recovery.cannot_lead",
+            fmt::format("the cluster had recovered, but by {}, the voter {} {}: {}",
+                        to_text(cluster_.world().now()), name_of(voter_), problem,
+                        describe(cluster_)));
+        made.servers = {voter_};
+        return made;
+    }
+
+    const Setup& setup_;
+    kv::Cluster& cluster_;
+    Patience patience_;
+    std::optional<RecoveryLimit> limit_;  // for the present voter
+    ServiceProbe probe_;
+    NodeSet waiting_;
+    NodeId voter_;
+    bool has_led_ = false;
+    std::optional<Campaign> campaign_;
+};
+
+}  // namespace
+
+std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& cluster,
+                                               Patience patience) {
+    return std::make_unique<EachVoter>(setup, cluster, patience);
+}
+
+}  // namespace whitewater::scenarios

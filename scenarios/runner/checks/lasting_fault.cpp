@@ -1,0 +1,184 @@
+// Checks that a healthy majority serves while a fault of the other servers lasts.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/checks/service_probe.hpp"
+#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "sim/chaos/choose_nodes.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class LastingFault final : public ServiceCheck {
+  public:
+    LastingFault(const Setup& setup, kv::Cluster& cluster, Patience patience)
+        : setup_(setup),
+          cluster_(cluster),
+          key_(Key(cluster.settings().seed).with("lasting fault")),
+          limit_(setup, cluster, excuse().empty() ? patience : Patience::usual),
+          probe_(cluster, key_, limit_.usual() / 8),
+          began_(cluster.world().now()),
+          asked_since_(began_) {
+        choose_sides();
+        if (!others_.is_empty()) impose();
+    }
+
+    bool advance() override {
+        if (others_.is_empty()) return leave_unchecked("a majority needs all running members");
+        const Time now = cluster_.world().now();
+        if (now >= next_flap_) flap();
+        if (probe_.take_success()) {
+            if (now > asked_since_ + limit_.usual()) exemptions = limit_.exemptions();
+            if (++served_ == rounds) return true;
+            asked_since_ = now + setup_.raft.election.max;
+        }
+        const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+        if (leader && now >= asked_since_) probe_.ask(*leader);
+        if (now < deadline()) return false;
+        if (!cluster_.membership().is_met_by(healthy_))
+            return leave_unchecked("the members changed, and no majority was healthy any more");
+        fail_now(outage(), cluster_.world());
+        return true;
+    }
+
+    Time wakes_at() const override { return std::min(next_flap_, deadline()); }
+
+  private:
+    // An election timeout lies between two rounds, because the others disrupt only after theirs.
+    static constexpr int rounds = 3;
+
+    Time deadline() const { return limit_.deadline() + (asked_since_ - began_); }
+
+    // The fault usually hits the leader, which is the harder case.
+    void choose_sides() {
+        healthy_ = cluster_.running_members() - cluster_.world().lost_disks().all();
+        const auto leave_out = [this](NodeSet one) {
+            if (cluster_.membership().is_met_by(healthy_ - one)) healthy_ = healthy_ - one;
+        };
+        if (chance(key_.with("leader"), Ratio::percent(75)))
+            leave_out(NodeSet::of(cluster_.leader(cluster_.servers()).value_or(nobody)));
+        for (NodeSet undecided = healthy_; !undecided.is_empty();) {
+            const NodeSet one = sim::choose_nodes(undecided, 1, key_);
+            undecided = undecided - one;
+            leave_out(one);
+        }
+        others_ = cluster_.running_members() - healthy_;
+    }
+
+    void impose() {
+        if (setup_.liveness == LivenessScope::flapping) {
+            faults_.push_back(fmt::format("the links of {} flapped", list_of(others_)));
+            next_flap_ = began_;
+        } else if (setup_.liveness == LivenessScope::stalled_disk) {
+            inject(sim::OnMachines{others_, DiskSlow{limit_.usual() * 100}});
+        } else if (setup_.liveness == LivenessScope::one_way) {
+            inject(chance(key_.with("deaf"), Ratio::percent(67))
+                       ? sim::OnLinks{healthy_, others_, Cut{}}
+                       : sim::OnLinks{others_, healthy_, Cut{}});
+        } else if (setup_.liveness == LivenessScope::partial) {
+            for (const NodeId id : others_) cut_partly(id);
+        } else {
+            inject(whole_cut());
+        }
+    }
+
+    sim::OnLinks whole_cut() const {
+        return {others_, cluster_.servers() - others_, Cut{}, Direction::both_ways};
+    }
+
+    // The server still reaches one or two of the healthy ones, but never all.
+    void cut_partly(NodeId id) {
+        const Key key = key_.with(id.value);
+        const std::uint64_t count =
+            std::min<std::uint64_t>(uniform(key, 1, 2), healthy_.size() - 1);
+        const NodeSet reached = sim::choose_nodes(healthy_, count, key) | NodeSet::of(id);
+        inject(sim::OnLinks{NodeSet::of(id), cluster_.servers() - reached, Cut{},
+                            Direction::both_ways});
+    }
+
+    void flap() {
+        const Time now = cluster_.world().now();
+        const auto period = [&](std::string_view name) {
+            return uniform(key_.with(name).with(static_cast<std::uint64_t>(now.us)),
+                           setup_.raft.election.min / 4 + microseconds(1),
+                           setup_.raft.election.max * 2);
+        };
+        cluster_.world().inject(whole_cut(), period("down"));
+        next_flap_ = now + period("down") + period("up");
+    }
+
+    void inject(const sim::Fault& fault) {
+        cluster_.world().inject(fault);
+        faults_.push_back(fmt::format("'{}' lasted", sim::to_text(fault, {})));
+    }
+
+    bool leave_unchecked(const char* reason) {
+        exemptions.push_back({"recovery.lasting_fault", "service under a lasting fault", reason});
+        return true;
+    }
+
+    // Returns what is missing, if Raft itself doesn't promise to serve under this fault.
+    std::string excuse() const {
+        if (setup_.liveness == LivenessScope::cut_off) return {};
+        if (setup_.liveness == LivenessScope::stalled_disk)
+            return "a leader that commits without its own disk (§10.2.1), or that steps down when "
+                   "its writes stall";
+        std::vector<std::string_view> missing;
+        if (!setup_.raft.check_quorum)
+            missing.emplace_back("check-quorum, so that a leader without answers steps down");
+        if (!setup_.raft.pre_vote)
+            missing.emplace_back("pre-vote, so that a server that can't win deposes nobody");
+        return fmt::format("{}", fmt::join(missing, ", and "));
+    }
+
+    const char* outage_id() const {
+        if (setup_.liveness == LivenessScope::cut_off) return "recovery.outage_cut_off";
+        if (setup_.liveness == LivenessScope::stalled_disk) return "recovery.outage_stalled_disk";
+        if (!setup_.raft.check_quorum) return "recovery.needs_check_quorum";
+        return setup_.raft.pre_vote ? "recovery.outage_bad_links" : "recovery.needs_pre_vote";
+    }
+
+    Finding outage() const {
+        const std::string missing = excuse();
+        Finding finding = make_finding(
+            Verdict::liveness, outage_id(),
+            fmt::format("no {} was served from {} to {}, while {}. {} formed a healthy majority{}: "
+                        "{}",
+                        probe_.has_written() ? "read" : "write", to_text(asked_since_),
+                        to_text(cluster_.world().now()), fmt::join(faults_, " and "),
+                        list_of(healthy_),
+                        missing.empty() ? "" : ", but to serve here, a Raft needs " + missing,
+                        describe(cluster_)));
+        if (!missing.empty()) finding.gravity = raft::Gravity::advice;
+        for (const NodeId id : others_) finding.servers.push_back(id);
+        return finding;
+    }
+
+    const Setup& setup_;
+    kv::Cluster& cluster_;
+    Key key_;
+    RecoveryLimit limit_;  // for each round
+    ServiceProbe probe_;
+    Time began_;
+    Time asked_since_;
+    Time next_flap_ = Time::never();
+    NodeSet healthy_;
+    NodeSet others_;
+    std::vector<std::string> faults_;  // as clauses that can follow "while"
+    int served_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<ServiceCheck> check_lasting_fault(const Setup& setup, kv::Cluster& cluster,
+                                                  Patience patience) {
+    return std::make_unique<LastingFault>(setup, cluster, patience);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,65 @@
+// The second part of a liveness phase: a cluster that has recovered must go on serving.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/language/setup.hpp"
+#include "scenarios/runner/checks/recovery_limit.hpp"
+#include "scenarios/runner/exemption.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+// The IDs of these checks' findings.
+inline constexpr std::array<std::string_view, 7> service_ids{
+    "recovery.outage_cut_off",     "recovery.outage_bad_links", "recovery.outage_stalled_disk",
+    "recovery.needs_check_quorum", "recovery.needs_pre_vote",   "recovery.cannot_lead",
+    "recovery.cannot_serve"};
+
+// It begins with a cluster that has converged. Then only one configuration is in force, and each
+// voter has a log that can win, so it is clear what every Raft must achieve.
+class ServiceCheck {
+  public:
+    virtual ~ServiceCheck() = default;
+
+    // Call it before each event, and at least once per heartbeat. Returns true once it is over.
+    virtual bool advance() = 0;
+    // Returns a time at which advance() must be called even if no event happens before.
+    virtual Time wakes_at() const = 0;
+
+    std::optional<Finding> failure;
+    std::vector<Exemption> exemptions;
+
+  protected:
+    void fail_now(Finding finding, sim::World& world) {
+        finding.at = world.now();
+        finding.event = world.recorder().last();
+        failure = std::move(finding);
+    }
+};
+
+// A smallest majority stays healthy and connected. The other members get the fault that
+// `setup.liveness` names, and it never ends. The arguments must outlive the check.
+std::unique_ptr<ServiceCheck> check_lasting_fault(const Setup& setup, kv::Cluster& cluster,
+                                                  Patience patience);
+
+// Each voter is elected in turn, and must serve. The arguments must outlive the check.
+std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& cluster,
+                                               Patience patience);
+
+// Starts the check that `setup.liveness` asks for. Returns null if there is none.
+inline std::unique_ptr<ServiceCheck> service_check(const Setup& setup, kv::Cluster& cluster,
+                                                   Patience patience) {
+    if (setup.liveness <= LivenessScope::off) return nullptr;
+    return setup.liveness == LivenessScope::each_voter
+               ? check_each_voter(setup, cluster, patience)
+               : check_lasting_fault(setup, cluster, patience);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,38 @@
+// Submits the operations of a probe, and follows their results.
+#include "scenarios/runner/checks/service_probe.hpp"
+
+#include <string>
+#include <utility>
+
+namespace whitewater::scenarios {
+
+void ServiceProbe::ask(NodeId server) {
+    if (cluster_.world().now() < next_try_) return;
+    next_try_ = Time::never();
+    submit(server, kv::Request::put("closing", "probe" + std::to_string(operations_)));
+}
+
+bool ServiceProbe::take_success() {
+    if (has_read_) has_written_ = false;
+    return std::exchange(has_read_, false);
+}
+
+void ServiceProbe::submit(NodeId server, kv::Request request) {
+    kv::Task task;
+    task.op = {key_.with(++operations_).bits() | 1};
+    task.via = server;
+    task.timeout = timeout_;
+    task.done = [this, server, kind = request.kind](const kv::OperationResult& result) {
+        const bool is_answered = result.ending == kv::OperationResult::Ending::answered;
+        if (is_answered && kind != kv::OperationKind::get) {
+            has_written_ = true;
+            return submit(server, kv::Request::get("closing"));
+        }
+        has_read_ = is_answered;
+        next_try_ = cluster_.world().now() + cluster_.settings().raft.heartbeat;
+    };
+    task.request = std::move(request);
+    cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
+}
+
+}  // namespace whitewater::scenarios

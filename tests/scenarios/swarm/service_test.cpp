@@ -1,0 +1,102 @@
+// Lenient steps, service under a lasting fault, and service by each voter.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <set>
+#include <string>
+
+#include "scenarios/shrink/local_executor.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+using Ids = std::set<std::string>;
+
+// Returns the findings, advice, and exemptions of 30 seeds, as another Raft would get them.
+Ids outcomes_of(const std::string& text) {
+    Scenario scenario = parse(text, "test").value();
+    RunOptions options;
+    options.fail_on = raft::Gravity::hazard;
+    Ids ids;
+    for (scenario.setup.seed = 1; scenario.setup.seed <= 30; ++scenario.setup.seed) {
+        const RunResult result = run_here(scenario, options);
+        for (const Finding& each : result.findings)
+            ids.insert(each.where.line == 0 ? each.id : each.name);
+        for (const Finding& each : result.advice) ids.insert("advice " + each.id);
+        for (const Exemption& each : result.exemptions) ids.insert("exempt " + each.id);
+    }
+    return ids;
+}
+
+TEST(Lenient, SkipsAStepThatFailsAndSaysSo) {
+    const std::string steps = "crash leader\nawait n1 is down within 1s\ncrash n2\nelect n2\n";
+    EXPECT_EQ(outcomes_of(steps), Ids{"selector"});
+    EXPECT_EQ(outcomes_of("lenient on\n" + steps + "expect n2 is down\n"),
+              Ids{"exempt step.skipped"});
+}
+
+TEST(Lenient, StillChecksWhatMustHold) {
+    EXPECT_EQ(outcomes_of("lenient on\nexpect n1 is down\n"), Ids{"expect"});
+    EXPECT_EQ(outcomes_of("lenient on\nnever leader for 2s\n"), Ids{"never"});
+}
+
+TEST(Lenient, TakesNoLateAnswerForThatOfTheNextOperation) {
+    EXPECT_EQ(outcomes_of("lenient on\nc1 put x 1 -> ok within 1ms\nc1 put x 2 -> ok\n"
+                          "expect committed 2\n"),
+              Ids{"exempt step.skipped"});
+}
+
+TEST(Service, GoesOnUnderEachLastingFault) {
+    for (const char* fault :
+         {"cut-off", "one-way", "partial", "flapping", "stalled-disk", "each-voter"})
+        EXPECT_EQ(outcomes_of(fmt::format("liveness {}\nwait 1s\n", fault)), Ids{}) << fault;
+}
+
+TEST(Service, IsOwedByEveryRaftIfTheOthersAreCutOff) {
+    EXPECT_EQ(outcomes_of("raft pre-vote off check-quorum off\nliveness cut-off\nwait 1s\n"),
+              Ids{});
+}
+
+TEST(Service, UnderBadLinksIsAdviceWithoutCheckQuorum) {
+    for (const char* fault : {"one-way", "partial"})
+        EXPECT_EQ(outcomes_of(
+                      fmt::format("nodes 4\nraft check-quorum off\nliveness {}\nwait 1s\n", fault)),
+                  Ids{"advice recovery.needs_check_quorum"})
+            << fault;
+}
+
+TEST(Service, UnderBadLinksIsOwedWithPreVoteAndCheckQuorum) {
+    EXPECT_EQ(outcomes_of("nodes 3\nmutation pre_candidate_never_stands\nliveness one-way\n"
+                          "elect n1\nwait 1s\nisolate n2 for 400ms\nwait 1s\n"
+                          "isolate n3 for 400ms\nwait 1s\n"),
+              Ids{"recovery.outage_bad_links"});
+}
+
+TEST(Service, UnderAStalledDiskIsAdvice) {
+    EXPECT_EQ(outcomes_of("mutation commit_needs_own_disk\nliveness stalled-disk\nwait 1s\n"),
+              Ids{"advice recovery.outage_stalled_disk"});
+}
+
+TEST(Service, IsNotCheckedIfAMajorityNeedsEverybody) {
+    EXPECT_EQ(outcomes_of("nodes 2\nliveness cut-off\nwait 1s\n"),
+              Ids{"exempt recovery.lasting_fault"});
+}
+
+TEST(Service, ByEachVoterFindsOneThatNeverStands) {
+    const std::string text =
+        "nodes 3\nmutation pre_candidate_never_stands\nelect n1\nwait 1s\nisolate n2 for "
+        "400ms\nwait 1s\n";
+    EXPECT_EQ(outcomes_of(text), Ids{});
+    EXPECT_EQ(outcomes_of("liveness each-voter\n" + text), Ids{"recovery.cannot_lead"});
+}
+
+TEST(Service, ByEachVoterFindsOneThatRefusesCommands) {
+    const std::string text =
+        "nodes 3\nmutation transfer_never_ends\nelect n1\nwait 1s\nisolate n1\nc1 put x 1 via n1\n"
+        "wait 200ms\ntransfer leadership to n2 for 1ms\nwait 1s\n";
+    EXPECT_EQ(outcomes_of(text), Ids{});
+    EXPECT_EQ(outcomes_of("liveness each-voter\n" + text), Ids{"recovery.cannot_serve"});
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios
