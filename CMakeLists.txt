@@ -22,6 +22,7 @@ include(tools/cmake/compiler.cmake)
 include(tools/cmake/optimization.cmake)
 include(tools/cmake/units.cmake)
 include(tools/cmake/moved_headers.cmake)
+include(tools/cmake/openings.cmake)
 
 # Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
 # those in the folders WITHOUT, which belong to other layers.
@@ -69,8 +70,10 @@ whitewater_layer(scenarios FOLDER scenarios/runner
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
+whitewater_add_openings(whitewater_swarm)
 whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
-whitewater_layer(failure FOLDER scenarios/failure LINKS whitewater::shrink whitewater::trace)
+whitewater_layer(failure FOLDER scenarios/failure
+  LINKS whitewater::shrink whitewater::swarm whitewater::trace)
 target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::failure whitewater::swarm)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>

@@ -39,7 +39,7 @@ whitewater_embed(live/whitewater.wasm.gz simulator_module_parts)
 # runs do.
 set(patterns)
 foreach(folder sim raft kv scenarios tools/whitewater)
-  foreach(ending cpp hpp h bug)
+  foreach(ending cpp hpp h bug scenario)
     list(APPEND patterns ${PROJECT_SOURCE_DIR}/${folder}/*.${ending})
   endforeach()
 endforeach()

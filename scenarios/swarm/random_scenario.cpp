@@ -5,6 +5,8 @@
 
 #include <utility>
 
+#include "scenarios/swarm/openings.hpp"
+#include "scenarios/swarm/opponent/opponent.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -22,8 +24,31 @@ std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
     return base;
 }
 
+// An opponent needs a few servers to choose from, and clients that soon give up on a lost leader.
+Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
+    if (swarm.fixed.insert(Setting::nodes).second)
+        swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
+    if (swarm.fixed.insert(Setting::clients).second) swarm.base.setup.clients = clients_of_opponent;
+    Setup setup = random_setup(draws, swarm);
+    if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
+    return setup;
+}
+
+// These would change what the steps of a base mean, so a swarm with such steps draws only chaos.
+std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+    if (!swarm.base.steps.empty() || draws["only chaos"].one_in(2)) return std::nullopt;
+    if (swarm.fixed.contains(Setting::lenient) && !swarm.base.setup.is_lenient) return std::nullopt;
+    if (draws["has opening"].one_in(4))
+        if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    return game_of_opponent(draws["game"], std::move(setup), unused_features(draws, swarm));
+}
+
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
+    if (std::optional<Scenario> aimed = aimed_scenario(draws, swarm, seed))
+        return std::move(*aimed);
     const std::string name = fmt::format("swarm {}", seed);
     Scenario head;
     head.setup = random_setup(draws, swarm);
@@ -45,6 +70,26 @@ bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
     if (feature == Feature::transfers) return draws["transfers"].one_in(4);
     if (!swarm.base.steps.empty()) return false;
     return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);
+}
+
+std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
+    std::set<Feature> unused = swarm.missing;
+    for (const Feature feature : {Feature::snapshots, Feature::transfers, Feature::membership})
+        if (!uses(feature, draws, swarm)) unused.insert(feature);
+    if (swarm.fixed.contains(Setting::raft_snapshot_every)) unused.insert(Feature::snapshots);
+    return unused;
+}
+
+Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
+    Scenario head;
+    head.setup = std::move(setup);
+    head.setup.is_lenient = true;
+    Script script(draws, head.setup, missing);
+    play_game(script);
+    Result<Scenario> game =
+        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
+    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
+    return std::move(game.value());
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {

@@ -2,7 +2,8 @@
 //
 // Each scenario leaves out most kinds of faults, and repeats the others at its own pace. Together,
 // such scenarios find more than a single one with all faults, where each hides the consequences of
-// the others (Groce et al., "Swarm Testing", 2012).
+// the others (Groce et al., "Swarm Testing", 2012). Other scenarios are the games of an opponent
+// (opponent/opponent.hpp), or begin like one of the library (openings.hpp).
 #pragma once
 
 #include <cstdint>
@@ -39,6 +40,12 @@ std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& sw
 
 // Returns true if the scenario of these draws uses the feature.
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm);
+
+// Returns the features that the Raft lacks, or that this scenario doesn't use.
+std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm);
+
+// Returns a game of an opponent against this cluster, which uses none of the `missing` features.
+Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing);
 
 // Returns how long a request and its answer usually take at most, with a sync on each side.
 Duration round_trip(const Setup& setup);

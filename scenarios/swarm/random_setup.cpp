@@ -54,6 +54,7 @@ class SetupDraw {
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_rows(Among::unreliable, draws_);
         draw_leases();
+        draw_service_check(draws_["service"]);
         draw_options(draws_["options"]);
         // Given timeouts were chosen for a certain network and disk, so those stay, too.
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
@@ -105,6 +106,18 @@ class SetupDraw {
                 tail.any_of({(clients + 1) / 2, clients * 3}));
         if (const Draws expiry = draws_["sessions"]; expiry.one_in(8))
             set(Setting::raft_session_expiry, raft.session_expiry, clients * expiry.between(3, 5));
+    }
+
+    // If a Raft has pre-vote and check-quorum, nobody needs the advice to switch them on.
+    void draw_service_check(const Draws& draws) {
+        using enum LivenessScope;
+        if (setup_.liveness != all || !draws.one_in(3)) return;
+        const bool is_at_its_best = (setup_.raft.pre_vote || lacks(Feature::pre_vote)) &&
+                                    (setup_.raft.check_quorum || lacks(Feature::check_quorum));
+        set(Setting::liveness, setup_.liveness,
+            is_at_its_best && draws["links"].one_in(2)
+                ? draws.any_of({one_way, partial, flapping})
+                : draws.any_of({cut_off, stalled_disk, each_voter}));
     }
 
     void draw_options(const Draws& draws) {

@@ -4,7 +4,7 @@
 //
 // Each seed draws its own mixture of habits and its own scenario, unless they are given. A dialect
 // is `plain`, or habits joined by `+`. If the only seed fails, its scenario is shrunk and saved
-// with its trace.
+// with its trace. The file `swarm` stands for drawn scenarios, which end with the first alarm.
 #include <fmt/format.h>
 
 #include <charconv>
@@ -35,6 +35,11 @@ scenarios::Scenario prepare(std::uint64_t seed, const Words& words) {
     if (!dialect) throw std::runtime_error(words[2] + " is no dialect");
     speak(*dialect);
     if (words.size() < 4) return swarm_scenario(seed);
+    if (words[3] == "swarm") {
+        scenarios::Scenario drawn = swarm_scenario(seed);
+        if (words.size() > 4) drawn.setup.mutation = words[4];
+        return drawn;
+    }
     std::ifstream file(words[3]);
     if (!file) throw std::runtime_error("cannot read " + words[3]);
     auto scenario = adapted({std::istreambuf_iterator<char>(file), {}}, words[3]);
@@ -59,6 +64,7 @@ int run_seeds(const Words& words) {
         std::fflush(stdout);
         if (!alarm.empty() && first == last)
             fmt::print("{}", testing::first_failure(scenario, seed, seed, "dialect"));
+        if (!alarm.empty() && words.size() > 3 && words[3] == "swarm") return 1;
         if (seed % 1000 == 0 || seed == last)
             fmt::print("seeds {}..{}: {} alarms\n", first, seed, alarms);
         std::fflush(stdout);

@@ -17,7 +17,7 @@ function(whitewater_group_of path group)
     set(folder scenarios/bugs/none)
   elseif(folder MATCHES "^(raft|sim|kv|tests/kv)/(storage|network|disk|chaos|cluster|observe)$")
     set(folder ${CMAKE_MATCH_1})
-  elseif(folder MATCHES "^(kv/[a-z]+|scenarios/(language|runner)|tools/server)/")
+  elseif(folder MATCHES "^(kv/[a-z]+|scenarios/(language|runner|swarm)|tools/server)/")
     set(folder ${CMAKE_MATCH_1})
   elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # without the runner
     set(folder tools/whitewater/traces)

@@ -90,6 +90,20 @@ TEST(Swarm, KeepsTheStepsAndFixedSettingsOfItsBase) {
     EXPECT_EQ(sizes, (std::set<std::uint32_t>{5, 6, 7}));
 }
 
+TEST(Swarm, VariesManyScenariosOfTheLibraryButNoneForAPlantedBug) {
+    std::set<std::string> first_lines;
+    for (std::uint64_t seed = 1; seed <= 500; ++seed)
+        if (const std::string line = random_scenario(seed).source.lines.at(0); line[0] == '#')
+            first_lines.insert(line);
+    EXPECT_GT(first_lines.size(), 20U);
+    for (const std::string& line : first_lines) EXPECT_EQ(line.find("@bug"), std::string::npos);
+}
+
+TEST(Swarm, ReachesStatesThatTakeSeveralChosenLeaders) {
+    for (const char* bug : {"old_match_index", "ack_of_earlier_life", "transfer_never_ends"})
+        EXPECT_TRUE(first_failure(2'000, bug)) << bug;
+}
+
 class FindsAPlantedBug : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(FindsAPlantedBug, AndShrinksIt) {

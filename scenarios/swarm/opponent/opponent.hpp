@@ -1,0 +1,53 @@
+// An opponent of the cluster: it decides who leads, who hears of it, and when that ends.
+//
+// Faults at random times rarely build the deep states in which Raft's rules matter. Figure 8 of the
+// paper takes four elections with chosen voters, each cut off at the right moment. So the opponent
+// plays term by term, and prefers what is most dangerous: smallest majorities, entries that only a
+// minority gets, leaders that return, and messages of earlier terms and lives.
+#pragma once
+
+#include <cstdint>
+
+#include "scenarios/swarm/opponent/script.hpp"
+
+namespace whitewater::scenarios {
+
+// The number of clients with which an opponent works best.
+inline constexpr std::uint32_t clients_of_opponent = 6;
+
+// Plays from the start of a run.
+void play_game(Script& script);
+
+// Plays this many terms from the script's position on.
+void play_terms(Script& script, std::uint32_t count);
+
+// Lets the leader serve a write, and then asks the one before it for a read.
+void read_from_the_past(Script& script);
+
+// -- Each of these spans several terms. It expects all servers to be connected and up to date ----
+
+// The leader's entries reach only a minority. After a rival's term, it leads again.
+void bring_leader_back(Script& script);
+// The others elect a leader, while the old one still gets their earlier answers and a read.
+void depose_unnoticed(Script& script);
+// Nobody hears of the leader's change of members. The next leader reaches only learners, or makes a
+// competing change.
+void leave_change_open(Script& script);
+// Two servers stand in one term, and the requests of one arrive when the other has won.
+void race_candidates(Script& script);
+
+// -- Each of these begins something, and interrupts it in a random phase --------------------------
+
+void interrupt_change(Script& script);
+void interrupt_transfer(Script& script);
+void interrupt_snapshot(Script& script);
+// A candidate restarts, and gets the answers to its earlier life.
+void interrupt_candidate(Script& script);
+// A voter crashes while it saves a term or a vote, and then another candidate asks it.
+void interrupt_voter(Script& script);
+// A follower misses its leader for one timeout.
+void interrupt_follower(Script& script);
+// A server is replaced while its answers are on their way. Only the last move may cost a disk.
+void interrupt_life(Script& script);
+
+}  // namespace whitewater::scenarios
