@@ -81,6 +81,7 @@ bool FolderWriter::save(const Scenario& scenario, const RunResult& result) {
     if (!host_.write(run.scenario.source.file, text)) return false;
     for (const char* name : {shrunk, shrunk_trace, plain, trace, standard_error, report, page})
         std::filesystem::remove(file(name), reported_by_write);
+    remove_harm();
     if (!host_.write(file(verdict), verdict_text(scenario, result))) return false;
     if (!result.standard_error.empty()) host_.write(file(standard_error), result.standard_error);
     if (!tell(run, text, failure_files::scenario)) return false;
@@ -107,6 +108,38 @@ bool FolderWriter::add(const Shrunk& shrunk) {
     return tell(run, text, failure_files::shrunk) && host_.write(saved.source.file, text);
 }
 
+// Other files in the folder of the harm are somebody's own, so they stay.
+void FolderWriter::remove_harm() const {
+    using namespace failure_files;
+    std::error_code may_be_missing;
+    const std::filesystem::path folder = file(harm);
+    std::filesystem::remove(file(harm_note), may_be_missing);
+    for (const char* name : {scenario, trace, verdict, standard_error, plain, shrunk, shrunk_trace,
+                             report, reproduce, page})
+        std::filesystem::remove(folder / name, may_be_missing);
+    if (std::filesystem::is_directory(folder, may_be_missing))
+        std::filesystem::remove(folder, may_be_missing);
+}
+
+bool FolderWriter::add(const Shrunk& shrunk, const std::optional<Shrunk>& harm,
+                       std::uint64_t runs) {
+    std::string note = fmt::format(
+        "No harm was found in {} further runs, which doesn't prove that there is none.", runs);
+    harm_section_ = harm_section(note);
+    if (harm) {
+        const std::optional<RunResult> result = host_.result(harm->scenario);
+        if (!result || result->findings.empty()) return false;
+        FolderWriter inner(file(failure_files::harm), finder_, host_);
+        if (!inner.save(harm->scenario, *result) || !inner.add(*harm)) return false;
+        note =
+            printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence));
+        const std::string saved = fmt::format("{}/{}", failure_files::harm, failure_files::shrunk);
+        harm_section_ = harm_section(note, print(scenario_of(draft_of(harm->scenario))),
+                                     command_for_saved(finder_, saved, result->seed));
+    }
+    return add(shrunk) && host_.write(file(failure_files::harm_note), note + "\n");
+}
+
 bool FolderWriter::tell(RecordedRun& run, const std::string& text, std::string_view scenario_file) {
     using namespace failure_files;
     const bool is_shrunk = scenario_file == shrunk;
@@ -124,9 +157,12 @@ bool FolderWriter::tell(RecordedRun& run, const std::string& text, std::string_v
             return false;
     }
     const std::string name(scenario_file);
-    const ReportContext context{finder_.needs_test ? "" : name, text,
+    const ReportContext context{finder_.needs_test ? "" : name,
+                                text,
                                 command_for_saved(finder_, name, seed),
-                                option_words(finder_.options) + flag_words(finder_), is_shrunk};
+                                option_words(finder_.options) + flag_words(finder_),
+                                is_shrunk,
+                                harm_section_};
     return host_.write(file(report), failure_report(run, context));
 }
 

@@ -60,8 +60,11 @@ class FolderWriter {
     // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
     // if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const Shrunk& shrunk);
+    // Does the same, and tells what a search of `runs` futures has found. `harm` gets a folder.
+    bool add(const Shrunk& shrunk, const std::optional<Shrunk>& harm, std::uint64_t runs);
 
   private:
+    void remove_harm() const;
     std::string file(const char* name) const;
     std::string verdict_text(const Scenario& scenario, const RunResult& result) const;
     void save_plain_form(const RecordedRun& run);
@@ -71,6 +74,7 @@ class FolderWriter {
     std::string path_;
     Finder finder_;
     FolderHost& host_;
+    std::string harm_section_;
 };
 
 }  // namespace whitewater::scenarios

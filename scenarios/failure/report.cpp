@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// In bytes. Together with the diagram, they leave more than 20,000 for the calls.
+// In bytes. Together with the diagram, they leave more than 10,000 for the calls.
 constexpr std::size_t longest_prose = 1'200;
 constexpr std::size_t largest_scenario = 6'000;
 constexpr std::size_t largest_story = 13'000;
@@ -166,9 +166,22 @@ std::string calls_section(const RecordedRun& run, std::size_t room) {
 
 }  // namespace
 
+std::string harm_section(const std::string& note) {
+    return fmt::format("\n## What it leads to\n\n{}\n", prose(note));
+}
+
+std::string harm_section(const std::string& note, const std::string& scenario_text,
+                         const std::string& command) {
+    return fmt::format(
+        "{}\nThis run shows both, and `harm/REPORT.md` tells it step by step.\n\n{}\n{}\n"
+        "The rest of this report is about the shortest run that breaks the rule.\n",
+        harm_section(note), fenced("text", scenario_text, largest_scenario),
+        fenced("sh", command, largest_block));
+}
+
 std::string failure_report(const RecordedRun& run, const ReportContext& context) {
-    std::string text = opening(run, context) + what_goes_wrong(run) + scenario_section(context);
-    text += story(run);
+    std::string text = opening(run, context) + what_goes_wrong(run) + context.harm;
+    text += scenario_section(context) + story(run);
     if (const std::string diagram = report_diagram(run, mark_of(run)); !diagram.empty())
         text += "\n## The messages that matter\n\n" + fenced("mermaid", diagram, diagram.size());
     const std::string ending =

@@ -17,10 +17,16 @@ struct ReportContext {
     std::string command;    // that runs this file
     std::string options;    // that change the run, each after a space
     bool is_shrunk = true;  // false: this is the run as it was found
+    std::string harm{};     // a section about what the finding leads to; may be empty
 };
 
 // Returns the report in GitHub's Markdown, in fewer than `largest_report` bytes. Keys, values, and
 // the Raft's own words stay text. REQUIRES: the run has a finding.
 std::string failure_report(const RecordedRun& run, const ReportContext& context);
+
+// Return that section, for a search that has found nothing, and for one that has found this run.
+std::string harm_section(const std::string& note);
+std::string harm_section(const std::string& note, const std::string& scenario_text,
+                         const std::string& command);
 
 }  // namespace whitewater::scenarios

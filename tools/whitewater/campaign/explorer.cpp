@@ -1,6 +1,7 @@
 // Keeps the folder of a campaign up to date with its runs.
 #include "tools/whitewater/campaign/explorer.hpp"
 
+#include "scenarios/failure/harm/search.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure_text.hpp"
@@ -42,6 +43,7 @@ struct Explorer {
             const Verdict verdict = group.example.verdict;
             const bool needs_shrinking = options.shrinks && can_shrink(verdict);
             const char* last = needs_shrinking ? failure_files::shrunk : failure_files::verdict;
+            if (needs_shrinking && scenarios::may_lead_to_harm(id)) last = failure_files::harm_note;
             if (folder.failure(id).has(last) || options.is_interrupted()) continue;
             const RunResult result = result_alone(runs.scenario(group.first), options);
             if (!was_interrupted(result) && result.verdict == verdict)
@@ -91,11 +93,15 @@ struct Explorer {
         print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, id);
         if (!failure.save(scenario, result, options)) return;
         if (!options.shrinks || !can_shrink(result.verdict)) return;
-        const auto shrunk =
-            failure.shrink(scenario, options, [this](const std::string& text) { line.show(text); });
+        const auto show = [this](const std::string& text) { line.show(text); };
+        const auto shrunk = failure.shrink(scenario, options, show);
         line.clear();
+        if (!shrunk) return;
         // The report states the finding.
-        if (shrunk) print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+        failure.add_harm(scenario, *shrunk, options, show);
+        line.clear();
+        if (const std::string note = failure.harm_note(); !note.empty()) print_err("{}\n\n", note);
     }
 
     void write_page() {

@@ -41,6 +41,13 @@ std::string indented(const Words& lines) {
     return text;
 }
 
+// In a campaign with a folder, the second lead of a failed run is the folder of its failure.
+std::string harm_line(const Problem& problem) {
+    const std::string note =
+        problem.leads.size() < 2 ? "" : FailureFolder(problem.leads.back()).harm_note();
+    return note.empty() ? "" : indented({note});
+}
+
 std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
@@ -168,7 +175,7 @@ std::string Summary::conclusion(const Ending& ending) const {
     }
     for (const std::vector<Problem>& alike : groups)
         text += printable(alike.front().finding.id) + "\n" + lines_of(alike, ending) +
-                indented(alike.front().leads);
+                harm_line(alike.front()) + indented(alike.front().leads);
     text += ending.next;
     const Verdict worst = verdict();
     const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;

@@ -90,6 +90,7 @@ std::string html_of(const FailureStory& story) {
         if (const std::string address = address_of(link.path); address.size() < longest_sentence)
             links += fmt::format("<a href=\"{}\">{}</a>", address, html_of(link.title));
     std::string html = links.empty() ? "" : "<p class=\"links\">" + links + "</p>\n";
+    if (!story.harm.empty()) html.insert(0, "<p><b>" + html_of(story.harm) + "</b></p>\n");
     html += "<div class=\"columns\">";
     if (!story.scenario.empty())
         html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",

@@ -61,6 +61,7 @@ struct FailureStory {
     std::string scenario;  // the shrunk one
     std::vector<Step> steps;
     std::vector<Link> links;
+    std::string harm{};  // a sentence about what a broken rule leads to
 };
 
 // Every page begins with this text.

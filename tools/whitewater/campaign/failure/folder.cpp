@@ -5,7 +5,9 @@
 #include <filesystem>
 
 #include "scenarios/failure/folder.hpp"
+#include "scenarios/failure/harm/search.hpp"
 #include "sim/base/hash.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
@@ -23,6 +25,16 @@ namespace {
 
 // Most failures take a few seconds. A hang takes ten for each run that has it.
 constexpr std::chrono::seconds time_to_shrink(60);
+constexpr std::chrono::seconds time_for_harm(30);  // to find it, and again to shrink it
+
+// Returns options whose runs count as interrupted after this time.
+SimulationOptions limited_to(std::chrono::seconds time, SimulationOptions options) {
+    options.is_interrupted = [by_user = options.is_interrupted,
+                              deadline = std::chrono::steady_clock::now() + time] {
+        return by_user() || std::chrono::steady_clock::now() > deadline;
+    };
+    return options;
+}
 
 // Runs in workers, so that a Raft may crash.
 class WorkerHost final : public scenarios::FolderHost {
@@ -91,11 +103,7 @@ bool FailureFolder::add(const Shrunk& shrunk, const SimulationOptions& options) 
 std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
                                             const SimulationOptions& options,
                                             std::function<void(const std::string&)> show) const {
-    const auto deadline = std::chrono::steady_clock::now() + time_to_shrink;
-    SimulationOptions limited = options;
-    limited.is_interrupted = [&] {
-        return options.is_interrupted() || std::chrono::steady_clock::now() > deadline;
-    };
+    const SimulationOptions limited = limited_to(time_to_shrink, options);
     std::string line = "shrinking";
     PoolExecutor executor(limited, [&] { show(line); });
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
@@ -105,6 +113,34 @@ std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
     std::optional<Shrunk> shrunk = shrinker.shrink(scenario);
     if (!shrunk || options.is_interrupted() || !add(*shrunk, options)) return std::nullopt;
     return shrunk;
+}
+
+void FailureFolder::add_harm(const Scenario& found, const Shrunk& shrunk,
+                             const SimulationOptions& options,
+                             const std::function<void(const std::string&)>& show) const {
+    if (!scenarios::may_lead_to_harm(shrunk.finding.id)) return;
+    scenarios::HarmQuestion question{hazard_word(shrunk.finding), {shrunk.scenario, found}};
+    if (options.guest) question.missing = options.guest->raft().unsupported_features();
+    SimulationOptions knowing = options;
+    knowing.known.insert(question.word);
+    const SimulationOptions to_search = limited_to(time_for_harm, knowing);
+    PoolExecutor searcher(to_search, [&] { show("looking for the harm that it leads to"); });
+    scenarios::HarmAnswer answer = search_harm(question, searcher);
+    if (answer.harm) {
+        const SimulationOptions to_shrink = limited_to(time_for_harm, knowing);
+        PoolExecutor shrinker(to_shrink, [&] { show("shrinking " + answer.harm->finding.id); });
+        answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
+    }
+    if (options.is_interrupted()) return;
+    WorkerHost host(options);
+    scenarios::FolderWriter(path_, finder_of(options), host).add(shrunk, answer.harm, answer.runs);
+}
+
+std::string FailureFolder::harm_note() const {
+    if (!has(failure_files::harm_note)) return {};
+    const Result<Bytes> bytes = read_file(file(failure_files::harm_note));
+    const std::string_view text = bytes ? as_text(bytes.value()) : "";
+    return printable(text.substr(0, text.find_first_of("\r\n")));
 }
 
 Result<SavedVerdict> FailureFolder::read_verdict() const {

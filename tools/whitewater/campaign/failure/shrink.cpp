@@ -39,7 +39,8 @@ class Shrink {
             return exit_code(Verdict::nondeterministic);
         }
         write(*shrunk);
-        if (output_.empty() && !file.folder.empty() && !is_interrupted()) renew(file, *shrunk);
+        if (output_.empty() && !file.folder.empty() && !is_interrupted())
+            renew(file, *failing, *shrunk);
         return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
 
@@ -55,7 +56,7 @@ class Shrink {
     }
 
     // All files of a folder must tell of one failure, with the options that it remembers.
-    void renew(const FailureFile& file, const Shrunk& shrunk) const {
+    void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
         const scenarios::Finding& found = shrunk.finding;
         const SavedVerdict& saved = file.saved;
         const bool is_same =
@@ -64,10 +65,14 @@ class Shrink {
             saved.options == options_;
         const FailureFolder folder(file.folder);
         if (!is_same)
-            print_err("{} stays as it is, because its failure or its options differ\n",
-                      file.folder);
-        else if (keep_earlier(folder, shrunk) && folder.add(shrunk, options_))
-            print_err("wrote {}\n", folder.file(failure_files::report));
+            return print_err("{} stays as it is, because its failure or its options differ\n",
+                             file.folder);
+        if (!keep_earlier(folder, shrunk) || !folder.add(shrunk, options_)) return;
+        folder.add_harm(failing, shrunk, options_,
+                        [this](const std::string& text) { progress_.show(text); });
+        progress_.clear();
+        if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
+        print_err("wrote {}\n", folder.file(failure_files::report));
     }
 
     // Somebody may have edited the shrunk scenario, so one that differs stays under another name.

@@ -66,11 +66,14 @@ const FailureStory& PageFile::story_in(const std::string& folder) {
     if (!is_new) return story;
     const FailureFolder failure(folder);
     story.scenario = without_first_comment(text_in(failure.file(failure_files::shrunk)));
+    story.harm = failure.harm_note();
     story.steps = steps_in(
         failure.file(story.scenario.empty() ? failure_files::trace : failure_files::shrunk_trace));
     for (const FailureStory::Link& link :
          {FailureStory::Link{"Watch the replay", failure_files::page},
-          FailureStory::Link{failure_files::report, failure_files::report}})
+          FailureStory::Link{failure_files::report, failure_files::report},
+          FailureStory::Link{"Watch the harm",
+                             fs::path(failure_files::harm) / failure_files::page}})
         if (failure.has(link.path.c_str()))
             story.links.push_back({link.title, seen_from(path_, failure.file(link.path.c_str()))});
     return story;

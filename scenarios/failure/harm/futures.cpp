@@ -1,0 +1,101 @@
+// Draws the steps that may turn a broken rule into harm.
+#include <utility>
+
+#include "scenarios/failure/harm/past.hpp"
+#include "scenarios/swarm/opponent/opponent.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+using Answer = Script::Answer;
+
+// Lets the mistake take effect: a promise arrives, and a client gets its answer. Meanwhile, the
+// entry must reach neither another server nor the culprit's disk.
+void let_it_spread(const Past& past, Script& script) {
+    const Draws draws = script.draw();
+    const NodeId leader = past.position.leader;
+    if (draws["slow disk"].one_in(4))
+        script.add("disk {} slow by {}", name_of(past.culprit), to_text(script.timeout() * 4));
+    if (draws["apart"].one_in(2)) script.confine(past.holders | NodeSet::of(leader, past.culprit));
+    if (draws["write"].one_in(2))
+        script.write(draws["culprit"].one_in(4) ? past.culprit : leader, Answer::awaited);
+    else if (draws["wait"].one_in(2))
+        script.wait_up_to(script.trip());
+}
+
+// Takes away what isn't durable, and the servers that have the entry. The others elect a leader.
+void elect_without_holders(const Past& past, Script& script) {
+    const Draws draws = script.draw();
+    const NodeSet lacking = script.servers() - past.holders - NodeSet::of(past.position.leader);
+    const NodeId candidate = draws["culprit"].one_in(5) ? past.culprit : script.one_of(lacking);
+    const NodeSet voters = past.position[candidate].voters;
+    const std::uint32_t size = past.position.majority_for(candidate);
+    NodeSet group = script.filled(NodeSet::of(candidate), lacking & voters, size);
+    group = script.filled(group, voters, size);
+    const NodeSet restarted = draws["restarts"].any_of(
+        {NodeSet(), NodeSet::of(past.culprit), past.involved, script.servers()});
+    script.reboot(restarted);
+    script.repair();
+    script.confine(group);
+    script.elect(candidate);
+    script.read(candidate, Answer::ignored);
+    script.write(candidate, Answer::awaited);
+    script.position.replicate(group);
+}
+
+// The culprit and a rival each work with the voters that they believe in.
+void let_both_sides_serve(const Past& past, Script& script) {
+    const Position& position = past.position;
+    const NodeSet side = script.filled(NodeSet::of(past.culprit), position[past.culprit].voters,
+                                       position.majority_for(past.culprit));
+    script.repair();
+    for (const NodeSet group : {side, script.servers() - side}) {
+        if (group.is_empty()) continue;
+        const NodeId leader = group == side ? past.culprit : script.one_of(group);
+        script.confine(group);
+        script.elect(leader);
+        script.write(leader, Answer::awaited);
+        script.position.replicate(group);
+    }
+}
+
+// An earlier leader still answers reads.
+void read_behind_the_leader(const Past& past, Script& script) {
+    const NodeSet leader = NodeSet::of(past.position.leader);
+    const NodeId stale = script.one_of((past.leaders | past.involved) - leader);
+    script.add("isolate {}", name_of(stale));
+    script.write(past.position.leader, Answer::awaited);
+    script.read(stale, Answer::awaited);
+}
+
+}  // namespace
+
+Scenario future_of(const Past& past, const Draws& draws, const std::set<Feature>& missing) {
+    Script script(draws, past.scenario.setup, missing, past.first_idle_client);
+    script.position = past.position;
+    script.add("stop load");
+    if (past.leaders.size() > 1 && draws["reads"].one_in(script.has_leases() ? 2 : 8)) {
+        read_behind_the_leader(past, script);
+    } else if (draws["sides"].one_in(6)) {
+        let_both_sides_serve(past, script);
+    } else if (draws["unaimed"].one_in(4)) {
+        if (draws["repairs"].one_in(2)) script.repair();
+        play_terms(script, draws["terms"].between(1, 3));
+    } else {
+        let_it_spread(past, script);
+        elect_without_holders(past, script);
+        play_terms(script, draws["terms"].any_of({0U, 0U, 1U}));
+    }
+    Scenario head;
+    head.setup = past.scenario.setup;
+    const Result<Scenario> added = parse(print(head) + "\n" + script.text(), "the future");
+    CHECK(bool(added), "a future has a wrong step: {}", to_text(added.errors().front()));
+    Scenario future = past.scenario;
+    future.steps.insert(future.steps.end(), added.value().steps.begin(), added.value().steps.end());
+    label(future);
+    return future;
+}
+
+}  // namespace whitewater::scenarios

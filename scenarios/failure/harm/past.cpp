@@ -1,0 +1,91 @@
+// Cuts a recorded run at a finding, and reads the state of its servers there.
+#include "scenarios/failure/harm/past.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "kv/observe/membership.hpp"
+#include "kv/observe/offline.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/shrink/liveness_steps.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
+#include "scenarios/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+bool is_during_elect(const sim::Trace& trace, sim::Seq event) {
+    for (; event > 0; --event)
+        if (trace.records[event - 1].kind == static_cast<sim::Kind>(kv::TraceKind::step))
+            return kv::StepKind{trace.records[event - 1].label} == kv::StepKind::elect;
+    return false;
+}
+
+std::optional<Draft> steps_up_to(const Finding& finding, const Scenario& scenario,
+                                 const sim::Trace& trace) {
+    const std::optional<Scenario> plain = plain_steps(scenario, trace, finding, Loads::kept);
+    if (!plain) return std::nullopt;
+    if (plain->setup.liveness != LivenessScope::off) {
+        std::vector<Draft> drafts = with_phase_as_steps(*plain, trace, finding);
+        return drafts.empty() ? std::nullopt : std::optional(std::move(drafts.front()));
+    }
+    Draft draft = draft_of(*plain);
+    if (!draft.steps.empty() && is_during_elect(trace, finding.event))
+        if (auto* elect = std::get_if<Elect>(&draft.steps.back().action))
+            elect->within = std::exchange(draft.rest, {});
+    return draft;
+}
+
+void read_servers(const sim::Trace& trace, const Finding& finding, Past& past) {
+    kv::ObservationDecoder decoder(trace);
+    kv::ServerViews views;
+    kv::Membership members(kv::configuration_at(trace, 0));
+    Position& position = past.position;
+    for (sim::Seq seq = 1; seq <= finding.event; ++seq) {
+        const std::optional<raft::Observation> said = decoder.observation(trace.records[seq - 1]);
+        if (!said) continue;
+        views.follow(*said);
+        members.follow(*said, views[said->node]);
+        if (said->kind == raft::ObservationKind::role_changed && said->role == raft::Role::leader &&
+            said->node != position.leader)
+            position.previous = std::exchange(position.leader, said->node);
+    }
+    const auto last_of = [&views](NodeId id) {
+        return raft::EntryId{views[id].term_at(views[id].last), views[id].last};
+    };
+    past.culprit = finding.servers.empty() ? position.leader : finding.servers.front();
+    raft::EntryId entry = finding.entries.empty() ? last_of(past.culprit) : finding.entries.front();
+    if (entry.term == raft::Term{}) entry.term = views[position.leader].term_at(entry.index);
+    const NodeSet servers = NodeSet::first(past.scenario.setup.machines());
+    for (const NodeId id : servers) {
+        position[id].voters = members.used_by(id).new_voters();
+        for (const NodeId other : servers)
+            if (last_of(other) < last_of(id)) ++position[id].log;
+        if (views[id].durable >= entry.index && views[id].term_at(entry.index) == entry.term)
+            past.holders.insert(id);
+        if (views[id].role == raft::Role::leader) past.leaders.insert(id);
+    }
+    for (const NodeId id : finding.servers)
+        if (servers.contains(id)) past.involved.insert(id);
+}
+
+}  // namespace
+
+std::optional<Past> past_of(const Scenario& scenario, const sim::Trace& trace,
+                            const Finding& finding) {
+    if (finding.event == 0 || finding.event > trace.records.size()) return std::nullopt;
+    std::optional<Draft> draft = steps_up_to(finding, scenario, trace);
+    if (!draft) return std::nullopt;
+    Setup& setup = draft->setup;
+    const std::uint32_t busy = std::min(setup.clients, max_clients - clients_of_opponent);
+    setup.clients = busy + clients_of_opponent;
+    setup.is_lenient = true;
+    setup.liveness = LivenessScope::all;
+    setup.limit = std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * 200);
+    Past past{scenario_of(*draft), busy + 1, Position(setup)};
+    read_servers(trace, finding, past);
+    return past;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,226 @@
+// Decides which past to continue next, and which harm to keep.
+#include "scenarios/failure/harm/search.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "scenarios/failure/harm/past.hpp"
+#include "scenarios/language/features.hpp"
+#include "scenarios/runner/judge/forgetful_starts.hpp"
+#include "scenarios/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::uint64_t runs_per_round = 32;
+constexpr std::uint64_t futures_per_past = 16;
+// After harm that no client has seen, the search goes on for this many runs.
+constexpr std::uint64_t runs_for_clearer_harm = 600;
+// A Raft that has diverged may flood the network.
+constexpr std::uint64_t most_events_of_a_future = 100'000;
+
+// How well a finding convinces, from least to most.
+enum class Clarity : std::uint8_t { no_harm, stop, broken_property, wrong_answer, lost_write };
+
+Clarity clarity_of(const Finding& finding) {
+    if (finding.gravity != raft::Gravity::harm) return Clarity::no_harm;
+    const std::optional<raft::Check> check = raft::check_named(finding.name);
+    if (check == raft::Check::durability) return Clarity::lost_write;
+    if (check == raft::Check::linearizability) return Clarity::wrong_answer;
+    if (check) return Clarity::broken_property;
+    const bool has_stopped = finding.verdict == Verdict::safety || finding.name == "recovery";
+    return has_stopped ? Clarity::stop : Clarity::no_harm;
+}
+
+// Returns the clearest harm that follows from `word`, or null.
+const Finding* harm_in(const RunResult& result, const std::string& word) {
+    if (has_forgetful_start(result)) return nullptr;  // that can harm any Raft
+    const Finding* best = nullptr;
+    for (const ExcusedFinding& each : result.excused)
+        if (each.word == word &&
+            clarity_of(each.finding) > (best != nullptr ? clarity_of(*best) : Clarity::no_harm))
+            best = &each.finding;
+    return best;
+}
+
+class HarmSearch {
+  public:
+    HarmSearch(const HarmQuestion& question, Executor& executor)
+        : question_(question), executor_(executor), last_run_(question.most_runs) {
+        for (Scenario& scenario : question_.failing) {
+            scenario.setup.raft.audit = false;  // it would end each run before the harm
+            scenario.setup.must.reset();
+        }
+        // The hazard needs no other features, and they could bring in another bug.
+        const std::set<Feature> used = features_of(question_.failing.back());
+        if (!used.contains(Feature::joint_consensus) && !used.contains(Feature::membership) &&
+            !used.contains(Feature::learners))
+            question_.missing.insert({Feature::membership, Feature::joint_consensus});
+        for (const Feature feature : {Feature::transfers, Feature::snapshots})
+            if (!used.contains(feature)) question_.missing.insert(feature);
+    }
+
+    HarmAnswer search() {
+        try_all(question_.failing, {});
+        for (std::uint64_t round = 0; !is_over() && round < question_.most_runs; ++round) {
+            const Draws draws(Key(round).with("harm"));
+            if (leads_.empty() || round % 3 == 2)
+                look_for_other_pasts(draws);
+            else
+                follow_lead(draws);
+        }
+        return std::move(answer_);
+    }
+
+  private:
+    // A run with a broken rule.
+    struct Lead {
+        Scenario scenario;
+        Finding finding;
+    };
+
+    bool is_over() { return answer_.runs >= last_run_ || executor_.is_interrupted(); }
+
+    void follow_lead(const Draws& draws) {
+        const Lead lead = std::move(leads_.front());
+        leads_.pop_front();
+        const std::optional<Past> past =
+            past_of(lead.scenario, executor_.record(lead.scenario), lead.finding);
+        if (!past) return;
+        std::vector<Scenario> futures;
+        for (std::uint64_t i = 0; i < futures_per_past; ++i)
+            futures.push_back(future_of(*past, draws[std::to_string(i)], question_.missing));
+        try_all(std::move(futures), lead.finding.at);
+    }
+
+    void look_for_other_pasts(const Draws& draws) {
+        std::vector<Scenario> others;
+        for (std::uint64_t i = 0; i < runs_per_round; ++i)
+            others.push_back(other_run(draws[std::to_string(i)]));
+        try_all(std::move(others), {});
+    }
+
+    // Returns a failing scenario with another seed, or a new game with the settings that it needs.
+    Scenario other_run(const Draws& draws) const {
+        const std::uint64_t seed = draws["seed"].between(1, 1'000'000'000);
+        Scenario other = question_.failing[draws.index_below(question_.failing.size())];
+        Setup& setup = other.setup;
+        setup.seed = seed;
+        setup.is_lenient = true;
+        setup.liveness = LivenessScope::all;
+        if (setup.logs.empty() && setup.machines() < 8 && draws["larger"].one_in(2))
+            setup.nodes = std::max(setup.nodes, draws["nodes"].between(3, 5));
+        if (draws["same steps"].one_in(6)) return other;
+        setup.logs.clear();
+        setup.clients = clients_of_opponent;
+        setup.raft.session_expiry = 0;
+        setup.timeout = setup.attempt * 3;
+        if (setup.machines() < 16) setup.nodes = draws["nodes"].any_of({3U, 3U, 4U, 5U, 5U});
+        // Without these, a server with a stale log or term gets further.
+        const auto may_drop = [&](Feature feature) {
+            return !question_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
+        };
+        if (may_drop(Feature::no_pre_vote)) setup.raft.pre_vote = false;
+        if (may_drop(Feature::no_check_quorum) && setup.raft.reads != ReadMode::lease)
+            setup.raft.check_quorum = false;
+        if (may_drop(Feature::batch)) setup.raft.batch = 1;
+        return game_of_opponent(draws, setup, question_.missing);
+    }
+
+    // Rules that break after `since` are new leads.
+    void try_all(std::vector<Scenario> scenarios, Time since) {
+        std::erase_if(scenarios, [&](const auto& each) { return !executor_.is_applicable(each); });
+        std::size_t next = 0;
+        executor_.run(scenarios, {most_events_of_a_future, {}}, [&](const RunResult& result) {
+            ++answer_.runs;
+            note_harm(scenarios[next], result);
+            note_leads(scenarios[next++], result, since);
+            return answer_.runs < last_run_;
+        });
+    }
+
+    void note_harm(const Scenario& scenario, const RunResult& result) {
+        const Finding* harm = harm_in(result, question_.word);
+        if (harm == nullptr) return;
+        const Clarity clarity = clarity_of(*harm);
+        if (answer_.harm && clarity <= clarity_of(answer_.harm->finding)) return;
+        answer_.harm = Shrunk{scenario, *harm, result.figures.records};
+        const std::uint64_t more = clarity >= Clarity::wrong_answer ? 0 : runs_for_clearer_harm;
+        last_run_ = std::min(question_.most_runs, answer_.runs + more);
+        if (clarity == Clarity::broken_property) leads_.push_front({scenario, *harm});
+    }
+
+    // A consequence is closer to the harm than the hazard itself, so it goes first.
+    void note_leads(const Scenario& scenario, const RunResult& result, Time since) {
+        constexpr std::size_t most_leads = 8;
+        for (const ExcusedFinding& each : result.excused) {
+            const Finding& finding = each.finding;
+            if (each.word != question_.word || finding.at <= since || !may_lead_to_harm(finding.id))
+                continue;
+            if (each.is_consequence)
+                leads_.push_front({scenario, finding});
+            else if (leads_.size() < (finding.gravity == raft::Gravity::advice ? 1 : most_leads))
+                leads_.push_back({scenario, finding});
+            if (leads_.size() > most_leads) leads_.pop_back();
+        }
+    }
+
+    HarmQuestion question_;
+    Executor& executor_;
+    std::uint64_t last_run_;
+    std::deque<Lead> leads_;
+    HarmAnswer answer_;
+};
+
+// Shows a shrinker only the harm that follows from a hazard.
+class HarmExecutor final : public Executor {
+  public:
+    HarmExecutor(Executor& executor, const std::string& word) : executor_(executor), word_(word) {}
+
+    void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
+             const std::function<bool(const RunResult&)>& next) override {
+        executor_.run(scenarios, bounds, [&](const RunResult& result) {
+            RunResult seen;
+            seen.figures = result.figures;
+            if (const Finding* harm = harm_in(result, word_)) {
+                seen.findings = {*harm};
+                seen.verdict = harm->verdict;
+            }
+            return next(seen);
+        });
+    }
+    sim::Trace record(const Scenario& scenario) override { return executor_.record(scenario); }
+    bool is_interrupted() override { return executor_.is_interrupted(); }
+    bool is_applicable(const Scenario& scenario) const override {
+        return executor_.is_applicable(scenario);
+    }
+
+  private:
+    Executor& executor_;
+    const std::string& word_;
+};
+
+}  // namespace
+
+bool may_lead_to_harm(std::string_view id) {
+    const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
+    return check && raft::check_row(*check).gravity == raft::Gravity::hazard;
+}
+
+std::string hazard_word(const Finding& finding) {
+    return finding.gravity == raft::Gravity::advice ? finding.name : finding.id;
+}
+
+HarmAnswer search_harm(const HarmQuestion& question, Executor& executor) {
+    return HarmSearch(question, executor).search();
+}
+
+Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor) {
+    HarmExecutor only_harm(executor, word);
+    return Shrinker(only_harm).shrink(harm.scenario).value_or(harm);
+}
+
+}  // namespace whitewater::scenarios
