@@ -44,7 +44,7 @@ std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
     swarm.base.setup.requirements.reset();  // they are for its checks
     for (const Feature feature : features_of(swarm.base))
         if (swarm.missing.contains(feature)) return std::nullopt;
-    const std::set<Setting> harmless{mutation, option, raft_audit, liveness};
+    const std::set<Setting> harmless{mutation, option, raft_audit};
     const SettingRows from = setting_rows(given);
     const SettingRows to = setting_rows(swarm.base.setup);
     for (std::size_t i = 0; i < from.size(); ++i) {
@@ -57,7 +57,7 @@ std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
         swarm.base.setup.clients = std::max(opening.setup.clients, clients_of_opponent);
     for (const SetupLine& line : opening.source.setup)
         for (const Setting setting : line.settings)
-            if (!harmless.contains(setting)) swarm.fixed.insert(setting);
+            if (setting != liveness && !harmless.contains(setting)) swarm.fixed.insert(setting);
     swarm.fixed.insert({nodes, learners, spares, clients, raft_election});
     return swarm;
 }

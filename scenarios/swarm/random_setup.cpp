@@ -111,6 +111,11 @@ class SetupDraw {
     // If a Raft has pre-vote and check-quorum, nobody needs the advice to switch them on.
     void draw_service_check(const Draws& draws) {
         using enum LivenessScope;
+        if (setup_.liveness == one_way || setup_.liveness == partial ||
+            setup_.liveness == flapping) {
+            set(Setting::raft_pre_vote, setup_.raft.pre_vote, true);
+            set(Setting::raft_check_quorum, setup_.raft.check_quorum, true);
+        }
         if (setup_.liveness != all || !draws.one_in(3)) return;
         const bool is_at_its_best = (setup_.raft.pre_vote || lacks(Feature::pre_vote)) &&
                                     (setup_.raft.check_quorum || lacks(Feature::check_quorum));

@@ -67,6 +67,25 @@ TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
     EXPECT_EQ(result_of(shrink_command, {folder}).out, contents(folder + "/shrunk.scenario"));
 }
 
+TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
+    const std::string out = new_folder();
+    const char* harm = "It leads to durability.";
+    expect_result(explore({"@election/a_leader_emerges", "--set", "mutation=ack_before_fsync",
+                           "--seeds", "1..1", "--out", out}),
+                  1, harm);
+    const std::string folder = fs::directory_iterator(out + "/failures")->path();
+    for (const std::string& file : {folder + "/REPORT.md", out + "/index.html"})
+        EXPECT_NE(contents(file).find(harm), std::string::npos) << file;
+    expect_result(result_of(run_command, {folder + "/harm/shrunk.scenario"}), 1, "durability");
+
+    fs::remove(folder + "/harm.txt");
+    for (const std::string& each : {folder, folder + "/harm"})
+        fs::resize_file(each + "/shrunk.scenario", 2);
+    expect_result(explore({"--resume", out}), 1, harm);
+    for (const std::string& each : {folder, folder + "/harm"})
+        EXPECT_EQ(contents(each + "/earlier-1.scenario"), "# ");
+}
+
 TEST(Explore, DoesNotDependOnTheNumberOfJobs) {
     const auto results = [](const char* jobs) {
         const std::string out = new_folder();

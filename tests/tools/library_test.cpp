@@ -24,7 +24,11 @@ TEST(Library, FindsAScenarioWithAndWithoutItsExtension) {
 }
 
 TEST(Library, FindsFoldersAndEverything) {
-    const Words expected = {"@election/a_crashed_leader_is_replaced", "@election/a_leader_emerges",
+    const Words expected = {"@election/a_crashed_leader_is_replaced",
+                            "@election/a_follower_that_catches_up_asks_for_no_votes",
+                            "@election/a_leader_emerges",
+                            "@election/a_pre_candidate_still_times_out_later",
+                            "@election/a_vote_for_an_earlier_life_does_not_count",
                             "@election/half_of_a_cluster_is_no_majority",
                             "@election/servers_boot_one_by_one"};
     EXPECT_EQ(names_of({"@election"}), expected);

@@ -130,6 +130,12 @@ class WordsCheck {
             warn(items.back().at,
                  "this makes voters of these nodes and of today's learners; did you mean 'as "
                  "learner'?");
+        for (std::size_t i = 1;
+             request.kind == Administration::Kind::members && i + 1 < items.size(); ++i)
+            if (items[i].pick == Pick::learners)
+                warn(items[i].at,
+                     "this makes voters of all these nodes; a list of learners begins with a name, "
+                     "which 'let' can define");
         if (request.kind == Administration::Kind::transfer && is_plural(request.who))
             warn(request.who.at,
                  "only the lowest of these nodes is asked to lead; name one, or write 'one of'");

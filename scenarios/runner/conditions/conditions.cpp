@@ -79,6 +79,10 @@ struct Evaluator {
         look.needs(test.who, Running::all);  // the term of a node that is down can't change
         const auto base = at.named.terms.find(test.base);
         const bool has_base = base != at.named.terms.end();
+        if (!has_base && !test.base.empty()) {  // `lenient on` has skipped its `let`
+            look.saw([&] { return fmt::format("'{}' names no term", test.base); });
+            return false;
+        }
         const std::uint64_t sum = test.term + (has_base ? base->second : 0);
         const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
         const auto term_of = [&](NodeId id) { return cluster.view(id).term.value; };

@@ -93,6 +93,11 @@ void interrupt_snapshot(Script& script) {
     script.confine(script.servers());
     script.await_message(draws.any_of({"install_snapshot", "install_snapshot_reply"}),
                          draws["chunk"].any_of({1U, 1U, 2U, 4U}));
+    for (int restarts = draws["restarts"].any_of({0, 1, 3}); restarts > 0; --restarts) {
+        script.wait(script.trip());
+        script.reboot(NodeSet::of(behind));
+        script.wait(script.setup().raft.heartbeat);
+    }
     break_off(script, behind);
 }
 

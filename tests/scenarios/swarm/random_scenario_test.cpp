@@ -99,6 +99,16 @@ TEST(Swarm, VariesManyScenariosOfTheLibraryButNoneForAPlantedBug) {
     for (const std::string& line : first_lines) EXPECT_EQ(line.find("@bug"), std::string::npos);
 }
 
+TEST(Swarm, SwitchesOnWhatARaftNeedsForBadLinks) {
+    Swarm swarm;
+    swarm.base.setup.liveness = LivenessScope::one_way;
+    swarm.fixed = {Setting::liveness};
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        const RaftSettings raft = random_scenario(seed, swarm).setup.raft;
+        EXPECT_TRUE(raft.pre_vote && raft.check_quorum) << seed;
+    }
+}
+
 TEST(Swarm, ReachesStatesThatTakeSeveralChosenLeaders) {
     for (const char* bug : {"old_match_index", "ack_of_earlier_life", "transfer_never_ends"})
         EXPECT_TRUE(first_failure(2'000, bug)) << bug;

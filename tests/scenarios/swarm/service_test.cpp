@@ -38,6 +38,8 @@ TEST(Lenient, SkipsAStepThatFailsAndSaysSo) {
 TEST(Lenient, StillChecksWhatMustHold) {
     EXPECT_EQ(outcomes_of("lenient on\nexpect n1 is down\n"), Ids{"expect"});
     EXPECT_EQ(outcomes_of("lenient on\nnever leader for 2s\n"), Ids{"never"});
+    EXPECT_EQ(outcomes_of("lenient on\nlet t = term of leader\nwait 1s\nexpect term of all > t\n"),
+              (Ids{"expect", "exempt step.skipped"}));
 }
 
 TEST(Lenient, TakesNoLateAnswerForThatOfTheNextOperation) {

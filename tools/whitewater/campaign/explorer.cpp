@@ -91,7 +91,9 @@ struct Explorer {
         const FailureFolder failure = folder.failure(id);
         line.clear();
         print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, id);
-        if (!failure.save(scenario, result, options)) return;
+        // If only the harm is missing, saving would remove a scenario that somebody may have
+        // edited.
+        if (!failure.has(failure_files::shrunk) && !failure.save(scenario, result, options)) return;
         if (!options.shrinks || !can_shrink(result.verdict)) return;
         const auto show = [this](const std::string& text) { line.show(text); };
         const auto shrunk = failure.shrink(scenario, options, show);
@@ -99,7 +101,8 @@ struct Explorer {
         if (!shrunk) return;
         // The report states the finding.
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
-        failure.add_harm(scenario, *shrunk, options, show);
+        if (scenarios::may_lead_to_harm(id))
+            failure.add_with_harm(scenario, *shrunk, options, show);
         line.clear();
         if (const std::string note = failure.harm_note(); !note.empty()) print_err("{}\n\n", note);
     }

@@ -5,7 +5,9 @@
 #include <filesystem>
 
 #include "scenarios/failure/folder.hpp"
+#include "scenarios/failure/found_with.hpp"
 #include "scenarios/failure/harm/search.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
@@ -13,6 +15,7 @@
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/recorded_calls.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -73,6 +76,26 @@ SavedRaft saved_raft_in(const Json& json) {
             json.at("needs").get<Words>()};
 }
 
+// Somebody may have edited the shrunk scenario, so one that differs stays under another name.
+// Returns false if it could not be kept.
+bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk, const std::string& raft) {
+    if (!folder.has(failure_files::shrunk)) return true;
+    const Result<Bytes> earlier = read_file(folder.file(failure_files::shrunk));
+    if (!earlier) {
+        print_unwritten(to_text(earlier.errors().front()));
+        return false;
+    }
+    const std::string_view text = as_text(earlier.value());
+    if (text == scenarios::with_found_with(to_text(shrunk), raft)) return true;
+    for (int number = 1;; ++number) {
+        const std::string name = fmt::format("earlier-{}.scenario", number);
+        if (folder.has(name.c_str())) continue;
+        if (!write_file(folder.file(name.c_str()), text)) return false;
+        print_err("kept the earlier {} as {}\n", failure_files::shrunk, folder.file(name.c_str()));
+        return true;
+    }
+}
+
 }  // namespace
 
 std::string FailureFolder::file(const char* name) const {
@@ -97,7 +120,8 @@ bool FailureFolder::save(const Scenario& scenario, const RunResult& result,
 
 bool FailureFolder::add(const Shrunk& shrunk, const SimulationOptions& options) const {
     WorkerHost host(options);
-    return scenarios::FolderWriter(path_, finder_of(options), host).add(shrunk);
+    return keep_earlier(*this, shrunk, options.raft()) &&
+           scenarios::FolderWriter(path_, finder_of(options), host).add(shrunk);
 }
 
 std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
@@ -115,10 +139,9 @@ std::optional<Shrunk> FailureFolder::shrink(const Scenario& scenario,
     return shrunk;
 }
 
-void FailureFolder::add_harm(const Scenario& found, const Shrunk& shrunk,
-                             const SimulationOptions& options,
-                             const std::function<void(const std::string&)>& show) const {
-    if (!scenarios::may_lead_to_harm(shrunk.finding.id)) return;
+bool FailureFolder::add_with_harm(const Scenario& found, const Shrunk& shrunk,
+                                  const SimulationOptions& options,
+                                  const std::function<void(const std::string&)>& show) const {
     scenarios::HarmQuestion question{hazard_word(shrunk.finding), {shrunk.scenario, found}};
     if (options.guest) question.missing = options.guest->raft().unsupported_features();
     SimulationOptions knowing = options;
@@ -131,9 +154,12 @@ void FailureFolder::add_harm(const Scenario& found, const Shrunk& shrunk,
         PoolExecutor shrinker(to_shrink, [&] { show("shrinking " + answer.harm->finding.id); });
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
-    if (options.is_interrupted()) return;
+    if (options.is_interrupted() || !keep_earlier(*this, shrunk, options.raft())) return false;
+    const FailureFolder inner(file(failure_files::harm));
+    if (answer.harm && !keep_earlier(inner, *answer.harm, options.raft())) return false;
     WorkerHost host(options);
-    scenarios::FolderWriter(path_, finder_of(options), host).add(shrunk, answer.harm, answer.runs);
+    return scenarios::FolderWriter(path_, finder_of(options), host)
+        .add(shrunk, answer.harm, answer.runs);
 }
 
 std::string FailureFolder::harm_note() const {

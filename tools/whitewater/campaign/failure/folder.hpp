@@ -46,11 +46,11 @@ class FailureFolder {
                                             std::function<void(const std::string&)> show) const;
     // Replaces the shrunk run, and the files that tell of it. Returns false if that fails.
     bool add(const scenarios::Shrunk& shrunk, const SimulationOptions& options) const;
-    // If the finding is a broken rule, searches its futures for half a minute, and adds what it
-    // leads to. `found` is the failure before it was shrunk.
-    void add_harm(const scenarios::Scenario& found, const scenarios::Shrunk& shrunk,
-                  const SimulationOptions& options,
-                  const std::function<void(const std::string&)>& show) const;
+    // Does the same for a broken rule, but first searches its futures for half a minute. `found` is
+    // the failure before it was shrunk. After Ctrl-C, it changes nothing.
+    bool add_with_harm(const scenarios::Scenario& found, const scenarios::Shrunk& shrunk,
+                       const SimulationOptions& options,
+                       const std::function<void(const std::string&)>& show) const;
     // Returns the sentence about that; empty if there was no such search.
     std::string harm_note() const;
 

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/found_with.hpp"
+#include "scenarios/failure/harm/search.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -67,33 +68,14 @@ class Shrink {
         if (!is_same)
             return print_err("{} stays as it is, because its failure or its options differ\n",
                              file.folder);
-        if (!keep_earlier(folder, shrunk) || !folder.add(shrunk, options_)) return;
-        folder.add_harm(failing, shrunk, options_,
-                        [this](const std::string& text) { progress_.show(text); });
+        const auto show = [this](const std::string& text) { progress_.show(text); };
+        const bool is_written = scenarios::may_lead_to_harm(found.id)
+                                    ? folder.add_with_harm(failing, shrunk, options_, show)
+                                    : folder.add(shrunk, options_);
         progress_.clear();
+        if (!is_written) return;
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
         print_err("wrote {}\n", folder.file(failure_files::report));
-    }
-
-    // Somebody may have edited the shrunk scenario, so one that differs stays under another name.
-    // Returns false if it could not be kept.
-    bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk) const {
-        if (!folder.has(failure_files::shrunk)) return true;
-        const Result<Bytes> earlier = read_file(folder.file(failure_files::shrunk));
-        if (!earlier) {
-            print_unwritten(to_text(earlier.errors().front()));
-            return false;
-        }
-        const std::string_view text = as_text(earlier.value());
-        if (text == scenarios::with_found_with(to_text(shrunk), options_.raft())) return true;
-        for (int number = 1;; ++number) {
-            const std::string name = fmt::format("earlier-{}.scenario", number);
-            if (folder.has(name.c_str())) continue;
-            if (!write_file(folder.file(name.c_str()), text)) return false;
-            print_err("kept the earlier {} as {}\n", failure_files::shrunk,
-                      folder.file(name.c_str()));
-            return true;
-        }
     }
 
     void write(const Shrunk& shrunk) {
