@@ -124,7 +124,8 @@ def plain_header_of(source: str) -> str | None:
 class ClangTidy:
     """Gives each file, also a header, the result that it would get alone."""
 
-    def __init__(self) -> None:
+    def __init__(self, *more_flags: str) -> None:
+        self.more_flags = more_flags
         self.flags = configure()
         self.done: dict[str, list[str]] = {}  # the checks that each file has passed in a unit
         self.headers: dict[str, str] = {}  # by source, the header that needs no run of its own
@@ -144,7 +145,7 @@ class ClangTidy:
         return ["-std=c++20", *self.flags[nearest], "-Iraft/guest"]
 
     def all_flags_of(self, file: str) -> list[str]:
-        return [*self.flags_of(file), "-Wno-unknown-warning-option"]
+        return [*self.flags_of(file), "-Wno-unknown-warning-option", *self.more_flags]
 
     def record_of(self, file: str) -> Path:
         """Returns the file in the cache that exists if this one has passed."""
