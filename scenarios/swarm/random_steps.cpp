@@ -154,6 +154,8 @@ class FaultDraw {
             fmt::format(
                 "{} {} 30%..70%", draws_["chunks"].any_of({"hold", "hold", "drop"}),
                 draws_["chunks"]["kind"].any_of({"install_snapshot", "install_snapshot_reply"})));
+        if (setup_.raft.chunk < RaftSettings().chunk && draws_["broken transfers"].one_in(2))
+            add_often("crash follower", timeout_, timeout_ / 2);
         add_permanent("rot in snapshot", 16, "disk rots snapshot");
     }
 

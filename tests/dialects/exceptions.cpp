@@ -48,6 +48,8 @@ std::span<const Exception> exceptions() {
         {"rejection_keeps_timer",
          {declares_nothing},
          "its scenario needs a leader that is known to go on without answers"},
+        {"commit_needs_own_disk", {blocking_saves}, "a leader whose save blocks is replaced"},
+        {"commit_needs_own_disk", {}, "Raft promises no service with a stalled disk", Seen::advice},
         {"pre_candidate_never_stands", {never_pre_vote}, "it has no pre-candidates"},
         {"ack_of_earlier_life", {leaves}, "no ID is used twice"},
         {"read_without_demoted_voters",

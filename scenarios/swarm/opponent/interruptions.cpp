@@ -85,6 +85,11 @@ void interrupt_snapshot(Script& script) {
     const NodeId behind = script.one_of(absent.is_empty() ? voting_followers(script) : absent);
     script.confine((script.servers() - NodeSet::of(behind)) | NodeSet::of(leader));
     script.write(leader, Script::Answer::awaited);
+    // A transfer in chunks has the most phases, so the kept entries must not make it needless.
+    const RaftSettings& raft = script.setup().raft;
+    const bool has_chunks = raft.chunk < RaftSettings().chunk;
+    for (std::uint64_t i = 0; has_chunks && i < raft.keep && i < 10; ++i)
+        script.write(leader, Script::Answer::awaited);
     script.position.replicate(script.reached());
     script.add("snapshot {}", name_of(leader));
     if (draws["late"].one_in(3))
@@ -93,10 +98,12 @@ void interrupt_snapshot(Script& script) {
     script.confine(script.servers());
     script.await_message(draws.any_of({"install_snapshot", "install_snapshot_reply"}),
                          draws["chunk"].any_of({1U, 1U, 2U, 4U}));
-    for (int restarts = draws["restarts"].any_of({0, 1, 3}); restarts > 0; --restarts) {
-        script.wait(script.trip());
+    for (int restarts = draws["restarts"].any_of({1, 4, 8}); has_chunks && restarts > 0;
+         --restarts) {
+        script.add("isolate {} for {}", name_of(behind), to_text(script.trip()));
+        script.wait(script.trip());  // its chunks are durable by then
         script.reboot(NodeSet::of(behind));
-        script.wait(script.setup().raft.heartbeat);
+        script.await_message("install_snapshot_reply", 2);
     }
     break_off(script, behind);
 }
