@@ -78,7 +78,6 @@ struct Link {
 // A member, as the messages of one term show it to its leader.
 struct Peer {
     Time added;
-    bool has_returned = false;  // so the leader may ignore answers to what it sent earlier
     Time may_have_heard = long_ago;
     Time heard_before = long_ago;  // the message before that one
     Time heard = long_ago;
@@ -102,6 +101,8 @@ struct Peer {
     const Message* chunk = nullptr;  // the last one
     bool was_given_up = false;       // since then, it was silent when the leader took a snapshot
     bool gets_snapshot = false;
+
+    bool has_returned = false;  // so the leader may ignore answers to what it sent earlier
 };
 
 // One term as a leader.
