@@ -52,10 +52,10 @@ function(add_units name optimization)
   target_sources(simulator PRIVATE ${units})
 endfunction()
 
-# Each page carries the module, so code that runs only before or after a run is made small. So is
-# the audit, which few runs use.
-string(JOIN "|" seldom /scenarios/language/ /scenarios/failure/ /kv/explanation/
-  /kv/linearizability/explain/ /tools/whitewater/ /raft/audit/ /sim/trace/upgrade/)
+# Each page carries the module, so code that runs only before or after a run is made small. So are
+# the steps of a scenario, which are few beside its events, and the audit, which few runs use.
+string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
+  /tools/whitewater/ /raft/audit/ /raft/safety/known/ /sim/trace/upgrade/)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})
