@@ -12,6 +12,7 @@
 
 namespace whitewater::tools {
 
+// NOLINTNEXTLINE(misc-unused-alias-decls): callers of file() and has() use it
 namespace failure_files = scenarios::failure_files;
 
 // The part of verdict.json that a replay needs.
