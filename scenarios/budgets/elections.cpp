@@ -17,6 +17,9 @@ void Elections::follow(const Record& event) {
         on_delivered(event, server);
     } else if (event.kind == Kind::send && at_[event.node].role == Role::leader) {
         on_leader_sent(event, server);
+    } else if (event.kind == Kind::send) {
+        if (server.timer.leader == nobody ? is_node(event.peer) : event.peer == server.timer.leader)
+            server.timer.awaits_send = false;
     } else if (is(event, TraceKind::role_changed)) {
         on_role_changed(event, server);
     } else if (is(event, TraceKind::term_changed)) {
@@ -32,7 +35,8 @@ void Elections::follow(const Record& event) {
 
 // A Raft that counts ticks may be early by one of them.
 bool Elections::is_running(const Timer& timer, Time now) const {
-    return now - timer.began < at_.setup.raft.election.min - at_.setup.raft.heartbeat;
+    return !timer.awaits_send &&
+           now - timer.began < at_.setup.raft.election.min - at_.setup.raft.heartbeat;
 }
 
 void Elections::on_role_changed(const Record& event, Server& server) {
@@ -45,7 +49,7 @@ void Elections::on_role_changed(const Record& event, Server& server) {
         if (is_running(server.timer, event.time)) ++at_.cost(Waste::early_elections).needless;
     }
     if (role == Role::pre_candidate || role == Role::candidate || before == Role::leader)
-        server.timer = {event.time, nobody};
+        server.timer = {event.time, nobody, before != Role::leader};
     if (before == Role::leader && at_.is_healthy(event.time))
         ++at_.cost(Waste::lost_leaders).needless;
     if (role != Role::leader) return;
@@ -58,7 +62,7 @@ void Elections::on_delivered(const Record& event, Server& server) {
     const Situation::Server& state = at_[event.node];
     server.timer_before_message = server.timer;
     if (carries(event, raft::MessageKind::append_entries) && event.term >= state.term)
-        server.timer = {event.time, event.peer};
+        server.timer = {event.time, event.peer, true};
     if (state.role == Role::leader && !is_client(event.peer)) server.heard[event.peer] = event.time;
     if (!carries(event, raft::MessageKind::request_vote) || event.term <= state.term) return;
     // §4.2.3: a server that hears from a leader ignores candidates.

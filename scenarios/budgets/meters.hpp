@@ -65,6 +65,9 @@ class Elections {
     struct Timer {
         Time began;     // it was restarted at this time or later
         NodeId leader;  // whose message restarted it, if any
+        // Until the server sends, its transport may have dropped that message, or it may still be
+        // on its way through the roles of one election.
+        bool awaits_send = false;
     };
     struct Server {
         Timer timer;

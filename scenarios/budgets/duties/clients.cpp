@@ -20,6 +20,12 @@ bool deserves_lease(const Model& at, const Server& s) {
            at.now() - began < length * 3 / 4;
 }
 
+Time last_addition(const Server& s) {
+    Time last = long_ago;
+    for (const Peer& peer : s.office.peers) last = std::max(last, peer.added);
+    return last;
+}
+
 void on_read(Model& at, const Event& event) {
     Server& s = event.server;
     Office& office = s.office;
@@ -27,14 +33,16 @@ void on_read(Model& at, const Event& event) {
     const bool is_ready = event.is_prompt && s.is_settled() && at.has(Feature::majorities);
     if (is_ready && at.raft.reads == ReadMode::lease && deserves_lease(at, s))
         at.expect_in_role("unused_leases", s, at.at_once, answer_test(at, client));
-    // It may wait for the end of an earlier round.
+    // It may wait for the end of an earlier round, or of a lost call.
     const bool is_first =
         is_ready && at.raft.reads == ReadMode::index && office.reads.empty() &&
-        s.of_quorum(&Peer::confirmed, at.now()) > std::max(office.had_reads, s.members_began);
+        (!at.makes_calls() || at.is_faultless()) &&
+        s.of_quorum(&Peer::confirmed, at.now()) > std::max(office.had_reads, last_addition(s));
     if (is_first)
         at.expect_in_role("late_reads", s, at.at_once,
                           [&s, seq = at.seq()] { return s.sent > seq; });
-    office.reads.push_back({client, event.record.op, is_first ? at.now() : at.now() + at.in_time});
+    office.reads.push_back(
+        {client, event.record.op, at.now(), is_first ? at.now() : at.now() + at.in_time});
 }
 
 void on_confirmation(Model& at, Server& s) {
@@ -42,15 +50,18 @@ void on_confirmation(Model& at, Server& s) {
     if (!s.is_settled() || !at.has(Feature::majorities) || !at.is_free(s) ||
         s.of_quorum(&Peer::confirmed, at.now()) < read.round)
         return;
-    if (std::max({s.disturbed, s.slow_sync_ended, s.members_began}) < read.round - at.in_time)
+    if (std::max({s.disturbed, s.slow_sync_ended, s.members_began}) < read.arrived)
         at.expect_in_role("late_reads", s, at.at_once, answer_test(at, read.client));
     read.round = Time::never();
 }
 
-void on_read_at_follower(Model& at, const Server& s) {
+void on_read_at_follower(Model& at, Server& s) {
     const Server& leader = at[s.heard_from];
-    if (!at.raft.follower_reads || !at.has(Feature::follower_reads) || !at.is_faultless()) return;
-    if (!leader.leads() || !leader.is_settled() || !leader.others().contains(s.id)) return;
+    if (!at.raft.follower_reads || !at.has(Feature::follower_reads)) return;
+    s.readers.push_back(s.got_from);
+    if (!at.is_faultless() || !leader.leads() || !leader.is_settled() ||
+        !leader.others().contains(s.id))
+        return;
     at.expect_in_role("unused_follower_reads", s, at.in_time + at.longest_round * 4,
                       [&at, &s, &leader, seq = at.seq()] {
                           return s.served > seq || !at.is_faultless() ||
@@ -84,6 +95,7 @@ void on_request(Model& at, const Event& event) {
 void on_answer_to_client(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.message->answer == Message::Answer::yes) s.served = at.seq();
+    std::erase(s.readers, event.record.peer);
     std::vector<Office::Read>& reads = s.office.reads;
     const auto read = std::find_if(reads.begin(), reads.end(),
                                    [&](const auto& each) { return each.op == event.record.op; });
@@ -110,12 +122,26 @@ void on_answer_to_client(Model& at, const Event& event) {
     }
 }
 
+// Once the leader may have answered, a read only waits for the follower's log.
+void watch_readers(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::gets && event.message->kind == MessageKind::other) s.readers.clear();
+    if (event.what != What::changes_role || event.record.peer == s.leader) return;
+    for (const NodeId client : s.readers)
+        at.expect("abandoned_reads", s, at.in_time,
+                  [&s, leader = s.leader, is_answered = answer_test(at, client)] {
+                      return is_answered() || s.leader == leader;
+                  });
+    s.readers.clear();
+}
+
 }  // namespace
 
 void watch_clients(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.what == What::gets_request) return on_request(at, event);
     if (event.what == What::answers_client) return on_answer_to_client(at, event);
+    if (!s.readers.empty()) watch_readers(at, event);
     // A follower may have forwarded a read.
     if (event.what == What::gets && event.message->kind == MessageKind::other)
         s.office.had_reads = Time::never();

@@ -11,7 +11,8 @@ void on_replication(Model& at, const Event& event) {
     const Link& link = s.links[event.record.peer.value];
     const sim::Seq seq = at.seq();
     if (m.kind == MessageKind::append_entries && !at.is_steady(s, event.record.peer)) return;
-    at.expect("unanswered_appends", s, at.at_once, [&link, seq] { return link.answered > seq; });
+    at.expect("unanswered_appends", s, at.at_once,
+              [&s, &link, &m, seq] { return link.answered > seq || s.term > m.term; });
     const bool is_append = m.kind == MessageKind::append_entries;
     const Number term = is_append ? m.prev_term : m.last_term;
     if (term == 0 || s.term_at(is_append ? m.prev : m.index) != term || m.term != s.term) return;

@@ -76,11 +76,14 @@ void Model::read_delivered(Event& event) {
         event.what = What::nothing;
         return;
     }
-    event.is_intact = !event.message->may_be_damaged && event.message->term != 0 &&
-                      record.msg > event.server.links[record.peer.value].newest;
-    event.is_prompt = event.is_intact && is_free(event.server);
+    const Message& m = *event.message;
     Link& link = event.server.links[record.peer.value];
-    if (event.message->previous != link.newest) link.had_gap = now_;
+    const bool may_have_timed_out = makes_calls() && now_ - m.sent > raft.election.min / 2;
+    if (m.previous != link.newest || may_have_timed_out) link.had_gap = now_;
+    const bool may_be_dropped = makes_calls() && (m.replicates() || m.answers_leader()) &&
+                                !is_steady(event.server, record.peer);
+    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 && m.seq > link.newest;
+    event.is_prompt = event.is_intact && is_free(event.server);
 }
 
 // A message without a kind, a term, or an answer may be whatever a duty waits for.

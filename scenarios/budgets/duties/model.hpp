@@ -80,6 +80,8 @@ class Model {
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
     bool is_steady(const Server& s, NodeId other) const;
+    // A Raft with threads sends its requests as calls. They time out, and may wait for each other.
+    bool makes_calls() const { return makes_calls_; }
     // Returns true if a transfer may be keeping the leader from other work.
     bool may_be_transferring(const Server& s) const;
 
@@ -125,6 +127,7 @@ class Model {
     bool is_faultless_;
     const raft::Configuration first_members_;
     std::set<Feature> lacking_;
+    const bool makes_calls_ = has(Feature::threads) && !has(Feature::own_raft);
     std::bitset<raft::evidence_count> untold_;
     Time now_;
     sim::Seq seq_ = 0;

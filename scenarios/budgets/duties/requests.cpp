@@ -90,6 +90,7 @@ void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request
     s.office.change = request;
     s.office.asked_to_change = at.now();
     if (request.target == s.members || at.may_be_transferring(s)) return;
+    if (!request.target.voters().contains(s.id)) return;  // it may leave that to a successor
     for (const NodeId id : request.target.voters() - s.members.voters()) {
         const Time had_all = s.peer(id).had_all;
         if (!s.members.learners().contains(id) || !at.is_recent(s, had_all) ||

@@ -119,7 +119,7 @@ void watch_transfer(Model& at, const Event& event, Peer& peer) {
     } else if (m.kind == MessageKind::install_snapshot) {
         on_chunk_sent(at, event, peer);
     } else if (m.prev != 0 && m.index > m.prev && m.prev + 1 < event.server.compacted &&
-               at.has(Feature::keep)) {
+               at.has(Feature::keep) && at.is_free(event.server)) {
         at.count("uncompacted_logs", event.server, {true});
     }
 }

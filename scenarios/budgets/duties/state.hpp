@@ -110,6 +110,7 @@ struct Office {
     struct Read {
         NodeId client;
         OperationId op;
+        Time arrived;
         Time round;  // by when a round for it must have begun; never(): it was counted
     };
 
@@ -207,6 +208,7 @@ struct Life {
     const Message* got = nullptr;  // the last message, if it could handle that at once
     sim::Seq got_at = 0;
     NodeId got_from;
+    std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader
     Candidacy candidacy;
     Office office;
 };

@@ -80,7 +80,7 @@ inline constexpr std::array table = {
            "reads waited although the leader could have asked a quorum, or had its answers"},
     Budget{"unused_follower_reads", 0,
            "reads weren't served by a follower despite 'follower-reads' and no fault"},
-    Budget{"abandoned_reads", 0, "reads got no answer when their leader stepped down"},
+    Budget{"abandoned_reads", 0, "reads got no answer when their leader stepped down or was lost"},
     Budget{"unused_leases", 0,
            "reads waited although the leader had a lease, or the answers for one"},
     // Transfers and members

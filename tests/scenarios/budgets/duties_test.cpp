@@ -117,6 +117,9 @@ TEST(Duties, NoticeAFeatureWithoutItsEffect) {
         {"ignored_changes", leads + "remove n3 for 300ms\n", deaf_to<raft::ChangeMembers>()},
         {"missed_handovers", leads + "remove n1\n", never_sending(timeout_now)},
         {"late_reads", reads, deaf_to<raft::ReadRequest>()},
+        {"abandoned_reads",
+         "raft follower-reads on\n" + leads + "crash n1\nc1 get x via n2\n",
+         {.change = [](raft::Effects& effects) { effects.reads.clear(); }}},
         {"unanswered_votes", "raft pre-vote off check-quorum off\n",
          never_sending(request_vote_reply)},
         {"unanswered_appends", "", never_sending(append_entries_reply)},
@@ -129,6 +132,22 @@ TEST(Duties, DemandNoSettingThatARaftDoesNotDeclare) {
     const Neglect large{
         "ignored_batch", "raft batch 2\n" + backlog, {}, [](raft::Settings& s) { s.batch = 3; }};
     EXPECT_EQ(count_of(large, {Feature::batch}).cost.all, 0U);
+}
+
+TEST(Duties, TrustTheCallsOfThreadsOnlyOnALinkWithoutLosses) {
+    const auto cases = [&](const char* more, std::set<Feature> lacking) {
+        return count_of({"late_commits", more + writes}, std::move(lacking)).cost.all;
+    };
+    const char* lossy = "network loss 10%\n";
+    EXPECT_EQ(cases("", {Feature::own_raft}), cases("", {}));
+    EXPECT_EQ(cases(lossy, {Feature::own_raft, Feature::threads}), cases(lossy, {}));
+    EXPECT_LT(cases(lossy, {Feature::own_raft}), cases(lossy, {}) / 2);
+}
+
+TEST(Duties, LetALeaderLeaveItsOwnRemovalToASuccessor) {
+    const Neglect waits{"ignored_changes", "elect n1\nwait 100ms\nremove n1 for 300ms\n",
+                        deaf_to<raft::ChangeMembers>()};
+    EXPECT_EQ(count_of(waits).cost.needless, 0U);
 }
 
 TEST(Duties, AreDoneByOurRaftUnderRandomFaults) {

@@ -163,7 +163,7 @@ std::string Summary::conclusion(const Ending& ending) const {
     const std::vector<scenarios::Finding> advice = judge_together().advice;
     for (const scenarios::Finding& each : advice) text += line_for(each);
     if (!advice.empty() || !total_.advice.empty())
-        text += "  advice is harmless, and fails only with --fail-on advice\n";
+        text += "  advice breaks no promise of Raft, and fails only with --fail-on advice\n";
     text += left_out_lines(plan_);
     std::vector<std::vector<Problem>> groups;
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
