@@ -29,6 +29,13 @@ Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     if (swarm.fixed.insert(Setting::nodes).second)
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
     if (swarm.fixed.insert(Setting::clients).second) swarm.base.setup.clients = clients_of_opponent;
+    // A learner matters most if a voter never returns.
+    if (uses(Feature::learners, draws, swarm) && draws["needs learner"].one_in(3) &&
+        swarm.base.setup.machines() < max_nodes) {
+        if (swarm.fixed.insert(Setting::learners).second) swarm.base.setup.learners = 1;
+        if (swarm.fixed.insert(Setting::liveness).second)
+            swarm.base.setup.liveness = LivenessScope::core;
+    }
     Setup setup = random_setup(draws, swarm);
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
     return setup;
@@ -67,7 +74,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
     if (swarm.missing.contains(feature)) return false;
     if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
-    if (feature == Feature::transfers) return draws["transfers"].one_in(4);
+    if (feature == Feature::transfers)  // they are the one way around a lease
+        return draws["transfers"].one_in(uses(Feature::leases, draws, swarm) ? 2 : 4);
     if (!swarm.base.steps.empty()) return false;
     return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);
 }

@@ -18,6 +18,9 @@
 
 namespace whitewater::scenarios {
 
+// A `snapshot-every` that comes with a large load, so that a log grows long after a compaction.
+inline constexpr std::uint64_t rare_snapshots = 1'300;
+
 // The parts that all scenarios of a swarm have in common. By default, there are none.
 struct Swarm {
     Scenario base;                // its steps stay, and random ones are added

@@ -48,8 +48,7 @@ class SetupDraw {
         set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(fewest, 7));
         draw_rows(Among::all, draws_);
         if (swarm_.base.steps.empty()) draw_limits();  // steps may expect that operations succeed
-        if (uses(Feature::snapshots, draws_, swarm_) && !is_fixed(Setting::raft_snapshot_every))
-            draw_rows(Among::with_snapshots, draws_["snapshots"]);
+        draw_snapshots(draws_["snapshots"]);
         draw_other_servers();
         if (draws_["logs"].one_in(12) && swarm_.base.steps.empty()) draw_logs(draws_["logs"]);
         if (!draws_["reliable"].one_in(2)) draw_rows(Among::unreliable, draws_);
@@ -87,6 +86,16 @@ class SetupDraw {
             const std::string_view last_word = row.part().empty() ? row.words : row.part();
             draw_value(row, draws[draw.key.empty() ? last_word : draw.key]);
         }
+    }
+
+    void draw_snapshots(const Draws& draws) {
+        if (!uses(Feature::snapshots, draws_, swarm_) || is_fixed(Setting::raft_snapshot_every))
+            return;
+        draw_rows(Among::with_snapshots, draws);
+        const bool can_be_long = setup_.raft.chunk == RaftSettings().chunk && setup_.clients >= 12;
+        if (!can_be_long || !draws["rare"].one_in(4)) return;
+        setup_.raft.snapshot_every = rare_snapshots;
+        set(Setting::raft_inflight, setup_.raft.inflight, {1});  // so entries come in batches
     }
 
     void draw_other_servers() {

@@ -30,6 +30,7 @@ class FaultDraw {
         for (const char* verb : {"drop", "hold", "duplicate", "damage", "delay"}) add_rows(verb);
         if (setup_.machines() > 1) add_link_faults();
         if (has_many_snapshots(setup_)) add_snapshot_faults();
+        if (setup_.raft.session_expiry > 0) add_often("drop reply 10%..30%", timeout_ * 2);
         std::string text;
         if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
         if (draws_["aimed"].one_in(4)) return text + aimed_crashes(draws_["aimed"], lasting);
@@ -195,13 +196,33 @@ std::string random_load(const Draws& draws, const Setup& setup, Duration lasting
     const char* mix =
         draws["mix"].any_of({"put 100%", "put 50% get 50%", "put 20% get 80%", "append 60% get 40%",
                              "put 30% get 40% append 10% cas 10% delete 10%"});
-    const bool is_large = draws["large"].one_in(30) && !has_many_snapshots(setup);
-    const int operations = is_large ? 4'000 : draws.any_of({3, 50, 150, 400});
+    const bool is_large = draws["large"].one_in(40) && !has_many_snapshots(setup);
+    // A session can expire during a retry only if other clients are busy.
+    const int usual = setup.raft.session_expiry > 0 ? 400 : draws.any_of({3, 50, 150, 400});
+    const int operations = is_large ? 4'000 : usual;
     const Duration pause = std::min(lasting * setup.clients / operations, lasting / 3);
     return fmt::format("load {} {} on {} keys every {} for {} just in case\n",
                        setup.clients == 1 ? "c1" : fmt::format("c1..c{}", setup.clients), mix,
                        draws["keys"].any_of({1, 1, 3, 20}), to_text(draws.around(pause)),
                        to_text(lasting));
+}
+
+// Fills several pages or segments of a log around a compaction. Restarts read them back.
+std::string long_log(const Setup& setup) {
+    if (setup.raft.snapshot_every != rare_snapshots || setup.clients < 2) return {};
+    const auto trips = [&](int count) { return to_text(two_digits(round_trip(setup) * count)); };
+    return fmt::format(
+        "load c1..c{0} put 100% on 3 keys every 1us..100us for {1} just in case\n"
+        "chaos for {1}\n    crash follower every {2} for 100us just in case\nwait {1}\n",
+        setup.clients, trips(330), trips(15));
+}
+
+// Clients soon find the leader, and only without faults must a follower serve.
+std::string reads_at_followers(const Setup& setup) {
+    if (!setup.raft.follower_reads || setup.nodes < 2 || setup.clients == 0) return {};
+    return fmt::format(
+        "load c1 get 100% on 1 keys every {0} via n2 for {1} just in case\nwait {1}\n",
+        to_text(setup.raft.election.min), to_text(setup.raft.election.max * 3));
 }
 
 }  // namespace
@@ -228,7 +249,8 @@ std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& sw
     add_faults(draws["first"]);
     if (draws["quiet"].one_in(4)) add_quiet_phase(draws["quiet"]);
     if (draws["second"].one_in(3)) add_faults(draws["second"]);
-    return random_load(draws["load"], setup, two_digits(total)) + text;
+    return (swarm.base.steps.empty() ? reads_at_followers(setup) + long_log(setup) : "") +
+           random_load(draws["load"], setup, two_digits(total)) + text;
 }
 
 }  // namespace whitewater::scenarios

@@ -25,6 +25,23 @@ void let_it_spread(const Past& past, Script& script) {
         script.wait_up_to(script.trip());
 }
 
+// The followers have a new entry only in memory, and must answer an append after a lost one.
+void outrun_the_disks(Script& script) {
+    const NodeId leader = script.position.leader;
+    const NodeSet followers = script.servers() - NodeSet::of(leader);
+    script.repair();
+    script.write(leader, Answer::awaited);
+    script.wait(script.setup().raft.heartbeat + script.trip());
+    for (const NodeId id : followers) script.delay_syncs(id, script.timeout() * 2);
+    for (const NodeId id : followers)
+        script.add("drop append_entries #2 from {} to {}", name_of(leader), name_of(id));
+    for (int writes = 0; writes < 3; ++writes) script.write(leader, Answer::ignored);
+    script.wait(script.trip() * 2);
+    script.reboot(followers);
+    script.add("isolate {}", name_of(leader));
+    script.wait(script.timeout() * 2);
+}
+
 // Takes away what isn't durable, and the servers that have the entry. The others elect a leader.
 void elect_without_holders(const Past& past, Script& script) {
     const Draws draws = script.draw();
@@ -80,6 +97,8 @@ Scenario future_of(const Past& past, const Draws& draws, const std::set<Feature>
         read_behind_the_leader(past, script);
     } else if (draws["sides"].one_in(6)) {
         let_both_sides_serve(past, script);
+    } else if (draws["disks"].one_in(10)) {
+        outrun_the_disks(script);
     } else if (draws["unaimed"].one_in(4)) {
         if (draws["repairs"].one_in(2)) script.repair();
         play_terms(script, draws["terms"].between(1, 3));

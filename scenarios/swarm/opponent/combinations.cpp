@@ -30,14 +30,20 @@ void bring_leader_back(Script& script) {
     const NodeSet others = voters - few;
     const NodeId rival = script.one_of(others);
     const bool holds_answers = few != alone && draws["late answers"].one_in(2);
+    const bool is_slow = draws["slow disk"].one_in(3);  // so it is still writing what gets replaced
     script.confine(few);
+    if (is_slow) script.delay_syncs(first, script.timeout() * 2);
     if (holds_answers)
         script.add("hold append_entries_reply from {} to {}", names_of(few - alone),
                    name_of(first));
-    write_to(few, draws["writes"].between(1, 5), script);
+    write_to(few, is_slow ? 5 : draws["writes"].between(1, 5), script);
 
     elect_among(others, rival, script);
-    const bool overwrites = draws["overwrites"].one_in(2);
+    const bool overwrites = is_slow || draws["overwrites"].one_in(2);
+    if (overwrites && script.may_use(Feature::snapshots)) {
+        write_to(others, 0, script);
+        script.add("snapshot {}", name_of(rival));
+    }
     write_to(overwrites ? others | alone : NodeSet::of(rival), draws["own writes"].between(0, 1),
              script);
 
@@ -46,7 +52,8 @@ void bring_leader_back(Script& script) {
         script.wait_up_to(script.trip() * 2);
         return elect_among(voters - alone, rival, script);
     }
-    const NodeSet group = script.filled(alone, others | alone, minority);
+    const NodeSet group = script.filled(alone, others | alone, minority + (is_slow ? 1 : 0));
+    if (is_slow) script.delay_syncs(first, script.timeout());
     write_to(group, 1, script);
     if (holds_answers) {
         script.add("cut {} -> {} for {}", name_of(first), names_of(few - alone),
@@ -56,6 +63,28 @@ void bring_leader_back(Script& script) {
         script.wait(script.trip() / 2);
     }
     elect_among(voters - group, script.one_of(others - group), script);
+}
+
+void bring_leader_back_to_follow(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId first = script.position.leader;
+    const NodeSet others = script.servers() - NodeSet::of(first);
+    const NodeId rival = script.one_of(script.position[first].voters & others);
+    script.add("hold append_entries_reply from {} to {}", names_of(script.servers()),
+               name_of(first));
+    script.write(first, Script::Answer::ignored);
+    script.wait(script.trip());
+    script.confine(NodeSet::of(first));
+    if (script.may_use(Feature::membership)) interrupt_change(script);
+    write_to(NodeSet::of(first), draws["writes"].between(0, 3), script);
+
+    elect_among(others, rival, script);
+    write_to(others, draws["own writes"].between(1, 3), script);
+    if (script.may_use(Feature::snapshots)) script.add("snapshot {}", name_of(rival));
+    write_to(script.servers(), 0, script);
+    script.add("release");
+    script.delay_syncs(first, script.timeout());
+    write_to(script.servers(), 1, script);
 }
 
 void depose_unnoticed(Script& script) {
@@ -89,12 +118,28 @@ void depose_unnoticed(Script& script) {
     script.position.replicate(script.servers());
 }
 
+void restart_under_lease(Script& script) {
+    const NodeId old = script.position.leader;
+    const NodeSet followers = script.position[old].voters - NodeSet::of(old);
+    const NodeId rival = script.one_of(followers);
+    const std::string all = names_of(script.servers());
+    script.add("hold request_vote from {} to {}", name_of(rival), all);
+    script.add("cut {} -> {} for {}", name_of(old), name_of(rival), to_text(script.timeout() * 2));
+    script.wait(script.timeout() + script.trip());
+    script.confine(followers | NodeSet::of(rival));
+    script.reboot(followers - NodeSet::of(rival));
+    script.add("release");
+    script.elect(rival);
+    read_from_the_past(script);
+    script.position.replicate(followers);
+}
+
 void leave_change_open(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet voters = script.position[first].voters;
     const NodeSet learners = script.servers() - voters;
     script.confine(NodeSet::of(first));
-    if (script.setup().learners > 0 && script.draw().one_in(2))
+    if (script.setup().learners > 0 && voters.size() % 2 == 1)
         script.add("add n{} for 1ms", script.setup().nodes + 1);
     else
         interrupt_change(script);
@@ -122,18 +167,27 @@ void race_candidates(Script& script) {
     const NodeSet others = voters - NodeSet::of(slow, fast);
     const std::string all = names_of(script.servers());
     const std::string timeout = to_text(script.timeout());
+    const bool is_behind = !script.setup().raft.pre_vote && draws["behind"].one_in(2);
+    if (is_behind) write_to(script.servers() - NodeSet::of(slow), 1, script);
+    script.repair();
     script.reboot(script.servers());
     script.hurry(slow);
     script.add("await {0} is candidate within {1}\nhold request_vote from {0} to {2}",
                name_of(slow), timeout, all);
-    script.add("hold append_entries from {} to {} for {}", name_of(fast), all, timeout);
+    if (is_behind)  // the loser follows the winner before it is asked, and gets none of its entries
+        script.add(
+            "hold request_vote from {0} to {1}\ndrop append_entries_reply from {1} to {0} "
+            "for {2}",
+            name_of(fast), name_of(slow), timeout);
+    else
+        script.add("hold append_entries from {} to {} for {}", name_of(fast), all, timeout);
     script.hurry(fast);
     script.add("await {} is leader within {}", name_of(fast), timeout);
     if (draws["restart"].one_in(3)) script.reboot(others);
     if (draws["timeout"].one_in(2))
         for (const NodeId id : others) script.hurry(id);
     script.wait_up_to(script.trip() / 2);
-    script.add("release request_vote from {} to {}", name_of(slow), all);
+    script.add("release request_vote from {0} to {0}", all);
     script.wait(script.trip());
     script.position.previous = slow;
     script.position.leader = fast;

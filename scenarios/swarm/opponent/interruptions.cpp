@@ -30,20 +30,22 @@ void interrupt_change(Script& script) {
     NodeSet& voters = script.position[script.position.leader].voters;
     const NodeSet absent = voters - script.reached();
     const NodeSet newcomers = script.reached() - voters;
+    const bool may_demote = script.may_use(Feature::learners) && script.may_use(Feature::demotion);
     NodeSet next = voters;
     std::string request;
     if (script.may_use(Feature::joint_consensus) && draws["joint"].one_in(3)) {
         const NodeSet from = draws["anybody"].one_in(3) ? script.servers() : script.reached();
         next = script.filled({}, from, draws.between(1, from.size() + 1));
         request = "members " + names_of(next);
+        if (may_demote && !(voters - next).is_empty() && draws["demotes"].one_in(2))
+            request += " learners " + names_of(voters - next);
     } else if (!newcomers.is_empty() && draws["grows"].one_in(2)) {
         next = voters | script.filled({}, newcomers, draws.between(1, 2));
         request = "add " + names_of(next - voters);
     } else {
         const NodeSet from = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
         next = voters - script.filled({}, from, draws.any_of({1U, 1U, 2U}));
-        const bool demotes = script.may_use(Feature::learners) &&
-                             script.may_use(Feature::demotion) && draws["demotes"].one_in(4);
+        const bool demotes = may_demote && draws["demotes"].one_in(4);
         request = demotes ? fmt::format("add {} as learner", names_of(voters - next))
                           : "remove " + names_of(voters - next);
     }
@@ -56,6 +58,24 @@ void interrupt_change(Script& script) {
     script.wait(lasting);
 }
 
+void read_during_demotions(Script& script) {
+    for (const Feature needed : {Feature::joint_consensus, Feature::learners, Feature::demotion})
+        if (!script.may_use(needed)) return;
+    const NodeId leader = script.position.leader;
+    const NodeSet voters = script.position[leader].voters;
+    const NodeSet few =
+        script.filled(NodeSet::of(leader), voters, script.may_use(Feature::single_voter) ? 1 : 2);
+    const Duration change = (script.setup().raft.heartbeat + script.trip()) * 2;
+    for (int round = 0; round < 3 && few != voters; ++round) {
+        script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
+        script.wait_up_to(script.trip() * 2);
+        script.read(leader, Script::Answer::ignored);
+        script.wait(change);
+        script.add("members {} for {}", names_of(voters), to_text(change));
+        script.wait(change);
+    }
+}
+
 void interrupt_transfer(Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = script.position.leader;
@@ -65,7 +85,8 @@ void interrupt_transfer(Script& script) {
     if (is_late) script.add("hold timeout_now from {} to {}", name_of(leader), name_of(heir));
     script.add("transfer leadership to {} for 1ms", name_of(heir));
     if (is_late) {  // the leader has given up when the message arrives
-        script.wait(script.timeout() * 3 / 2);
+        script.wait(script.timeout() * draws["how late"].any_of({3, 6}) / 2);
+        script.write(leader, Script::Answer::awaited);
         script.add("release timeout_now from {} to {}", name_of(leader), name_of(heir));
     }
     const std::string_view phase = draws["phase"].any_of({"", "candidate", "candidate", "leader"});
@@ -167,10 +188,37 @@ void interrupt_follower(Script& script) {
     script.confine(script.servers());
     for (const NodeId id :
          script.filled({}, voting_followers(script), script.draw().between(1, 3))) {
-        script.add("isolate {} for {}", name_of(id), to_text(script.timeout() + script.trip()));
+        const bool is_mute = script.draw().one_in(3);
+        script.add("isolate {} for {}", name_of(id),
+                   to_text(script.trip() + (is_mute ? Duration{} : script.timeout())));
+        if (is_mute) {
+            script.write(script.position.leader, Script::Answer::ignored);
+            script.add("drop append_entries_reply from {} to all for {}", name_of(id),
+                       to_text(script.timeout() * 2));
+        }
         script.wait(script.timeout() * 2);
     }
     script.position.replicate(script.servers());
+}
+
+void interrupt_writes(Script& script) {
+    const std::string followers = names_of(script.servers() - NodeSet::of(script.position.leader));
+    script.confine(script.servers());
+    for (std::uint32_t rounds = script.draw().between(1, 5); rounds > 0; --rounds) {
+        script.add("crash {} after write #1 just in case", followers);
+        script.write(script.position.leader, Script::Answer::ignored);
+        script.wait(script.trip());
+        script.add("restart {} just in case", followers);
+    }
+}
+
+void interrupt_time(Script& script) {
+    script.confine(script.servers());
+    script.wait(script.setup().raft.heartbeat + script.trip());
+    script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
+    if (script.draw().one_in(3)) return script.wait(script.timeout());
+    script.add("isolate {} for {}", name_of(script.position.leader), to_text(script.timeout() * 4));
+    script.wait(script.timeout() * 4);
 }
 
 void interrupt_life(Script& script) {

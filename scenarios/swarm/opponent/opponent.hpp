@@ -24,12 +24,19 @@ void play_terms(Script& script, std::uint32_t count);
 // Lets the leader serve a write, and then asks the one before it for a read.
 void read_from_the_past(Script& script);
 
+// Reads while a joint change turns most voters into learners, and then gives their votes back.
+void read_during_demotions(Script& script);
+
 // -- Each of these spans several terms. It expects all servers to be connected and up to date ----
 
 // The leader's entries reach only a minority. After a rival's term, it leads again.
 void bring_leader_back(Script& script);
+// The leader loses its entries and its change to a rival. As a follower, it gets its old answers.
+void bring_leader_back_to_follow(Script& script);
 // The others elect a leader, while the old one still gets their earlier answers and a read.
 void depose_unnoticed(Script& script);
+// The followers that have granted a lease restart, and a rival asks for their votes at once.
+void restart_under_lease(Script& script);
 // Nobody hears of the leader's change of members. The next leader reaches only learners, or makes a
 // competing change.
 void leave_change_open(Script& script);
@@ -45,8 +52,12 @@ void interrupt_snapshot(Script& script);
 void interrupt_candidate(Script& script);
 // A voter crashes while it saves a term or a vote, and then another candidate asks it.
 void interrupt_voter(Script& script);
-// A follower misses its leader for one timeout.
+// A follower misses its leader for one timeout, or its rejections are lost.
 void interrupt_follower(Script& script);
+// Servers crash between a write and its sync.
+void interrupt_writes(Script& script);
+// All clocks are set back, and usually the leader is then cut off. No lease survives that.
+void interrupt_time(Script& script);
 // A server is replaced while its answers are on their way. Only the last move may cost a disk.
 void interrupt_life(Script& script);
 

@@ -104,6 +104,10 @@ void Script::reboot(NodeSet who) {
             draw().one_in(4) ? "" : "losing");
 }
 
+void Script::delay_syncs(NodeId id, Duration by) {
+    add("disk {} slow by {} for {}", name_of(id), to_text(by), to_text(trip()));
+}
+
 void Script::elect(NodeId candidate) {
     add("elect {} within {}", name_of(candidate), to_text(two_digits(timeout() * 4)));
     if (candidate != position.leader) position.previous = std::exchange(position.leader, candidate);

@@ -79,6 +79,8 @@ class Script {
     // Ends all faults but those of clocks.
     void repair();
     void reboot(NodeSet who);
+    // Delays the syncs that the server begins within the next round trip.
+    void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
     // Makes the election timeout of a server expire soon.
     void hurry(NodeId id);

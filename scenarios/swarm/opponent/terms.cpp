@@ -106,6 +106,8 @@ class TermOfGame {
         if (script_.may_use(Feature::membership) && script_.tries("changes", 1))
             interrupt_change(script_);
         if (script_.tries("early reads", 2)) script_.read(at, Script::Answer::ignored);
+        if (script_.setup().raft.follower_reads)
+            script_.read(script_.one_of(script_.servers() - leader()), Script::Answer::ignored);
         for (int writes = draws["writes"].any_of({0, 1, 1, 2, 4}); writes > 0; --writes)
             script_.write(at, Script::Answer::ignored);
         if (draws["briefly"].one_in(3))
@@ -151,6 +153,7 @@ void interrupt_something(Script& script) {
     if (script.tries("candidates", 5)) interrupt_candidate(script);
     if (script.tries("voters", 8)) interrupt_voter(script);
     if (script.tries("followers", 6)) interrupt_follower(script);
+    if (script.tries("writes", 4)) interrupt_writes(script);
 }
 
 }  // namespace
@@ -185,24 +188,35 @@ void play_game(Script& script) {
                    to_text(Ratio{-bound.ppm * Ratio::one / (Ratio::one + bound.ppm)}));
     script.elect(first);
     if (!draws["unsettled"].one_in(6)) TermOfGame(script).settle(script.servers());
-    if (draws["unnoticed"].one_in(8) != script.has_leases()) {  // usual with leases, else rare
+    const bool may_change = script.may_use(Feature::membership);
+    if (may_change && script.setup().liveness == LivenessScope::core && draws["ends"].one_in(2))
+        return leave_change_open(script);  // a mere majority must recover from that
+    if (may_change && script.setup().raft.reads == ReadMode::index && draws["demotions"].one_in(2))
+        read_during_demotions(script);
+    if (script.may_use(Feature::transfers) && draws["transfer"].one_in(3)) {
+        interrupt_transfer(script);
+    } else if (script.has_leases() && draws["restart"].one_in(5)) {
+        restart_under_lease(script);
+    } else if (draws["unnoticed"].one_in(8) !=
+               script.has_leases()) {  // usual with leases, else rare
         depose_unnoticed(script);
-    } else if (script.may_use(Feature::membership) && draws["open change"].one_in(3)) {
+    } else if (may_change && draws["open change"].one_in(4)) {
         leave_change_open(script);
-        if (draws["ends"].one_in(2)) return;  // the liveness phase gets this state
+    } else if (draws["follow"].one_in(may_change ? 2 : 8)) {
+        bring_leader_back_to_follow(script);
     } else if (draws["return"].one_in(3)) {
         bring_leader_back(script);
-    } else if (draws["race"].one_in(4)) {
+    } else if (draws["race"].one_in(2)) {
         race_candidates(script);
-    } else if (draws["voter"].one_in(3)) {
+    } else if (draws["voter"].one_in(2)) {
         interrupt_voter(script);
     }
     if (script.tries("candidates", 5)) interrupt_candidate(script);
     TermOfGame(script).lead();
     interrupt_something(script);
     play_terms(script, draws["terms"].between(1, 5));
-    if (script.may_use(Feature::membership) && script.may_use(Feature::replacement) &&
-        script.tries("lives", 2))
+    if (!script.has_leases() && script.tries("clocks", 4)) interrupt_time(script);
+    if (may_change && script.may_use(Feature::replacement) && script.tries("lives", 2))
         interrupt_life(script);
 }
 

@@ -114,6 +114,19 @@ TEST(Swarm, ReachesStatesThatTakeSeveralChosenLeaders) {
         EXPECT_TRUE(first_failure(2'000, bug)) << bug;
 }
 
+TEST(Swarm, ReachesDeepBugsWithoutTheAudit) {
+    Swarm swarm;
+    swarm.fixed = {Setting::raft_audit};
+    for (const char* bug : {"async_append_aba", "follower_finishes_removal",
+                            "forget_vote_on_stepdown", "expired_session_revived"}) {
+        swarm.base.setup.mutation = bug;
+        std::uint64_t seed = 1;
+        while (seed < 600 && run_here(random_scenario(seed, swarm), {}).verdict != Verdict::safety)
+            ++seed;
+        EXPECT_LT(seed, 600U) << bug;
+    }
+}
+
 class FindsAPlantedBug : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(FindsAPlantedBug, AndShrinksIt) {
