@@ -4,7 +4,8 @@
 //
 // Each seed draws its own mixture of habits and its own scenario, unless they are given. A dialect
 // is `plain`, or habits joined by `+`. If the only seed fails, its scenario is shrunk and saved
-// with its trace. The file `swarm` stands for drawn scenarios, which end with the first alarm.
+// with its trace. The file `swarm` stands for drawn scenarios. With a bug, they end with the first
+// alarm or advice, unless the bug can't occur in the dialect.
 #include <fmt/format.h>
 
 #include <charconv>
@@ -16,7 +17,9 @@
 #include <vector>
 
 #include "scenarios/testing/scenario_test.hpp"
+#include "tests/dialects/exceptions.hpp"
 #include "tests/dialects/runs.hpp"
+#include "tests/dialects/spoken.hpp"
 
 namespace whitewater::dialects {
 namespace {
@@ -49,11 +52,32 @@ scenarios::Scenario prepare(std::uint64_t seed, const Words& words) {
     return *scenario;
 }
 
+int search_bug(std::uint64_t first, std::uint64_t last, const Words& words) {
+    prepare(first, words);
+    const Exception* exception = exception_for(words[4], spoken);
+    if (exception != nullptr && exception->seen == Seen::nothing) {
+        fmt::print("can't occur: {}\n", exception->reason);
+        return 0;
+    }
+    DutySums duties;
+    for (std::uint64_t seed = first; seed <= last; ++seed) {
+        const scenarios::RunResult result = duties.run(prepare(seed, words));
+        Words alarms = duties.alarms();
+        for (const scenarios::Finding& advice : result.advice) alarms.push_back(advice.id);
+        if (result.verdict != scenarios::Verdict::passed) alarms = {result.findings.front().id};
+        if (alarms.empty()) continue;
+        fmt::print("{} runs: {}\n", seed - first + 1, alarms.front());
+        return 1;
+    }
+    return 0;
+}
+
 int run_seeds(const Words& words) {
     if (words.size() < 2 || words.size() > 5)
         throw std::runtime_error("usage: run_dialects FIRST LAST [DIALECT [SCENARIO-FILE [BUG]]]");
     const std::uint64_t first = seed_in(words[0]);
     const std::uint64_t last = seed_in(words[1]);
+    if (words.size() == 5 && words[3] == "swarm") return search_bug(first, last, words);
     std::uint64_t alarms = 0;
     DutySums duties;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
@@ -64,7 +88,6 @@ int run_seeds(const Words& words) {
         std::fflush(stdout);
         if (!alarm.empty() && first == last)
             fmt::print("{}", testing::first_failure(scenario, seed, seed, "dialect"));
-        if (!alarm.empty() && words.size() > 3 && words[3] == "swarm") return 1;
         if (seed % 1000 == 0 || seed == last)
             fmt::print("seeds {}..{}: {} alarms\n", first, seed, alarms);
         std::fflush(stdout);

@@ -8,14 +8,16 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 MOST_RUNS = 30_000
 FEW_RUNS = 300
 
+Outcome = tuple[int, str | None]  # the number of runs, and the first problem
 
-def search(program: Path, bug: str | None, *options: str) -> tuple[int, str | None]:
-    """Returns the number of runs, and the first problem or None."""
+
+def search(program: Path, bug: str | None, *options: str) -> Outcome:
     def limit_memory() -> None:  # a mutant may allocate in an endless loop
         resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))
 
@@ -36,16 +38,31 @@ def search(program: Path, bug: str | None, *options: str) -> tuple[int, str | No
     return len(runs), problem if done.returncode else None
 
 
-def count_runs(program: Path, bugs: list[str], settings: list[str]) -> bool:
+def search_behind_header(program: Path, bug: str, first: int, last: int) -> Outcome:
+    """Searches with tests/run_dialects. It makes no runs if the bug can't occur there."""
+    done = subprocess.run([program, str(first), str(last), "plain", "swarm", bug],
+                          capture_output=True, text=True)
+    if found := re.match(r"(\d+) runs: (\S+)", done.stdout):
+        return int(found[1]), found[2]
+    if done.returncode:
+        sys.exit(f"{bug}: exit code {done.returncode} {done.stderr}")
+    return (0, done.stdout.strip()) if done.stdout else (last - first + 1, None)
+
+
+def count_runs(find: Callable[[str, int, int], Outcome], bugs: list[str]) -> bool:
     """Searches five times for each bug. Returns whether all were found, and nine of ten soon."""
     needed: list[float] = []
     for bug in bugs:
-        found = [search(program, bug, *settings, "--seeds", f"{s}..{s + MOST_RUNS - 1}")
-                 for s in range(1, 500_000, 100_000)]
+        found = [find(bug, s, s + MOST_RUNS - 1) for s in range(1, 500_000, 100_000)]
+        if found[0][0] == 0:
+            print(f"{bug:36} {found[0][1]}")
+            continue
         runs = [count if problem else float("inf") for count, problem in found]
         print(f"{bug:36} median {statistics.median(runs):6}, worst {max(runs):6}",
               *sorted({problem or "nothing" for _, problem in found}), flush=True)
         needed += runs
+    if not needed:
+        sys.exit("there is no such bug to search for")
     soon = sum(runs <= FEW_RUNS for runs in needed) / len(needed)
     print(f"runs until the first failure: median {statistics.median(needed)}, worst {max(needed)},"
           f" at most {FEW_RUNS} in {soon:.0%} of {len(needed)} searches")
