@@ -64,7 +64,7 @@ class SetupDraw {
         avoid_overload();
         if (swarm_.has_threads) draw_interruptions();
         // The limit was chosen without the random steps.
-        const Duration random_steps = setup_.raft.election.min * 150 + seconds(150);
+        const Duration random_steps = setup_.raft.election.max * 150 + seconds(150);
         if (is_fixed(Setting::limit) || random_steps > setup_.limit)
             setup_.limit = std::min(setup_.limit + random_steps, longest_duration);
         return setup_;

@@ -208,7 +208,8 @@ std::string random_load(const Draws& draws, const Setup& setup, Duration lasting
 }
 
 // Fills several pages or segments of a log around a compaction. Restarts read them back.
-std::string long_log(const Setup& setup) {
+std::string long_log(const Setup& setup, const Swarm& swarm) {
+    if (swarm.fixed.contains(Setting::raft_snapshot_every)) return {};
     if (setup.raft.snapshot_every != rare_snapshots || setup.clients < 2) return {};
     const auto trips = [&](int count) { return to_text(two_digits(round_trip(setup) * count)); };
     return fmt::format(
@@ -249,7 +250,7 @@ std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& sw
     add_faults(draws["first"]);
     if (draws["quiet"].one_in(4)) add_quiet_phase(draws["quiet"]);
     if (draws["second"].one_in(3)) add_faults(draws["second"]);
-    return (swarm.base.steps.empty() ? reads_at_followers(setup) + long_log(setup) : "") +
+    return (swarm.base.steps.empty() ? reads_at_followers(setup) + long_log(setup, swarm) : "") +
            random_load(draws["load"], setup, two_digits(total)) + text;
 }
 

@@ -126,7 +126,8 @@ void on_answer_to_client(Model& at, const Event& event) {
 void watch_readers(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.what == What::gets && event.message->kind == MessageKind::other) s.readers.clear();
-    if (event.what != What::changes_role || event.record.peer == s.leader) return;
+    const bool has_other_leader = event.what == What::changes_role && event.record.peer != s.leader;
+    if (!has_other_leader && event.what != What::changes_term) return;
     for (const NodeId client : s.readers)
         at.expect("abandoned_reads", s, at.in_time,
                   [&s, leader = s.leader, is_answered = answer_test(at, client)] {

@@ -98,7 +98,8 @@ void Model::follow_sent(const Event& event) {
     const bool answers_several = link.unanswered > 1;
     if (is_reply) link.unanswered = 0;
     if (m.answers_leader() && event.record.peer == event.server.leader)
-        event.server.heeded_leader = event.server.heard_leader;
+        event.server.heeded_leader =
+            m.request != nullptr && m.request->term == m.term ? now_ : event.server.heard_leader;
     if (!is_reply && m.kind != MessageKind::other) return;
     link.answered = seq_;
     if (m.answer != Message::Answer::no) link.agreed = seq_;

@@ -35,9 +35,21 @@ Clarity clarity_of(const Finding& finding) {
     return has_stopped ? Clarity::stop : Clarity::no_harm;
 }
 
+// Returns true if a rule that doesn't follow from a known one has put the same entry at risk.
+bool has_other_cause(const Finding& harm, const RunResult& result) {
+    return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
+        return other.gravity == raft::Gravity::hazard && other.event <= harm.event &&
+               std::find_first_of(other.entries.begin(), other.entries.end(), harm.entries.begin(),
+                                  harm.entries.end()) != other.entries.end();
+    });
+}
+
 // Returns the clearest harm that follows from `word`, or null.
 const Finding* harm_in(const RunResult& result, const std::string& word) {
     if (has_forgetful_start(result)) return nullptr;  // that can harm any Raft
+    for (const ExcusedFinding& each : result.excused)
+        if (each.finding.gravity == raft::Gravity::harm && has_other_cause(each.finding, result))
+            return nullptr;
     const Finding* best = nullptr;
     for (const ExcusedFinding& each : result.excused)
         if (each.word == word &&

@@ -75,6 +75,7 @@ void Script::await_message(std::string_view kind, std::uint32_t count) {
 
 // Servers that are down or paused don't raise their terms, and those behind a partition do.
 void Script::confine(NodeSet group) {
+    if (group.is_empty()) return;  // a cluster of one has no others
     const NodeSet before = std::exchange(reached_, group);
     const NodeSet others = servers() - group;
     if (group == before) return;

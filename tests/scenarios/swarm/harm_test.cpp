@@ -63,6 +63,20 @@ TEST(HarmSearch, DoesNotBlameARuleForTheHarmOfAnotherBug) {
     EXPECT_EQ(answer.runs, 200U);
 }
 
+TEST(HarmSearch, DoesNotBlameALearnerForWhatItsLeaderLoses) {
+    const Scenario both =
+        parse(
+            "nodes 1\nlearners 1\nmutation ack_before_fsync\nelect n1\nwait 100ms\n"
+            "disk n1 n2 slow by 3s for 1s\nc1 put x 1 -> ok\nwait 1s\ncrash n1 n2 losing\nrestart "
+            "n1\nwait 1s\n",
+            "both")
+            .value();
+    const std::string word = "persisted_before_sent.acknowledgement";
+    LocalExecutor executor = executor_that_knows(word);
+    EXPECT_EQ(run_here(both, {}).findings.at(0).name, "durability");
+    EXPECT_FALSE(search_harm({word, {both}, {}, 1}, executor).harm);
+}
+
 TEST(HarmSearch, IsOnlyForRulesThatCanLeadToHarm) {
     EXPECT_TRUE(may_lead_to_harm("persisted_before_sent.vote"));
     for (const char* id :

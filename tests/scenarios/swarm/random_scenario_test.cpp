@@ -114,6 +114,15 @@ TEST(Swarm, ReachesStatesThatTakeSeveralChosenLeaders) {
         EXPECT_TRUE(first_failure(2'000, bug)) << bug;
 }
 
+TEST(Swarm, PlaysWithOneOrTwoVoters) {
+    Swarm swarm;
+    swarm.fixed = {Setting::nodes};
+    for (std::uint32_t seed = 1; seed <= 2'000; ++seed) {
+        swarm.base.setup.nodes = 1 + seed % 2;
+        EXPECT_EQ(random_scenario(seed, swarm).setup.nodes, 1 + seed % 2);
+    }
+}
+
 TEST(Swarm, ReachesDeepBugsWithoutTheAudit) {
     Swarm swarm;
     swarm.fixed = {Setting::raft_audit};
