@@ -13,6 +13,7 @@ from pathlib import Path
 
 MOST_RUNS = 30_000
 FEW_RUNS = 300
+EVERY_FEATURE = "follower_reads"  # the plain dialect lacks only this one
 
 Outcome = tuple[int, str | None]  # the number of runs, and the first problem
 
@@ -40,7 +41,7 @@ def search(program: Path, bug: str | None, *options: str) -> Outcome:
 
 def search_behind_header(program: Path, bug: str, first: int, last: int) -> Outcome:
     """Searches with tests/run_dialects. It makes no runs if the bug can't occur there."""
-    done = subprocess.run([program, str(first), str(last), "plain", "swarm", bug],
+    done = subprocess.run([program, str(first), str(last), EVERY_FEATURE, "swarm", bug],
                           capture_output=True, text=True)
     if found := re.match(r"(\d+) runs: (\S+)", done.stdout):
         return int(found[1]), found[2]
