@@ -11,12 +11,13 @@ namespace {
 
 constexpr std::size_t kind_count = raft::message_kind_count;
 
-std::size_t slot(std::uint8_t kind, NodeId from, NodeId to, ReplyAnswer answer) {
-    const std::size_t row = static_cast<std::size_t>(answer) * kind_count + kind;
-    return (row * max_addresses + from.value) * max_addresses + to.value;
-}
-
 }  // namespace
+
+std::size_t MessageCounts::Counts::slot(std::uint8_t kind, NodeId from, NodeId to,
+                                        ReplyAnswer answer) const {
+    const std::size_t row = static_cast<std::size_t>(answer) * kind_count + kind;
+    return (row * place_count + places[from.value]) * place_count + places[to.value];
+}
 
 MessageCounts::MessageCounts(const Scenario& scenario, kv::Cluster& cluster) : cluster_(cluster) {
     for (const Step& step : scenario.steps)
@@ -50,15 +51,18 @@ void MessageCounts::remember(const std::string& name) {
 }
 
 MessageCounts::Counts MessageCounts::counts() const {
-    Counts counts(slot(kind_count, nobody, nobody, last_answer_));
+    Counts counts;
     const NodeSet everyone = cluster_.servers() | cluster_.clients();
+    for (const NodeId id : everyone)
+        counts.places[id.value] = static_cast<std::uint8_t>(counts.place_count++);
+    counts.values.resize(counts.slot(kind_count, nobody, nobody, last_answer_));
     for (std::uint8_t kind = 0; kind < kind_count; ++kind)
         for (const NodeId from : everyone)
             for (const NodeId to : everyone)
                 for (const ReplyAnswer answer :
                      {ReplyAnswer::any, ReplyAnswer::accepted, ReplyAnswer::rejected})
                     if (answer <= last_answer_)
-                        counts[slot(kind, from, to, answer)] =
+                        counts.values[counts.slot(kind, from, to, answer)] =
                             cluster_.world().messages_sent(kind, from, to, answer);
     return counts;
 }
@@ -66,14 +70,14 @@ MessageCounts::Counts MessageCounts::counts() const {
 std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSet to) const {
     const Counts& then =
         test.since_name.empty() ? at_.at(test.since.us) : at_named_.at(test.since_name);
-    if (then.empty()) return 0;  // that time is in the future
+    if (then.values.empty()) return 0;  // that time is in the future
     std::uint64_t total = 0;
     for (const std::uint8_t number : kinds_of(test.kind))
         for (const NodeId a : from)
             for (const NodeId b : to)
                 if (a != b)
                     total += cluster_.world().messages_sent(number, a, b, test.answer) -
-                             then[slot(number, a, b, test.answer)];
+                             then.values[then.slot(number, a, b, test.answer)];
     return total;
 }
 

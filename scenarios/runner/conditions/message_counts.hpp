@@ -1,6 +1,7 @@
 // Counts the messages sent since a time that a condition names.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -31,7 +32,14 @@ class MessageCounts : public sim::Actor {
     void act(std::uint64_t microseconds) override;
 
   private:
-    using Counts = std::vector<std::uint64_t>;  // by answer, kind, sender, receiver
+    // A table for all possible addresses would take megabytes, so it has only those that exist.
+    struct Counts {
+        std::array<std::uint8_t, max_addresses> places{};  // 0: it didn't exist, and counts nothing
+        std::size_t place_count = 1;
+        std::vector<std::uint64_t> values;  // by answer, kind, sender, receiver
+
+        std::size_t slot(std::uint8_t kind, NodeId from, NodeId to, ReplyAnswer answer) const;
+    };
 
     void watch(const Condition& condition);
     Counts counts() const;

@@ -197,9 +197,8 @@ void play_game(Script& script) {
         interrupt_transfer(script);
     } else if (script.has_leases() && draws["restart"].one_in(5)) {
         restart_under_lease(script);
-    } else if (draws["unnoticed"].one_in(8) !=
-               script.has_leases()) {  // usual with leases, else rare
-        depose_unnoticed(script);
+    } else if (draws["unnoticed"].one_in(8) != script.has_leases()) {
+        depose_unnoticed(script);  // usual with leases, else rare
     } else if (may_change && draws["open change"].one_in(4)) {
         leave_change_open(script);
     } else if (draws["follow"].one_in(may_change ? 2 : 8)) {
