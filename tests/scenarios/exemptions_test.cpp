@@ -99,6 +99,18 @@ TEST(Exemptions, NameTheExtensionsOfTheTimeLimitIfTheyWereNeeded) {
     EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\n" + snapshot), "");
 }
 
+TEST(Exemptions, NameABacklogThatANarrowWindowCannotClearInTime) {
+    const std::string steps =
+        "nodes 1\nlearners 1\nclients 8\nraft snapshot-every off\nelect n1\nisolate n2\n"
+        "load c1..c8 put 100% on 3 keys every 0s for 8000 operations\nawait load done within 30s\n";
+    EXPECT_EQ(exemptions_of(steps), "");
+    for (const char* window : {"raft batch 1 inflight 1\n", "raft batch 1 inflight-bytes 1B\n"}) {
+        const RunResult result = play(window + steps);
+        EXPECT_EQ(result.verdict, Verdict::passed) << window;
+        EXPECT_EQ(exemption_ids(result), "recovery.backlog") << window;
+    }
+}
+
 TEST(Exemptions, NameARemovedServerThatWasStopped) {
     EXPECT_EQ(
         exemptions_of("nodes 3\nraft pre-vote off\nelect n1\nisolate n3\nremove n3\nwait 1s\n"),

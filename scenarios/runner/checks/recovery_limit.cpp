@@ -21,6 +21,19 @@ Duration time_per_chunk(const Setup& setup) {
     return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
 }
 
+// Each window of entries takes a round trip and a sync, or a heartbeat if it is lost.
+Duration time_for_backlog(const Setup& setup, const kv::Cluster& cluster) {
+    constexpr std::uint64_t usual_entry_size = 128;
+    const std::uint64_t window =
+        std::clamp<std::uint64_t>(setup.raft.inflight_bytes / usual_entry_size, setup.raft.batch,
+                                  setup.raft.batch * setup.raft.inflight);
+    std::vector<std::uint64_t> lengths;
+    for (const NodeId id : cluster.servers()) lengths.push_back(cluster.view(id).last.value);
+    const auto [shortest, longest] = std::minmax_element(lengths.begin(), lengths.end());
+    return (longest_latency(setup) * 2 + setup.disk.sync.max + setup.raft.heartbeat) *
+           static_cast<std::int64_t>((*longest - *shortest) / window);
+}
+
 Exemption extension(const char* variant, Duration time, const std::string& reason) {
     return {std::string("recovery.") + variant, "the usual time limit of recovery",
             fmt::format("{}, which adds {}", reason, to_text(time))};
@@ -37,6 +50,7 @@ RecoveryLimit::RecoveryLimit(const Setup& setup, const kv::Cluster& cluster, Pat
       chunk_(setup.raft.chunk),
       time_per_chunk_(time_per_chunk(setup)) {
     add("delays", cluster.world().delays_end() - began_, "a fault still delayed messages or syncs");
+    add("backlog", time_for_backlog(setup, cluster), "a server lacks whole windows of entries");
     if (patience == Patience::generous)
         add("backoff", usual_ * 4 + (began_ - Time{}) * 2, "a Raft may back off");
 }
