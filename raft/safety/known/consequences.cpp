@@ -38,7 +38,14 @@ ObservedCluster Checkers::observed() const {
                 return true;
         return false;
     };
-    return {servers_, committed_, committed_in_, can_commit};
+    const auto voters_from = [this](Index index) {
+        const ConfigurationEntry& first = configuration_at(committed_, index);
+        NodeSet voters;
+        for (const ConfigurationEntry& each : configurations_)
+            if (each.id.index >= first.id.index) voters = voters | each.configuration.voters();
+        return voters;
+    };
+    return {servers_, committed_, committed_in_, can_commit, voters_from};
 }
 
 // The checks of one call may report harm before the hazard behind it. So a known hazard may explain

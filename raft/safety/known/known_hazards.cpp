@@ -20,6 +20,13 @@ bool is_safe(EntryId entry, const ObservedCluster& cluster) {
            cluster.committed_in.term_at(entry.index) == entry.term;
 }
 
+// No commit rests on a learner, so its missing copy can only harm the learner itself.
+bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
+                    const ObservedCluster& cluster) {
+    return !cluster.voters_from || cluster.voters_from(entry.index).contains(server) ||
+           std::find(harm.involved.begin(), harm.involved.end(), server) != harm.involved.end();
+}
+
 // Returns true if the main server of the violation is in this term, or in an earlier one.
 bool is_up_to(Term term, const Violation& violation, const ObservedCluster& cluster) {
     return !violation.involved.empty() &&
@@ -102,7 +109,8 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
         case Stake::promised_entries:
         case Stake::removed_entries:
             return is_about([&](EntryId entry) {
-                return !has_copy(cluster.servers[hazard.server.value], entry);
+                return !has_copy(cluster.servers[hazard.server.value], entry) &&
+                       needed_copy_of(hazard.server, entry, harm, cluster);
             });
         case Stake::commit:
             return is_about([&](EntryId entry) { return !is_safe(entry, cluster); });

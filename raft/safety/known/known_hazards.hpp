@@ -18,6 +18,7 @@ struct ObservedCluster {
     const TermRuns& committed;
     const TermRuns& committed_in;  // for each index, the term in which it was committed
     std::function<bool(NodeSet, Index)> can_commit;  // with copies at these servers
+    std::function<NodeSet(Index)> voters_from{};     // of the configuration there, or any later one
 };
 
 // Most hazards pass without harm: an early acknowledgement becomes true a moment later. So a hazard

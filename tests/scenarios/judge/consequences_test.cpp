@@ -78,6 +78,19 @@ TEST(Consequences, DoNotIncludeTheHazardBehindAKnownHarm) {
     EXPECT_EQ(result.findings.front().name, "commits_own_term_only");
 }
 
+TEST(Consequences, OfALearnersPromiseDoNotIncludeWhatItsLeaderLoses) {
+    RunOptions options;
+    options.known = {"persisted_before_sent.acknowledgement"};
+    const RunResult result = play(
+        "nodes 1\nlearners 1\nmutation ack_before_fsync\nelect n1\nwait 100ms\n"
+        "disk n1 n2 slow by 3s for 1s\nc1 put x 1 -> ok\nwait 1s\n"
+        "crash n1 n2 losing\nrestart n1\nwait 1s\n",
+        options);
+    EXPECT_FALSE(result.excused.empty());
+    EXPECT_FALSE(has_led_to(result, "durability"));
+    EXPECT_EQ(result.findings.at(0).name, "durability");
+}
+
 // Nobody crashes, so each early promise comes true, and only the planted bug can lose a write.
 TEST(Consequences, DoNotIncludeTheHarmOfAnotherBug) {
     const Scenario scenario = scenario_of(
