@@ -296,6 +296,20 @@ TEST(ExplanationsOfBugs, SayWhoReliedOnTheEntryThatAViolationNames) {
         }));
 }
 
+TEST(ExplanationsOfBugs, DoNotCallAnEntryLostThatMayBeOnTheDiskOfAStoppedServer) {
+    const auto text_after = [](const std::string& crash) {
+        const std::string start =
+            "nodes 1\nlearners 1\nmutation ack_before_fsync\nelect n1\nwait 100ms\n"
+            "disk n1 n2 slow by 3s for 1s\nc1 put x 1 -> ok\nwait 1s\ncrash n1 losing\n";
+        return explained(scenario_of(start + crash + "\nrestart n1\nwait 1s\n"), 1).text();
+    };
+    const std::string kept = text_after("crash n2 keeping");
+    EXPECT_NE(kept.find("n2 had not synced entry 2 (term 1), and never"), std::string::npos)
+        << kept;
+    EXPECT_EQ(kept.find("no server had"), std::string::npos) << kept;
+    EXPECT_NE(text_after("crash n2 losing").find("n2 lost entry 2"), std::string::npos);
+}
+
 // The other votes were in flight, so the recount of votes found a majority.
 TEST(ExplanationsOfBugs, SayWhyAnEarlierElectionWithoutAMajorityWasNotReported) {
     const ExplainedRun run = explained("half_is_a_quorum", 1);

@@ -55,6 +55,7 @@ UnnoticedClaim ExplanationBuilder::unnoticed() {
     const Seq last = trace_.last();
     UnnoticedClaim claim;
     claim.seq = last;
+    claim.is_certain = !ends_with_unread_bytes();
     claim.after = trace_.event(last).time - detected_.findings.verdict()->at;
     const auto is_held = [&](EntryId entry) {
         for (const NodeId server : trace_.servers())

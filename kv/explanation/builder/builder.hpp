@@ -82,6 +82,7 @@ class ExplanationBuilder {
     void add_missing_write();
     void add_lost_entry(sim::Seq seen);
     void add_entry_history(raft::EntryId entry, sim::Seq relied_on);
+    bool ends_with_unread_bytes() const;
     void add_lost_copies(raft::EntryId entry, sim::Seq after);
     void add_conflicting_entries(const raft::Violation& found);
     void add_truncation(sim::Seq truncation);

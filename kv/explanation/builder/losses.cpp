@@ -24,6 +24,19 @@ bool is_acknowledgement(const Record& record) {
            record.term != 0;
 }
 
+// Returns true if the event is a crash that unsynced bytes survived, and no restart has read them.
+bool leaves_unread_bytes(const TraceIndex& trace, Seq seq) {
+    if (seq == 0) return false;
+    const NodeId server = trace.event(seq).node;
+    const Seq survivor = trace.next(server, seq, [seq](const Record& each) {
+        return each.kind == sim::Kind::disk_lost && each.cause == seq && each.b != 0;
+    });
+    const Seq restart = trace.next(server, seq, [](const Record& each) {
+        return each.kind == static_cast<sim::Kind>(TraceKind::recovered);
+    });
+    return survivor != 0 && restart == 0;
+}
+
 }  // namespace
 
 // Finds the last write that was acknowledged before the wrong answer was requested, and that the
@@ -128,8 +141,10 @@ void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
     const Seq proposed = proposed_at(entry);
     add_lost_copies(entry, proposed == 0 ? relied_on : proposed);
     RemainingCopiesClaim remains{trace_.last(), entry, {}};
-    for (const NodeId server : trace_.servers())
+    for (const NodeId server : trace_.servers()) {
+        if (leaves_unread_bytes(trace_, lost_at(server, entry, proposed))) return;
         if (trace_.has_entry(server, entry, trace_.last())) remains.holders.insert(server);
+    }
     if (remains.holders != trace_.servers()) steps_.add(Step::Importance::detail, {remains});
 }
 
@@ -177,6 +192,14 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
 
 }  // namespace
 
+bool ExplanationBuilder::ends_with_unread_bytes() const {
+    const auto is_crash = [](const Record& each) { return each.kind == sim::Kind::crash; };
+    for (const NodeId server : trace_.servers())
+        if (leaves_unread_bytes(trace_, trace_.previous(server, trace_.last(), is_crash)))
+            return true;
+    return false;
+}
+
 // Adds how each server lost the entry. If a crash removed it, adds the restart, and whether the
 // server had acknowledged the entry before it was on its disk.
 void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
@@ -184,7 +207,8 @@ void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
         const Seq lost = lost_at(server, entry, after);
         if (lost == 0) continue;
         steps_.add(Step::Importance::detail,
-                   {event_claim(lost), LostEntryClaim{lost, server, entry}});
+                   {event_claim(lost),
+                    LostEntryClaim{lost, server, entry, !leaves_unread_bytes(trace_, lost)}});
         if (trace_.event(lost).kind != sim::Kind::crash) continue;
         add_unsynced_ack(server, entry, lost);
         const Seq restart = trace_.next(server, lost, [](const Record& each) {

@@ -124,6 +124,7 @@ struct LostEntryClaim {
     sim::Seq seq = 0;
     NodeId node;
     raft::EntryId entry;
+    bool is_certain = true;  // false: unsynced bytes survived, and no restart has read them
 };
 
 // Exactly these servers had the entry in their logs when the trace ended.
@@ -292,6 +293,7 @@ struct UnnoticedClaim {
     NodeId client;              // of that write
     NodeId server;              // that acknowledged it
     std::string request;
+    bool is_certain = true;  // false: a stopped server has unsynced bytes that survived
 };
 
 // The run failed for the reason in the trace's header.

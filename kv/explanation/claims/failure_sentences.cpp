@@ -57,8 +57,9 @@ std::string sentence(const UnnoticedClaim& claim) {
                                   others, plural("write", others));
     return fmt::format(
         "All answers were still linearizable when the run ended{}. But {} "
-        "had acknowledged {}'s \"{}\", and no server had that write at the end.{}",
-        after, name_of(claim.server), name_of(claim.client), shortened(claim.request), more);
+        "had acknowledged {}'s \"{}\", and no {} had that write at the end.{}",
+        after, name_of(claim.server), name_of(claim.client), shortened(claim.request),
+        claim.is_certain ? "server" : "running server", more);
 }
 
 std::string sentence(const VerdictClaim& claim) {

@@ -44,6 +44,9 @@ std::string lost_entry_sentence(NodeSet nodes, raft::EntryId entry) {
 }
 
 std::string sentence(const LostEntryClaim& claim) {
+    if (!claim.is_certain)
+        return fmt::format("{} had not synced {}, and never restarted.", name_of(claim.node),
+                           name(claim.entry));
     return lost_entry_sentence(NodeSet::of(claim.node), claim.entry);
 }
 

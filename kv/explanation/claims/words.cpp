@@ -32,13 +32,14 @@ std::optional<NodeId> node_if_alike(const Claim& first, const Claim& claim) {
     }
     const auto* c = std::get_if<LostEntryClaim>(&first);
     const auto* d = std::get_if<LostEntryClaim>(&claim);
-    if (c != nullptr && d != nullptr && c->entry == d->entry) return d->node;
+    if (c != nullptr && d != nullptr && c->entry == d->entry && c->is_certain && d->is_certain)
+        return d->node;
     return std::nullopt;
 }
 
 // Returns the sentence of `claim` for all of `nodes`. If there are none, the claim stays as it is.
 std::string words_for_all(NodeSet nodes, const Claim& claim) {
-    if (const auto* lost = std::get_if<LostEntryClaim>(&claim))
+    if (const auto* lost = std::get_if<LostEntryClaim>(&claim); lost != nullptr && lost->is_certain)
         return lost_entry_sentence(nodes, lost->entry);
     const auto* event = std::get_if<EventClaim>(&claim);
     if (event == nullptr || nodes.is_empty()) return words_of(claim);
@@ -92,7 +93,7 @@ std::vector<Remark> remarks_of(const Step& step) {
                 remarks.push_back({c->leader, "won with too few votes"});
         if (const auto* c = std::get_if<VoteClaim>(&claim); c != nullptr && c->is_wrong())
             remarks.push_back({c->voter, "voted for a worse log"});
-        if (const auto* c = std::get_if<LostEntryClaim>(&claim))
+        if (const auto* c = std::get_if<LostEntryClaim>(&claim); c != nullptr && c->is_certain)
             remarks.push_back({c->node, fmt::format("lost entry {}", c->entry.index.value)});
         if (const auto* c = std::get_if<UnconfirmedLeaderClaim>(&claim))
             remarks.push_back({c->node, "outdated leader"});
