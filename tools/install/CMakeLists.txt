@@ -55,7 +55,9 @@ install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include 
 install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
 set(guests share/whitewater/guests)
 install_folder(data tools/guests [[\.(c|h|go|mod|sum|py|md|scenario)$|Makefile$]] ${guests})
-install_folder(data tools/guests ^go/whitewater-go$ ${guests}
+# The kit for Go lies among the adapters, so that a copy of their folder can be built anywhere.
+install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
+install_folder(data tools/kits ^go/whitewater-go$ ${guests}
   "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
      WORLD_READ WORLD_EXECUTE")
 set(link ${CMAKE_CURRENT_BINARY_DIR}/whitewater-go)

@@ -1,4 +1,4 @@
-// Exchanges bytes with a program through memory. tools/guests/go/ww/mailbox.go is the other side.
+// Exchanges bytes with a program through memory. tools/kits/go/ww/mailbox.go is the other side.
 #include <sys/auxv.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
