@@ -19,7 +19,8 @@ Findings banned_words(const SourceFile& file);
 Findings vague_names(const SourceFile& file);
 Findings boolean_parameters(const SourceFile& file);
 
-// Lines over 100 columns, functions over 70 lines, and files over 400 lines.
+// Lines over 100 columns, functions over 70 lines, and files over 400 lines. Comments and blank
+// lines don't count for functions and files.
 Findings long_lines(const SourceFile& file);
 Findings long_functions(const SourceFile& file);
 Findings long_files(const SourceFile& file);

@@ -2,6 +2,7 @@
 // sentence.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "sim/base/utf8.hpp"
@@ -26,6 +27,16 @@ std::string opening_comment(const SourceFile& file) {
         comment += std::string(line.substr(mark.size())) + ' ';
     }
     return comment;
+}
+
+// Counts the lines from `first` to `last`, from 1, that are neither blank nor only a comment.
+int lines_of_code(const std::vector<std::string_view>& lines, int first, int last) {
+    const auto is_code = [](std::string_view line) {
+        const std::size_t start = line.find_first_not_of(' ');
+        return start != std::string_view::npos && !line.substr(start).starts_with("//");
+    };
+    return static_cast<int>(
+        std::count_if(lines.begin() + first - 1, lines.begin() + last, is_code));
 }
 
 bool is_limited(std::string_view folder) {
@@ -53,21 +64,24 @@ Findings long_lines(const SourceFile& file) {
 Findings long_functions(const SourceFile& file) {
     Findings findings;
     if (!is_cpp(file.path)) return findings;
+    const std::vector<std::string_view> all = lines_of(file.text);
     for (const Function& function : functions_of(code_of(file.text))) {
-        const int lines = function.last_line - function.first_line + 1;
+        const int lines = lines_of_code(all, function.first_line, function.last_line);
         if (lines > max_function_lines)
-            findings.push_back(
-                {file.path, function.first_line,
-                 fmt::format("a function has {} lines; at most {}", lines, max_function_lines)});
+            findings.push_back({file.path, function.first_line,
+                                fmt::format("a function has {} lines of code; at most {}", lines,
+                                            max_function_lines)});
     }
     return findings;
 }
 
 Findings long_files(const SourceFile& file) {
-    const auto lines = static_cast<int>(lines_of(file.text).size());
+    const std::vector<std::string_view> all = lines_of(file.text);
+    const auto last = static_cast<int>(all.size());
+    const int lines = lines_of_code(all, 1, last);
     if (!is_cpp(file.path) || lines <= max_file_lines) return {};
-    return {
-        {file.path, lines, fmt::format("a file has {} lines; at most {}", lines, max_file_lines)}};
+    return {{file.path, last,
+             fmt::format("a file has {} lines of code; at most {}", lines, max_file_lines)}};
 }
 
 Findings full_folders(const std::vector<SourceFile>& files) {
