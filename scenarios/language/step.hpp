@@ -137,8 +137,26 @@ struct Repeat {
     friend bool operator==(const Repeat&, const Repeat&) = default;
 };
 
-using Action = std::variant<Wait, At, Await, Elect, Let, Expect, Watch, FaultStep, Administration,
-                            ClientOperation, Load, StopLoad, Chaos, Repeat>;
+using ActionVariant = std::variant<Wait, At, Await, Elect, Let, Expect, Watch, FaultStep,
+                                   Administration, ClientOperation, Load, StopLoad, Chaos, Repeat>;
+
+// The action of a step. Use it as the std::variant that it derives from.
+//
+// It is a struct only so that step.cpp can define how it is copied and compared. The alternatives
+// hold variants themselves, and each source that copied a Scenario spent seconds on that code.
+struct Action : ActionVariant {
+    using ActionVariant::ActionVariant;
+
+    Action();
+    Action(const ActionVariant& other);
+    Action(const Action& other);
+    Action(Action&& other) noexcept;
+    Action& operator=(const Action& other);
+    Action& operator=(Action&& other) noexcept;
+    ~Action();
+
+    friend bool operator==(const Action& a, const Action& b);
+};
 
 struct Step {
     Action action;
@@ -163,3 +181,11 @@ inline const Condition* condition_of(const Step& step) {
 }
 
 }  // namespace whitewater::scenarios
+
+// These traits don't accept a type that only derives from a variant.
+template <>
+struct std::variant_size<whitewater::scenarios::Action>
+    : std::variant_size<whitewater::scenarios::ActionVariant> {};
+template <std::size_t Index>
+struct std::variant_alternative<Index, whitewater::scenarios::Action>
+    : std::variant_alternative<Index, whitewater::scenarios::ActionVariant> {};
