@@ -56,6 +56,10 @@ enum class TraceKind : std::uint8_t {
     stalled,    // a thread of another Raft: node, a = microseconds, text = its place
 };
 
+inline bool has_kind(const sim::Record& event, TraceKind kind) {
+    return event.kind == static_cast<sim::Kind>(kind);
+}
+
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the
 // event doesn't record an observation.
 constexpr TraceKind trace_kind(raft::ObservationKind kind) {

@@ -10,11 +10,6 @@ target_link_libraries(whitewater_tools
     whitewater::failure Boost::program_options ${CMAKE_DL_LIBS}
   PRIVATE whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
-if(WHITEWATER_FUZZ)  # with sanitizers, optimizing them would take longer than the fuzz tests
-  foreach(layer tools failure shrink swarm budgets)
-    target_compile_options(whitewater_${layer} PRIVATE -O0)
-  endforeach()
-endif()
 whitewater_unite(whitewater_tools)
 # failed_assertion.cpp of the workers replaces this function of the C library, also for shared
 # objects that are loaded later.

@@ -14,16 +14,13 @@ using raft::ObservationKind;
 
 namespace {
 
-bool is(const sim::Record& event, TraceKind kind) {
-    return event.kind == static_cast<sim::Kind>(kind);
-}
-
 Configuration first_configuration(const sim::Trace& trace) {
     NodeSet servers;
     for (const sim::Record& event : trace.records) {
-        if (is(event, TraceKind::members) && event.a == 0)
+        if (has_kind(event, TraceKind::members) && event.a == 0)
             return configuration_of(trace, event.seq);
-        if (is(event, TraceKind::recovered) && is_node(event.node)) servers.insert(event.node);
+        if (has_kind(event, TraceKind::recovered) && is_node(event.node))
+            servers.insert(event.node);
     }
     return Configuration(servers);
 }
@@ -91,8 +88,8 @@ bool Membership::was_ever_met_by(NodeSet nodes, NodeId voter) const {
 raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {
     raft::QuorumSizes sizes;
     for (const sim::Record& event : trace.records) {
-        if (is(event, TraceKind::recovered)) break;
-        if (!is(event, TraceKind::members)) continue;
+        if (has_kind(event, TraceKind::recovered)) break;
+        if (!has_kind(event, TraceKind::members)) continue;
         const auto count = [details = trace.details_of(event.seq)](TraceDetail key) {
             return static_cast<std::uint32_t>(details.find(key).value_or(0));
         };
@@ -123,13 +120,13 @@ Configuration configuration_of(const sim::Trace& trace, sim::Seq seq) {
 Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
     if (seq == 0) return first_configuration(trace);
     const sim::Record& asked = trace.records[seq - 1];
-    const NodeId server = is(asked, TraceKind::result) ? asked.peer : asked.node;
+    const NodeId server = has_kind(asked, TraceKind::result) ? asked.peer : asked.node;
     for (; seq > 0; --seq) {
         const sim::Record& event = trace.records[seq - 1];
         if (is_node(server) && event.node != server) continue;
-        if (is(event, is_node(server) ? TraceKind::configured : TraceKind::members))
+        if (has_kind(event, is_node(server) ? TraceKind::configured : TraceKind::members))
             return configuration_of(trace, seq);
-        if (is_node(server) && is(event, TraceKind::recovered)) break;
+        if (is_node(server) && has_kind(event, TraceKind::recovered)) break;
     }
     return first_configuration(trace);
 }

@@ -107,16 +107,12 @@ class OfflineJudge {
             up_.erase(event.node);
             return safety_.crashed(event.node);
         }
-        if (is(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
-        if (is(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
-        if (is(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
-        if (is(event, TraceKind::converged))
+        if (has_kind(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
+        if (has_kind(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
+        if (has_kind(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
+        if (has_kind(event, TraceKind::converged))
             safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
                               event.seq);
-    }
-
-    static bool is(const sim::Record& event, TraceKind kind) {
-        return event.kind == static_cast<sim::Kind>(kind);
     }
 
     // The checkers' tables grow up to the highest index. An index can't exceed the number of
@@ -126,9 +122,9 @@ class OfflineJudge {
         CHECK(event.a <= trace_.records.size(),
               "event {} is about index {}, in a trace of {} events", event.seq, event.a,
               trace_.records.size());
-        const bool changes_log = is(event, TraceKind::appended) ||
-                                 is(event, TraceKind::truncated) ||
-                                 is(event, TraceKind::snapshot_loaded);
+        const bool changes_log = has_kind(event, TraceKind::appended) ||
+                                 has_kind(event, TraceKind::truncated) ||
+                                 has_kind(event, TraceKind::snapshot_loaded);
         CHECK(event.a > 0 || !changes_log, "event {} changes a log at index 0", event.seq);
     }
 

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 
 namespace {
 
-constexpr std::uint32_t magic = 0x474F4C52U;  // "RLOG"
+constexpr std::uint32_t log_magic = 0x474F4C52U;  // "RLOG"
 constexpr std::size_t header_size = 4 * 4 + 5 * 8;
 constexpr std::size_t alignment = 8;
 
@@ -40,7 +40,7 @@ std::optional<FileRecord> record_at(const Tail& file, std::uint64_t offset) {
     const ByteView rest = file.bytes.subspan(static_cast<std::size_t>(offset - file.begin));
     if (rest.size() < header_size) return std::nullopt;
     FixedReader from(rest.data());
-    if (from.u32() != magic) return std::nullopt;
+    if (from.u32() != log_magic) return std::nullopt;
     FileRecord record;
     record.checksum = from.u32();
     record.previous = from.u32();
@@ -115,7 +115,7 @@ FileWrite LogFile::append(const Record& record, Bytes& out) {
     to.raw(record.entries);
     FixedWriter head(out.data() + begin);
     end_.chain = checksum(ByteView(out).subspan(begin + 8), end_.offset);
-    head.u32(magic);
+    head.u32(log_magic);
     head.u32(end_.chain);
 
     FileWrite write;

@@ -19,7 +19,7 @@ struct SectorLayout {
 constexpr SectorLayout small_sectors{0, 512};
 constexpr SectorLayout large_sectors{4'096, 4'096};
 
-constexpr std::uint32_t magic = 0x4154454DU;  // "META"
+constexpr std::uint32_t meta_magic = 0x4154454DU;  // "META"
 constexpr std::size_t record_size = 4 + 4 + 8 + 8 + 4 + 8;
 
 enum class SectorState : std::uint8_t { blank, valid, damaged };
@@ -41,7 +41,7 @@ Sector read_sector(ByteView file, SectorLayout layout, std::size_t number) {
     result.state = SectorState::damaged;
     if (sector.size() < record_size) return result;
     FixedReader from(sector.data());
-    const bool is_ours = from.u32() == magic;
+    const bool is_ours = from.u32() == meta_magic;
     const bool is_intact = from.u32() == checksum(sector.subspan(8, record_size - 8));
     if (!is_ours || !is_intact) return result;
     MetaFile::Contents& contents = result.contents;
@@ -69,7 +69,7 @@ FileWrite MetaFile::write(HardState hard_state, std::uint64_t log_end, Bytes& ou
         to.u32(hard_state.vote.value);
         to.u64(log_end);
         FixedWriter head(sector);
-        head.u32(magic);
+        head.u32(meta_magic);
         head.u32(checksum(ByteView(sector + 8, record_size - 8)));
     }
     FileWrite write;

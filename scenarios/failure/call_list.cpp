@@ -24,10 +24,6 @@ constexpr std::size_t largest_cause = 6'000;  // the same for the call of the ca
 constexpr std::size_t neighbors = 4;          // of the cause, on each side, at its server
 constexpr std::size_t gap_size = 70;          // of a line about calls that aren't listed
 
-bool has_kind(const sim::Record& event, kv::TraceKind kind) {
-    return event.kind == static_cast<sim::Kind>(kind);
-}
-
 // Returns whether the event is part of the story, but no action of a Raft.
 bool is_between_calls(const sim::Record& event) {
     using enum kv::TraceKind;

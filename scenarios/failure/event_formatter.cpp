@@ -110,10 +110,6 @@ std::string with_underscores(std::string_view name) {
     return text;
 }
 
-bool has_kind(const Record& record, kv::TraceKind kind) {
-    return record.kind == static_cast<sim::Kind>(kind);
-}
-
 // The clients of the liveness phase write "closing1.2" to the key "closing". These names can't
 // change, because they are part of every fingerprint. Returns "c1's test write 2", or nullopt.
 std::optional<std::string> test_write_named(std::string_view value) {

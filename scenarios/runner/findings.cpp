@@ -54,7 +54,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     if (id == "failure.reported" || id == "exit.program" || id == "exception.uncaught") {
         const std::string& reason = failure.relation;  // in a guest's words
         finding.signature = failure.name;
-        identify(finding, crash_in(reason).value_or(Crash{reason.substr(0, reason.find('\n'))}));
+        identify(finding,
+                 crash_in(reason).value_or(CrashReport{reason.substr(0, reason.find('\n'))}));
     }
     return finding;
 }

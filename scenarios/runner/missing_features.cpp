@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <string>
 
-#include "raft/consensus.hpp"  // for tools/dev/unite
 #include "raft/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"

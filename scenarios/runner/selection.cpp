@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "kv/observe/trace_words.hpp"  // for tools/dev/unite
 #include "raft/configuration.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "sim/chaos/choose_nodes.hpp"

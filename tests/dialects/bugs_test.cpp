@@ -15,7 +15,7 @@
 #include "tests/dialects/runs.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::dialects {
+namespace whitewater::dialects::bugs_test {
 namespace {
 
 using scenarios::Finding;
@@ -151,4 +151,4 @@ TEST(Conditions, SmallCommitsMustNotMeetAChangeOfMembers) {
 }
 
 }  // namespace
-}  // namespace whitewater::dialects
+}  // namespace whitewater::dialects::bugs_test

@@ -10,7 +10,7 @@
 #include "tests/dialects/runs.hpp"
 #include "tests/dialects/spoken.hpp"
 
-namespace whitewater::dialects {
+namespace whitewater::dialects::fairness_test {
 namespace {
 
 using scenarios::Scenario;
@@ -144,4 +144,4 @@ TEST(Mixtures, PassTheSwarm) {
 }
 
 }  // namespace
-}  // namespace whitewater::dialects
+}  // namespace whitewater::dialects::fairness_test

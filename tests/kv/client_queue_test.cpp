@@ -1,7 +1,7 @@
 // How a client queues and abandons operations.
 #include "tests/kv/client_harness.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::client_queue_test {
 namespace {
 
 using Ending = OperationResult::Ending;
@@ -78,4 +78,4 @@ TEST(DescribeResult, UsesTheWordsOfTheScenarioLanguage) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::client_queue_test

@@ -1,7 +1,7 @@
 // How a client finds the leader, retries, and gives up.
 #include "tests/kv/client_harness.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::client_test {
 namespace {
 
 using Ending = OperationResult::Ending;
@@ -135,4 +135,4 @@ TEST_F(ClientTest, IgnoresLateRefusalsAndAnswersToFinishedOperations) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::client_test

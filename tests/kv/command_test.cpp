@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <string>
 
-namespace whitewater::kv {
+namespace whitewater::kv::command_test {
 namespace {
 
 // A command with the strings that it refers to.
@@ -208,4 +208,4 @@ TEST(CommandCodec, RejectsASenderThatIsNoClient) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::command_test

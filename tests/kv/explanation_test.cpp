@@ -18,7 +18,7 @@
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::explanation_test {
 namespace {
 
 using sim::Trace;
@@ -221,4 +221,4 @@ TEST(ClaimChecker, RefutesThatNoClientNoticedIfOneDid) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::explanation_test

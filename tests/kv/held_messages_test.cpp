@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace whitewater::kv {
+namespace whitewater::kv::held_messages_test {
 namespace {
 
 raft::Outgoing message(std::uint32_t to, std::uint64_t after, bool is_cumulative) {
@@ -109,4 +109,4 @@ RC_GTEST_PROP(HeldMessages, BehaveLikeAList, (const std::vector<std::uint16_t>& 
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::held_messages_test

@@ -12,7 +12,7 @@
 #include "raft/storage/storage.hpp"
 #include "sim/disk/disk.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::recovery_model_test {
 namespace {
 
 using raft::FileSync;
@@ -223,4 +223,4 @@ RC_GTEST_PROP(RecoveryModel, AServerRecoversEverythingDurableAfterAnyCrash, ()) 
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::recovery_model_test

@@ -5,7 +5,7 @@
 
 #include "tests/kv/scripted_consensus.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::replica_clients_test {
 namespace {
 
 using raft::Effects;
@@ -229,4 +229,4 @@ TEST_F(ReplicaClients, ReadsThroughTheLogAreProposed) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::replica_clients_test

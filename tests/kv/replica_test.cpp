@@ -5,7 +5,7 @@
 
 #include "tests/kv/scripted_consensus.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::replica_test {
 namespace {
 
 using raft::Effects;
@@ -179,4 +179,4 @@ TEST(Replica, DoesNothingAfterItHalted) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::replica_test

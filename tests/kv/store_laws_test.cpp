@@ -7,7 +7,7 @@
 
 #include "kv/store.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::store_laws_test {
 namespace {
 
 // A command that owns its strings.
@@ -65,4 +65,4 @@ RC_GTEST_PROP(StoreLaws, RetriesChangeNothing, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::store_laws_test

@@ -9,7 +9,7 @@
 
 #include "kv/store.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::store_model_test {
 namespace {
 
 // The last executed command of a client, and its result.
@@ -176,4 +176,4 @@ RC_GTEST_PROP(StoreModel, TwoStoresBehaveLikeTheModel, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::store_model_test

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace whitewater::kv {
+namespace whitewater::kv::store_test {
 namespace {
 
 // Applies each command at the next index, in term 3.
@@ -228,4 +228,4 @@ TEST(Sessions, ExpireAtTheSameIndexAfterASnapshot) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::store_test

@@ -9,7 +9,7 @@
 #include "tests/kv/cluster/run_cluster.hpp"
 #include "tests/kv/plain_keyspace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::transactions_test {
 namespace {
 
 Answer run(Keyspace& keys, const Transaction& transaction) {
@@ -229,4 +229,4 @@ TEST(Client, RetriesAtOnceWhenItLearnsOfAnotherLeader) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::transactions_test

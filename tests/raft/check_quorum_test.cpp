@@ -3,7 +3,7 @@
 
 #include "tests/raft/elections.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::check_quorum_test {
 namespace {
 
 TEST(CheckQuorum, VoterThatHearsFromALeaderIgnoresCandidates) {
@@ -110,4 +110,4 @@ TEST(CheckQuorum, ServerStuckInAHigherTermCausesAnElection) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::check_quorum_test

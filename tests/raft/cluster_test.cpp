@@ -3,7 +3,7 @@
 
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::cluster_test {
 namespace {
 
 void lead_and_commit(std::uint32_t servers) {
@@ -42,4 +42,4 @@ TEST(Cluster, ContinuesAfterAllServersRestarted) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::cluster_test

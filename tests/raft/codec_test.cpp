@@ -11,7 +11,7 @@
 #include "sim/base/hash.hpp"
 #include "tests/raft/text.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::codec_test {
 namespace {
 
 std::uint64_t number() {
@@ -205,4 +205,4 @@ TEST(Message, HasAKindAndAnIndex) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::codec_test

@@ -10,7 +10,7 @@
 #include "raft/types.hpp"
 #include "sim/base/check.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::configuration_test {
 namespace {
 
 TEST(Configuration, MajorityIsMoreThanHalf) {
@@ -84,4 +84,4 @@ RC_GTEST_PROP(Configuration, AnyTwoMajoritiesIntersect, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::configuration_test

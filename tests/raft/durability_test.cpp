@@ -9,7 +9,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::durability_test {
 namespace {
 
 TEST(Durability, TokenIsDurableOnceItOrALaterOneCompletes) {
@@ -137,4 +137,4 @@ RC_GTEST_PROP(Durability, AgreesWithAListOfAllWrites, (const std::vector<std::ui
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::durability_test

@@ -7,7 +7,7 @@
 #include "raft/codec.hpp"
 #include "tests/raft/elections.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::election_test {
 namespace {
 
 TEST(Election, ServerStartsAsFollowerWithoutALeader) {
@@ -251,4 +251,4 @@ TEST(Election, LeaderThatStepsDownWaitsForAnElectionTimeout) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::election_test

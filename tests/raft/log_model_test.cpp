@@ -10,7 +10,7 @@
 
 #include "raft/log.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::log_model_test {
 namespace {
 
 struct PlainEntry {
@@ -239,4 +239,4 @@ RC_GTEST_PROP(LogModel, BehavesLikeAVectorOfEntries, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::log_model_test

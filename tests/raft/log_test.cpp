@@ -7,7 +7,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::log_test {
 namespace {
 
 Log log_of_terms(std::initializer_list<std::uint64_t> terms) {
@@ -99,4 +99,4 @@ TEST(Log, SlicesAreBoundedByTheCountAndByTheEnd) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::log_test

@@ -8,7 +8,7 @@
 #include "raft/observation.hpp"
 #include "raft/types.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::names_test {
 namespace {
 
 // Readers of traces and scenarios search by these names, so each must exist and be unique.
@@ -39,4 +39,4 @@ TEST(Names, OfRolesAreUnique) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::names_test

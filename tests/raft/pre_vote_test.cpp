@@ -3,7 +3,7 @@
 
 #include "tests/raft/elections.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::pre_vote_test {
 namespace {
 
 TEST(PreVote, ChangesNeitherTermNorVote) {
@@ -91,4 +91,4 @@ TEST(PreVote, GrantingAVoteEndsThePreCandidacy) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::pre_vote_test

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-namespace whitewater::raft {
+namespace whitewater::raft::progress_test {
 namespace {
 
 // The state at a new leader whose log ends at index 10.
@@ -145,4 +145,4 @@ RC_GTEST_PROP(Progress, KeepsItsInvariantsWithAnyReplies, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::progress_test

@@ -4,7 +4,7 @@
 #include "sim/base/check_failure.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::reads_test {
 namespace {
 
 using Answers = std::vector<std::string>;
@@ -188,4 +188,4 @@ TEST(Read, CoreRejectsReadsInLogMode) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::reads_test

@@ -6,7 +6,7 @@
 #include "raft/codec.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::replication_test {
 namespace {
 
 using Disks = RaftHarness::Disks;
@@ -350,4 +350,4 @@ TEST(Leader, ToleratesReordering) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::replication_test

@@ -7,7 +7,7 @@
 #include "sim/base/check.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::server_test {
 namespace {
 
 using Disks = RaftHarness::Disks;
@@ -150,4 +150,4 @@ TEST(Server, ReturnsCommittedCommands) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::server_test

@@ -4,7 +4,7 @@
 #include "tests/raft/raft_harness.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::transcripts_test {
 namespace {
 
 using testing::expect_transcript;
@@ -268,4 +268,4 @@ TEST(Transcript, Recovery) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::transcripts_test

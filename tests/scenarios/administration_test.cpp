@@ -6,7 +6,7 @@
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::administration_test {
 namespace {
 
 sim::Trace passing_trace_of(const Scenario& scenario, std::uint64_t seed = 1) {
@@ -164,4 +164,4 @@ TEST(Recovery, CutsATornRecord) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::administration_test

@@ -4,7 +4,7 @@
 #include "raft/audit/audited_server.hpp"
 #include "scenarios/runner/run.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::audit_test {
 namespace {
 
 constexpr const char* rough = R"(clients 4
@@ -91,4 +91,4 @@ TEST(Audit, ComesAfterARealCheckThatTheRunBreaksLater) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::audit_test

@@ -11,7 +11,7 @@
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::damage_test {
 namespace {
 
 const std::string two_writes = "c1 put x 1 -> ok\nwait 100ms\nc1 put x 2 -> ok\nwait 100ms\n";
@@ -173,4 +173,4 @@ TEST(Library, ScenariosAboutDamageAreVacuousWithoutIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::damage_test

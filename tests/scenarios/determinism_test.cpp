@@ -6,7 +6,7 @@
 #include "raft/server.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::determinism_test {
 namespace {
 
 const std::string chaotic =
@@ -77,4 +77,4 @@ TEST(Determinism, TracesWithDifferentEventsOrLengthsDiffer) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::determinism_test

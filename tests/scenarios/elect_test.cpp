@@ -5,7 +5,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::elect_test {
 namespace {
 
 constexpr std::uint64_t seeds = 30;
@@ -158,4 +158,4 @@ TEST(Elect, IsTheCauseOfItsFaults) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::elect_test

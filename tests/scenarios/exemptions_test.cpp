@@ -6,7 +6,7 @@
 #include "scenarios/runner/report.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::exemptions_test {
 namespace {
 
 std::string exemption_ids(const RunResult& result) {
@@ -141,4 +141,4 @@ TEST(Exemptions, AreInEveryFormOfTheResult) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::exemptions_test

@@ -9,7 +9,7 @@
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::explained_causes_test {
 namespace {
 
 using ::testing::IsSubstring;
@@ -119,4 +119,4 @@ TEST(GuestLog, HasTheLinesOfOneCallOnce) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::explained_causes_test

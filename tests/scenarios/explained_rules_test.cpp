@@ -4,7 +4,7 @@
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::explained_rules_test {
 namespace {
 
 using ::testing::IsNotSubstring;
@@ -38,4 +38,4 @@ TEST(ExplainedRules, ARetryCameAfterItsSessionHadExpired) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::explained_rules_test

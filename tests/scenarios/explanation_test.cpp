@@ -14,7 +14,7 @@
 #include "tests/scenarios/play.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::explanation_test {
 namespace {
 
 using kv::TraceKind;
@@ -342,4 +342,4 @@ TEST(ExplanationsOfBugs, OmitRolesIfTheLogsDiffer) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::explanation_test

@@ -1,7 +1,7 @@
 // Every failed step says what it saw and which faults were in force.
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::failure_words_test {
 namespace {
 
 // The scenario must fail with a sentence that contains `part`.
@@ -104,4 +104,4 @@ TEST(Failures, SayThatADelayAlsoHoldsUpLaterMessages) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::failure_words_test

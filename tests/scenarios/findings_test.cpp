@@ -7,7 +7,7 @@
 #include "scenarios/runner/report.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::findings_test {
 namespace {
 
 using Known = std::set<std::string>;
@@ -148,4 +148,4 @@ TEST(Finding, FollowsFromEachViolationEvent) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::findings_test

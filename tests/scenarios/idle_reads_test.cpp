@@ -5,7 +5,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::idle_reads_test {
 namespace {
 
 // Each request gets only one attempt, because a second one would make the leader look again. The
@@ -59,4 +59,4 @@ INSTANTIATE_TEST_SUITE_P(AllModes, IdleRead,
                          });
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::idle_reads_test

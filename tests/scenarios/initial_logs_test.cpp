@@ -7,7 +7,7 @@
 #include "kv/observe/offline.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::initial_logs_test {
 namespace {
 
 TEST(InitialLogs, AreThereAtTheFirstStart) {
@@ -58,4 +58,4 @@ TEST(InitialLogs, AreJudgedTheSameFromATrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::initial_logs_test

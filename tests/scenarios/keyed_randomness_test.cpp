@@ -16,7 +16,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::keyed_randomness_test {
 namespace {
 
 // The cause of a message: sender, receiver, kind, term, index, and the number of equal messages
@@ -208,4 +208,4 @@ TEST(KeyedRandomness, AnExpectedOutcomeChangesNothing) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::keyed_randomness_test

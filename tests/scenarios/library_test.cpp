@@ -13,7 +13,7 @@
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::library_test {
 namespace {
 
 const std::filesystem::path source_dir = testing::project_file("");
@@ -164,4 +164,4 @@ TEST(Overrides, RefuseStepsUnknownSettingsAndValuesThatMakeAStepInvalid) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::library_test

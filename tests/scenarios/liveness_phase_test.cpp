@@ -8,7 +8,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::liveness_phase_test {
 namespace {
 
 // Our Raft with a habit.
@@ -221,4 +221,4 @@ TEST(MustViolate, ExpectsAFailureOfLivenessByItsVerdictOrItsId) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::liveness_phase_test

@@ -3,7 +3,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::run_twice_test {
 namespace {
 
 const char* const long_run = R"(nodes 3
@@ -35,4 +35,4 @@ TEST(RunTwice, IsInterruptedAtAnyTimeWithoutBlamingTheRaft) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::run_twice_test

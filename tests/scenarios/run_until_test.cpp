@@ -5,7 +5,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::run_until_test {
 namespace {
 
 // Runs the text up to `until`. Puts the trace into `trace` if it isn't null.
@@ -88,4 +88,4 @@ TEST(RunUntil, GoesOnAfterAViolationAndReportsIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::run_until_test

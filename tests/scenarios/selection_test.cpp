@@ -6,7 +6,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::selection_test {
 namespace {
 
 // Runs a scenario and returns the texts of the injected faults, in order.
@@ -129,4 +129,4 @@ TEST(Selection, ABridgeConnectsTwoHalves) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::selection_test

@@ -2,7 +2,7 @@
 #include "kv/observe/offline.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::snapshots_test {
 namespace {
 
 std::size_t largest_log_file(const std::string& every) {
@@ -70,4 +70,4 @@ TEST(Snapshots, SurviveACrashAtEachWrite) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::snapshots_test

@@ -7,7 +7,7 @@
 #include "scenarios/runner/report.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::step_runner_test {
 namespace {
 
 // Returns the text and time of each step in a trace. The last one is the liveness phase.
@@ -322,4 +322,4 @@ TEST(LivenessPhase, IsLeftOutIfItIsOff) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::step_runner_test

@@ -7,7 +7,7 @@
 
 #include "scenarios/runner/findings.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::tally_test {
 namespace {
 
 RunResult failed_run(std::uint64_t seed, Verdict verdict, const std::string& id) {
@@ -46,4 +46,4 @@ TEST(Tally, CountsARunOnceForEachKindOfExemption) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::tally_test

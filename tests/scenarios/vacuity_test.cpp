@@ -3,7 +3,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::vacuity_test {
 namespace {
 
 // Checks that the run is vacuous and that its first sentence contains `part`.
@@ -128,4 +128,4 @@ TEST(Vacuity, ARunWithoutEventsIsEmpty) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::vacuity_test

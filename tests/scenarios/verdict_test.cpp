@@ -5,7 +5,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::verdict_test {
 namespace {
 
 Finding finding(Verdict verdict, std::int64_t at_us = 0) {
@@ -328,4 +328,4 @@ TEST(Run, AMustIsComparedWithTheFirstViolation) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::verdict_test

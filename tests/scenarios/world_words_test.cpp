@@ -7,7 +7,7 @@
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::world_words_test {
 namespace {
 
 void expect_complaint_with(const RunResult& result, const std::string& words) {
@@ -140,4 +140,4 @@ TEST(WordsOfTheWorld, AreRefusedWhereTheyMeanNothing) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::world_words_test

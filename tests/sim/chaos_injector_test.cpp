@@ -8,7 +8,7 @@
 
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::chaos_injector_test {
 
 namespace {
 
@@ -252,4 +252,4 @@ TEST(ChaosInjector, DrawsMessageRulesAndCallsFunctions) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::chaos_injector_test

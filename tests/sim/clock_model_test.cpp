@@ -7,7 +7,7 @@
 
 #include "sim/clock.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::clock_model_test {
 
 namespace {
 
@@ -116,4 +116,4 @@ RC_GTEST_PROP(ClockModel, AgreesWithExactArithmetic, ()) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::clock_model_test

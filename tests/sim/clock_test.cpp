@@ -6,7 +6,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::clock_test {
 
 namespace {
 
@@ -109,4 +109,4 @@ TEST(Clock, ReachesADeadlineAtTheFirstMicrosecondThatShowsIt) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::clock_test

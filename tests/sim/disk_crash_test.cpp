@@ -7,7 +7,7 @@
 #include "sim/disk/disk.hpp"
 #include "tests/sim/crash_model.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::disk_crash_test {
 
 namespace {
 
@@ -174,4 +174,4 @@ TEST(DiskCrash, SectorsAreIndependent) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::disk_crash_test

@@ -5,7 +5,7 @@
 
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::disk_fault_test {
 namespace {
 
 using namespace std::string_literals;
@@ -132,4 +132,4 @@ TEST_F(DiskFaults, ARepairDoesNotStartAWipedMachine) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::disk_fault_test

@@ -10,7 +10,7 @@
 #include "sim/disk/disk.hpp"
 #include "tests/sim/crash_model.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::disk_model_test {
 
 namespace {
 
@@ -155,4 +155,4 @@ RC_GTEST_PROP(DiskModel, FilesAgreeWithTheModel, ()) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::disk_model_test

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::sim {
+namespace whitewater::sim::disk_test {
 
 namespace {
 
@@ -163,4 +163,4 @@ TEST(FileImage, DoesNotBringBackWhatWasCutAtEitherEnd) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::disk_test

@@ -11,7 +11,7 @@
 
 #include "sim/base/prng.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::event_queue_test {
 
 namespace {
 
@@ -148,4 +148,4 @@ TEST(EventQueue, WorkIsLogarithmicForEveryDistribution) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::event_queue_test

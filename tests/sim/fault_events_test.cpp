@@ -3,7 +3,7 @@
 
 #include "sim/fault.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::fault_events_test {
 
 namespace {
 
@@ -70,4 +70,4 @@ TEST(FaultEvents, OfALaterVersionKeepTheirText) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::fault_events_test

@@ -5,7 +5,7 @@
 #include "sim/trace/invariants.hpp"
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::fault_plan_test {
 
 namespace {
 
@@ -198,4 +198,4 @@ TEST(FaultPlan, HealingEndsEveryFault) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::fault_plan_test

@@ -3,7 +3,7 @@
 
 #include "sim/fault.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::fault_text_test {
 
 namespace {
 
@@ -86,4 +86,4 @@ TEST(FaultText, OfClocksHasASign) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::fault_text_test

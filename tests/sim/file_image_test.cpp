@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace whitewater::sim {
+namespace whitewater::sim::file_image_test {
 namespace {
 
 // Offsets near page boundaries, where mistakes are likely.
@@ -36,4 +36,4 @@ RC_GTEST_PROP(FileImage, HoldsTheSameBytesAsAVector, ()) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::file_image_test

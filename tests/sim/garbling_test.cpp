@@ -3,7 +3,7 @@
 
 #include "sim/disk/disk.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::garbling_test {
 namespace {
 
 // Writes 100 bytes at `offset` of a file of 10,000, and returns the first and last garbled offset.
@@ -26,4 +26,4 @@ TEST(Garbling, SparesTheBytesBeforeAnAppend) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::garbling_test

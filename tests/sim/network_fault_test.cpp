@@ -3,7 +3,7 @@
 
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::network_fault_test {
 
 namespace {
 
@@ -306,4 +306,4 @@ TEST_F(NetworkFault, AMessageToAnUnknownAddressIsLost) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::network_fault_test

@@ -11,7 +11,7 @@
 
 #include "sim/network/network.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::network_laws_test {
 
 namespace {
 
@@ -128,4 +128,4 @@ RC_GTEST_PROP(NetworkLaws, ExponentialLatenciesHaveTheRightMeanAndTail, ()) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::network_laws_test

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace whitewater::sim {
+namespace whitewater::sim::network_test {
 
 namespace {
 
@@ -208,4 +208,4 @@ TEST(Network, CountsSentMessagesByKindAndLink) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::network_test

@@ -4,7 +4,7 @@
 #include "sim/base/check.hpp"
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::process_fault_test {
 
 namespace {
 
@@ -306,4 +306,4 @@ TEST(ProcessFault, AFailedCheckLeavesTheWorldUsable) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::process_fault_test

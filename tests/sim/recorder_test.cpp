@@ -5,7 +5,7 @@
 
 #include "sim/trace.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::recorder_test {
 
 namespace {
 
@@ -104,4 +104,4 @@ TEST(Schema, NamesEveryKindOfTheSimulator) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::recorder_test

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-namespace whitewater::sim {
+namespace whitewater::sim::repeat_counter_test {
 
 namespace {
 
@@ -91,4 +91,4 @@ TEST(RepeatCounter, TellsUniqueKeysApartThatShareASlot) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::repeat_counter_test

@@ -6,7 +6,7 @@
 
 #include "sim/world.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::steady_state_test {
 
 namespace {
 
@@ -61,4 +61,4 @@ TEST(SteadyState, ALongerIdleRunNeedsNoMoreMemory) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::steady_state_test

@@ -7,7 +7,7 @@
 
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::timer_test {
 
 namespace {
 
@@ -186,4 +186,4 @@ TEST_F(MachineTimer, EachNodeDrawsItsOwnClockAndClientsHaveTrueTime) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::timer_test

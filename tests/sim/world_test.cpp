@@ -9,7 +9,7 @@
 #include "sim/base/prng.hpp"
 #include "tests/sim/world_harness.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::world_test {
 
 namespace {
 
@@ -335,4 +335,4 @@ TEST(Undo, EndsAClockFaultUnlessALaterOneReplacedIt) {
 
 }  // namespace
 
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::world_test

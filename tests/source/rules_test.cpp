@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace whitewater::source {
+namespace whitewater::source::rules_test {
 namespace {
 
 using Rule = Findings (*)(const SourceFile&);
@@ -212,15 +212,18 @@ TEST(LongFunctions, HaveMoreThanSeventyLines) {
     };
     EXPECT_EQ(found(long_functions, "a.cpp", function(70)), "");
     EXPECT_EQ(found(long_functions, "a.cpp", function(71)),
-              "a.cpp:2: a function has 71 lines; at most 70\n");
+              "a.cpp:2: a function has 71 lines of code; at most 70\n");
+    const std::string commented = repeated(68, "    // why\n    g();  // and how\n\n");
+    EXPECT_EQ(found(long_functions, "a.cpp", "void f() {\n" + commented + "}\n"), "");
+    EXPECT_NE(found(long_functions, "a.cpp", "void f() {\n" + commented + "    g();\n}\n"), "");
     EXPECT_EQ(
         found(long_functions, "a.hpp", "struct S {\n" + repeated(80, "    int x;\n") + "};\n"), "");
 }
 
-TEST(LongFiles, HaveMoreThanFourHundredLines) {
-    EXPECT_EQ(found(long_files, "a.cpp", repeated(400, "\n")), "");
-    EXPECT_EQ(found(long_files, "a.cpp", repeated(401, "\n")),
-              "a.cpp:401: a file has 401 lines; at most 400\n");
+TEST(LongFiles, HaveMoreThanFourHundredLinesOfCode) {
+    EXPECT_EQ(found(long_files, "a.cpp", repeated(400, "// why\nint x;\n\n")), "");
+    EXPECT_EQ(found(long_files, "a.cpp", repeated(401, "int x;  // why\n")),
+              "a.cpp:401: a file has 401 lines of code; at most 400\n");
 }
 
 // Returns `text` without its '~', which hide the violations in this file from the rules.
@@ -273,4 +276,4 @@ TEST(OpeningSentence, MayBeLongOrAQuestion) {
 }
 
 }  // namespace
-}  // namespace whitewater::source
+}  // namespace whitewater::source::rules_test

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/dev/unite/code.hpp"
+#include "tests/source/code.hpp"
 
 namespace whitewater::source {
 

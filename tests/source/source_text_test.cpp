@@ -5,7 +5,7 @@
 
 #include "tests/source/functions.hpp"
 
-namespace whitewater::source {
+namespace whitewater::source::source_text_test {
 namespace {
 
 // Returns the words in the code of `text`.
@@ -105,4 +105,4 @@ TEST(FunctionsOf, SurvivesAnUnbalancedBrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::source
+}  // namespace whitewater::source::source_text_test

@@ -6,7 +6,7 @@
 #include "tests/source/functions.hpp"
 #include "tests/source/rules.hpp"
 
-namespace whitewater::source {
+namespace whitewater::source::tree_test {
 namespace {
 
 const std::vector<SourceFile>& tree() {
@@ -84,4 +84,4 @@ TEST(Tree, StartsEveryFileWithASentence) {
 }
 
 }  // namespace
-}  // namespace whitewater::source
+}  // namespace whitewater::source::tree_test

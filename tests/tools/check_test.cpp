@@ -10,7 +10,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/support/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::check_test {
 namespace {
 
 constexpr const char* good =
@@ -132,4 +132,4 @@ TEST(CheckCommand, RefusesToWriteALinearizationOrTimelineOfATrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::check_test

@@ -7,7 +7,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/report/junit.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::commands_test {
 namespace {
 
 using nlohmann::json;
@@ -211,4 +211,4 @@ TEST(Commands, CheckCallsATraceWithoutEventsVacuous) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::commands_test

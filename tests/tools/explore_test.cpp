@@ -7,7 +7,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::explore_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -387,4 +387,4 @@ TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::explore_test

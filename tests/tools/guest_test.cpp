@@ -3,7 +3,7 @@
 
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::guest_test {
 namespace {
 
 const char* const scenario = "nodes 3\n\nawait leader within 5s\n";
@@ -116,4 +116,4 @@ TEST(HostileProgram, IsAFindingWithASeed) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::guest_test

@@ -5,7 +5,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::jobs_test {
 namespace {
 
 // A scenario that fails in several ways, because another node becomes leader.
@@ -86,4 +86,4 @@ TEST(Jobs, StopWhenInterrupted) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::jobs_test

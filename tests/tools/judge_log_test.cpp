@@ -8,7 +8,7 @@
 #include "tools/whitewater/histories/history.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::judge_log_test {
 namespace {
 
 using linearizability::Judgement;
@@ -266,4 +266,4 @@ TEST(JudgeLog, DistinguishesHistoriesFromTraces) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::judge_log_test

@@ -3,7 +3,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::known_findings_test {
 namespace {
 
 const char* const bug = "scenarios/library/bugs/half_is_a_quorum.scenario";
@@ -52,4 +52,4 @@ TEST(Junit, ListsFailures) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::known_findings_test

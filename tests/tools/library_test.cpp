@@ -5,7 +5,7 @@
 
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::library_test {
 namespace {
 
 Words names_of(const Words& words) {
@@ -76,4 +76,4 @@ TEST(Library, ListPrintsTheFirstSentenceOfEachScenario) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::library_test

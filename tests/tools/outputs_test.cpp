@@ -7,7 +7,7 @@
 #include "tests/support/project_file.hpp"
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::outputs_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -110,4 +110,4 @@ TEST(Outputs, GoToStandardOutputIfTheNameIsADash) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::outputs_test

@@ -10,7 +10,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/trace/binary.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::replay_page_test {
 namespace {
 
 Bytes trace_with(const std::string& text) {
@@ -112,4 +112,4 @@ TEST(ReplayPage, IsAscii) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::replay_page_test

@@ -5,7 +5,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/support/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::run_files_test {
 namespace {
 
 // A scenario that fails with some seeds, because another node becomes leader.
@@ -110,4 +110,4 @@ TEST(RunFiles, AreNamedIfTheyAreNotWritten) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::run_files_test

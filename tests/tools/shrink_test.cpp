@@ -1,7 +1,7 @@
 // `whitewater shrink` finds the failure in a scenario or a trace, and writes a shorter scenario.
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::shrink_test {
 namespace {
 
 // A client's retry takes effect twice, if the answer to its first attempt is lost.
@@ -87,4 +87,4 @@ TEST(Shrink, RefusesWhatItCannotDo) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::shrink_test

@@ -9,7 +9,7 @@
 #include "sim/trace/binary.hpp"
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::skipped_checks_test {
 namespace {
 
 using raft::ObservationKind;
@@ -89,4 +89,4 @@ TEST(SkippedChecks, AreTheSameInTheTrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::skipped_checks_test

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::tools {
+namespace whitewater::tools::timeline_html_test {
 namespace {
 
 using linearizability::Bar;
@@ -41,4 +41,4 @@ TEST(TimelinePage, ShowsTheWrongAnswerInTheConflictAndAmongAllOperations) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::timeline_html_test

@@ -13,8 +13,7 @@ if(WHITEWATER_WARNINGS_AS_ERRORS STREQUAL TESTED
   set(WHITEWATER_WARNINGS_AS_ERRORS OFF)
 endif()
 
-# tools/dev/unite relies on the warning about missing declarations. The four warnings that are off
-# depend on what GCC inlines, and misfire in the standard library.
+# The four warnings that are off depend on what GCC inlines, and misfire in the standard library.
 target_compile_options(whitewater_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wswitch-enum
   $<$<CXX_COMPILER_ID:GNU>:-Wmissing-declarations

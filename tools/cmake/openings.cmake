@@ -21,4 +21,6 @@ std::span<const whitewater::scenarios::Opening> whitewater::scenarios::openings(
 }
 ")
   target_sources(${target} PRIVATE ${PROJECT_BINARY_DIR}/opening_texts.cpp)
+  set_source_files_properties(${PROJECT_BINARY_DIR}/opening_texts.cpp
+    PROPERTIES UNITY_GROUP scenarios_swarm)
 endfunction()

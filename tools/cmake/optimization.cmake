@@ -15,15 +15,14 @@ endif()
 
 # Sets OPTIONS to the compiler's options for a group.
 function(whitewater_optimization_of group options)
-  if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release) OR group MATCHES "^tests/")
+  if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release) OR group STREQUAL tests)
     set(chosen "")
-  elseif(WHITEWATER_LTO AND group MATCHES "^(sim|sim/base|raft|raft/(safety|guest)|kv|kv/replica)$")
+  elseif(WHITEWATER_LTO AND group MATCHES "^(sim|raft|raft_safety|raft_guest|kv|kv_replica)$")
     # Each event passes through these. They alone are optimized a second time when the program is
     # linked, which makes runs 8% faster. SLP vectorization merges the stores of two fields into one
     # of 16 bytes, and a load that soon follows then has to wait.
     set(chosen -O2 -fno-tree-slp-vectorize -flto -ffat-lto-objects)
-  elseif(group STREQUAL tools/whitewater/guest OR group MATCHES
-      "^(sim|sim/(base|trace)|raft.*|kv|kv/(replica|linearizability)|scenarios/runner)$")
+  elseif(group MATCHES "^(sim.*|raft.*|kv|kv_replica|kv_linearizability|tools_guest)$")
     set(chosen -O2)
   else()
     set(chosen -O1)  # -Og would slow down runs, because the linker may take its inline functions

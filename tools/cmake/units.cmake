@@ -1,75 +1,53 @@
-# Compiles several sources as one unit, so that they share the work on headers and templates, and
-# so that the compiler can inline across them. tools/dev/unite keeps two sources apart if a name
-# could change its meaning. The file of a unit, in the folder `units` of the build, says which name.
-if(CMAKE_CROSSCOMPILING)  # then the build couldn't run tools/dev/unite
-  set(WHITEWATER_FROM_SCRATCH OFF)
-endif()
+# Compiles several sources as one unit, with CMake's UNITY_BUILD. They then share the work on
+# headers and templates, and the compiler can inline across them.
+#
+# A source sees the private names of the sources before it in its unit. So if the compiler reports a
+# redefinition, share the definition or rename one of the two. The preset `dev` compiles each source
+# alone, and `tools/test --all` checks that this gives the same runs.
 option(WHITEWATER_FROM_SCRATCH "Compile sources in units, which is faster from scratch" ON)
 
-# Sets GROUP to the name of the sources that may share a unit with PATH. Usually that is its folder.
+# Sets GROUP to the name of the sources that share a unit with PATH, if they are in the same target.
 # Larger groups compile faster from scratch, but slower after a small change.
 function(whitewater_group_of path group)
-  cmake_path(GET path PARENT_PATH folder)
-  # scenarios/bugs/weave replaces the first two groups, and it can replace only whole units.
+  # scenarios/bugs/weave can replace only whole units: `kv_replica`, `no_bugs`, and `raft`.
   if(path MATCHES "^kv/(store|replica.*)\\.cpp$")
-    set(folder kv/replica)
+    set(name kv_replica)
   elseif(path STREQUAL scenarios/bugs/none.cpp)
-    set(folder scenarios/bugs/none)
-  elseif(folder MATCHES "^(raft|sim|kv|tests/kv)/(storage|network|disk|chaos|cluster|observe)$")
-    set(folder ${CMAKE_MATCH_1})
-  elseif(folder MATCHES "^(kv/[a-z]+|scenarios/(language|runner|swarm)|tools/server)/")
-    set(folder ${CMAKE_MATCH_1})
-  elseif(folder MATCHES "^tools/whitewater/(traces/.+|histories)$")  # without the runner
-    set(folder tools/whitewater/traces)
-  elseif(folder MATCHES "^tools/whitewater/guest")  # each event of a program passes through it
-    set(folder tools/whitewater/guest)
-  elseif(folder MATCHES "^(tools/whitewater|tests/tools)/")
-    set(folder ${CMAKE_MATCH_1})
+    set(name no_bugs)
+  elseif(path MATCHES "^tools/whitewater/(histories|traces)/")
+    set(name tools_traces)
+  elseif(path MATCHES "^tools/whitewater/guest/")
+    set(name tools_guest)
+  else()
+    # These folders are groups of their own. Any other source belongs to its top folder.
+    string(JOIN "|" apart sim/trace raft/audit raft/guest raft/safety kv/explanation
+      kv/linearizability scenarios/[a-z]+)
+    string(REGEX MATCH "^(${apart}|[a-z]+)/" folder ${path})
+    string(REPLACE / _ name ${CMAKE_MATCH_1})
   endif()
-  set(${group} ${folder} PARENT_SCOPE)
+  set(${group} ${name} PARENT_SCOPE)
 endfunction()
 
-# Replaces the sources of TARGET by units.
+# Compiles the sources that TARGET has so far in units. A source that is added later stays alone.
+# The function whitewater_optimization_of(GROUP OPTIONS) chooses the options of each unit.
 function(whitewater_unite target)
   if(NOT WHITEWATER_FROM_SCRATCH)
     return()
   endif()
-  get_target_property(sources ${target} SOURCES)
-  set(groups)
-  foreach(source ${sources})
-    cmake_path(ABSOLUTE_PATH source NORMALIZE)
-    # A copy with planted bugs belongs to the group of its original.
-    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/woven/" "" path ${source})
-    string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path ${path})
-    whitewater_group_of(${path} group)
-    list(APPEND groups ${group})
-    list(APPEND sources_of_${group} ${source})
-  endforeach()
-  list(REMOVE_DUPLICATES groups)
-
-  set(all_units)
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/units/${target})
-  foreach(group ${groups})
-    # CMake must know the number of units before tools/dev/unite runs, so some will be empty.
-    list(LENGTH sources_of_${group} count)
-    if(count GREATER 4)
-      math(EXPR count "4 + ${count} / 5")
-    endif()
-    string(REPLACE / - stem ${group})
-    set(stem ${PROJECT_BINARY_DIR}/units/${target}/${stem})
-    set(units)
-    foreach(number RANGE 1 ${count})
-      list(APPEND units ${stem}.${number}.cpp)
-    endforeach()
-    add_custom_command(OUTPUT ${units} DEPENDS whitewater_unite ${sources_of_${group}}
-      COMMAND whitewater_unite ${stem} ${count} ${sources_of_${group}} DEPFILE ${stem}.d
-      WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COMMENT "Uniting ${group}" VERBATIM)
-    whitewater_optimization_of(${group} options)
-    set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS "${options}")
-    list(APPEND all_units ${units})
-  endforeach()
-  set_target_properties(${target} PROPERTIES SOURCES "${all_units}")
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-endfunction()
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    # A copy with planted bugs belongs to the group of its original.
+    cmake_path(ABSOLUTE_PATH source NORMALIZE OUTPUT_VARIABLE path)
+    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/woven/" "" path ${path})
+    string(REPLACE "${whitewater_SOURCE_DIR}/" "" path ${path})
+    whitewater_group_of(${path} group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
 
-add_subdirectory(tools/dev/unite EXCLUDE_FROM_ALL)
+    # CMake leaves a source with options of its own out of its unit, so the unit's file gets them.
+    whitewater_optimization_of(${group} options)
+    set(unit ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_${group}_cxx.cxx)
+    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${options}")
+  endforeach()
+endfunction()

@@ -67,11 +67,14 @@ void take_over(Step& step, Step& violation) {
                kind == TraceKind::committed || kind == TraceKind::voted;
     });
     // The first claim must be about the step's event.
-    const auto end = std::stable_partition(
-        step.claims.begin(), step.claims.end(),
-        [&](const Claim& claim) { return events_of(claim).front() == seq_of(violation); });
-    violation.claims.insert(violation.claims.end(), end, step.claims.end());
-    violation.claims.insert(violation.claims.begin(), step.claims.begin(), end);
+    // (std::stable_partition would do, but takes seconds to compile for a variant this large.)
+    std::vector<Claim> claims;
+    for (const Claim& claim : step.claims)
+        if (events_of(claim).front() == seq_of(violation)) claims.push_back(claim);
+    for (const Claim& claim : violation.claims) claims.push_back(claim);
+    for (const Claim& claim : step.claims)
+        if (events_of(claim).front() != seq_of(violation)) claims.push_back(claim);
+    violation.claims = std::move(claims);
     step.claims.clear();
 }
 

@@ -137,7 +137,7 @@ class Uses {
     bool may_search_texts_ = false;
 };
 
-bool is_append(const ItemInfo& info) {
+bool is_append_item(const ItemInfo& info) {
     return info.effect == Effect::append;
 }
 
@@ -153,7 +153,8 @@ void drop_bystanders(KeyHistory& history) {
             if (!is_useless[item]) history.items[kept++] = history.items[item];
         history.items.resize(kept);
         had_appends = history.has_appends;
-        history.has_appends = std::any_of(history.items.begin(), history.items.end(), is_append);
+        history.has_appends =
+            std::any_of(history.items.begin(), history.items.end(), is_append_item);
         // If no append is left now, more maybes may turn out to be of no use.
         if (had_appends == history.has_appends) return;
     }

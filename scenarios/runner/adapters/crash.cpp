@@ -68,32 +68,32 @@ std::string go_frame(Lines lines) {
     return place;
 }
 
-std::optional<Crash> go_panic(Lines lines) {
+std::optional<CrashReport> go_panic(Lines lines) {
     if (!lines[0].starts_with("panic: ") && !lines[0].starts_with("fatal error: "))
         return std::nullopt;
-    return Crash{std::string(lines[0]), go_frame(lines)};
+    return CrashReport{std::string(lines[0]), go_frame(lines)};
 }
 
 // The message is in quotes before Rust 1.73, and on the next line since then. A panic that can't
 // leave its function causes a second one in panicking.rs.
-std::optional<Crash> rust_panic(Lines lines) {
+std::optional<CrashReport> rust_panic(Lines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
-    if (has(lines[0], "has overflowed its stack")) return Crash{"stack overflow"};
+    if (has(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
     if (!has(lines[0], " panicked at ") || has(lines[0], "/panicking.rs")) return std::nullopt;
     const Text rest = after(lines[0], " panicked at ");
     if (!rest.starts_with('\''))
-        return Crash{fmt::format("panic: {}", lines.size() > 1 ? lines[1] : ""),
-                     file_and_line(rest)};
-    Crash crash{fmt::format("panic: {}", rest.substr(1, rest.rfind("', ") - 1))};
+        return CrashReport{fmt::format("panic: {}", lines.size() > 1 ? lines[1] : ""),
+                           file_and_line(rest)};
+    CrashReport crash{fmt::format("panic: {}", rest.substr(1, rest.rfind("', ") - 1))};
     const auto end = std::find_if(lines.begin(), lines.end(),
                                   [](Text line) { return has(line, "', ") && has(line, ".rs:"); });
     if (end != lines.end()) crash.place = file_and_line(end->substr(end->rfind("', ") + 3));
     return crash;
 }
 
-std::optional<Crash> python_traceback(Lines lines) {
+std::optional<CrashReport> python_traceback(Lines lines) {
     if (!lines[0].ends_with("Traceback (most recent call last):")) return std::nullopt;
-    Crash crash{};
+    CrashReport crash{};
     for (std::size_t i = 1; i < lines.size(); ++i) {
         if (!is_indented(lines[i])) {
             crash.reason = lines[i];
@@ -108,7 +108,7 @@ std::optional<Crash> python_traceback(Lines lines) {
 }
 
 // Java and JavaScript list the frames as "at ...". The last "Caused by" is the first cause.
-std::optional<Crash> thrown_error(Lines lines) {
+std::optional<CrashReport> thrown_error(Lines lines) {
     const auto is_frame = [](Text line) {
         return is_indented(line) && trimmed(line).starts_with("at ");
     };
@@ -116,7 +116,7 @@ std::optional<Crash> thrown_error(Lines lines) {
     Text reason = after(lines[0], "Caused by: ");
     if (reason.starts_with("Exception in thread ")) reason = after(reason, "\" ");
     reason.remove_prefix(before(reason, ":").rfind('.') + 1);  // the package
-    Crash crash{std::string(reason)};
+    CrashReport crash{std::string(reason)};
     for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]) && crash.place.empty(); ++i) {
         if (has_any(lines[i], {"at java.", "at jdk.", "at sun.", "node:"})) continue;
         const Text call = trimmed(before(after(lines[i], "at "), "("));
@@ -126,30 +126,30 @@ std::optional<Crash> thrown_error(Lines lines) {
 }
 
 // glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
-std::optional<Crash> c_assertion(Lines lines) {
+std::optional<CrashReport> c_assertion(Lines lines) {
     if (!has(lines[0], ": Assertion ") || !has(lines[0], "' failed")) return std::nullopt;
     const Text condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
-    return Crash{fmt::format("assertion `{}` failed", condition),
-                 function_in(before(lines[0], ": Assertion ")), std::string(condition)};
+    return CrashReport{fmt::format("assertion `{}` failed", condition),
+                       function_in(before(lines[0], ": Assertion ")), std::string(condition)};
 }
 
-std::optional<Crash> cpp_exception(Lines lines) {
+std::optional<CrashReport> cpp_exception(Lines lines) {
     if (has(lines[0], "uncaught exception of type "))  // libc++
-        return Crash{std::string(after(lines[0], "uncaught exception of type "))};
+        return CrashReport{std::string(after(lines[0], "uncaught exception of type "))};
     if (!lines[0].starts_with("terminate called after throwing")) return std::nullopt;
-    Crash crash{std::string(before(after(lines[0], "'"), "'"))};
+    CrashReport crash{std::string(before(after(lines[0], "'"), "'"))};
     if (lines.size() > 1 && has(lines[1], "what():"))
         crash.reason += fmt::format(": {}", trimmed(after(lines[1], "what():")));
     return crash;
 }
 
-std::optional<Crash> sanitizer_report(Lines lines) {
+std::optional<CrashReport> sanitizer_report(Lines lines) {
     if (const Text place = before(lines[0], ": runtime error: ");
         place != lines[0] && has(place, ":") && !has(place, " "))
-        return Crash{std::string(after(lines[0], ": runtime error: ")), file_and_line(place)};
+        return CrashReport{std::string(after(lines[0], ": runtime error: ")), file_and_line(place)};
     if (!has(lines[0], "Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
         return std::nullopt;
-    Crash crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
+    CrashReport crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
     for (const Text line : lines) {
         if (!trimmed(line).starts_with('#') || !has(line, " in ") ||
             has_any(line, {" in __", " in std::", "sanitizer", "libasan", "libc.so", "/sysdeps/"}))
@@ -163,12 +163,12 @@ std::optional<Crash> sanitizer_report(Lines lines) {
 
 }  // namespace
 
-std::optional<Crash> crash_in(std::string_view text) {
+std::optional<CrashReport> crash_in(std::string_view text) {
     const std::vector<Text> lines = lines_of(text);
     for (std::size_t i = lines.size(); i-- > 0;)
         for (const auto read : {go_panic, rust_panic, python_traceback, thrown_error, c_assertion,
                                 cpp_exception, sanitizer_report})
-            if (std::optional<Crash> crash = read(Lines(lines).subspan(i))) {
+            if (std::optional<CrashReport> crash = read(Lines(lines).subspan(i))) {
                 crash->line += i;
                 return crash;
             }
@@ -197,7 +197,7 @@ std::string telling_lines(const Finding& finding, std::string_view standard_erro
                                                  "failure", "exception", "adapter"};
     // Any other finding may be long before the last line.
     const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
-    const std::optional<Crash> crash = has_ended ? crash_in(standard_error) : std::nullopt;
+    const std::optional<CrashReport> crash = has_ended ? crash_in(standard_error) : std::nullopt;
     const std::size_t last_ones = std::min<std::size_t>(has_ended ? 5 : 0, lines.size());
     const std::size_t first = crash ? crash->line : lines.size() - last_ones;
     const std::size_t count = std::min<std::size_t>(12, lines.size() - first);

@@ -114,7 +114,7 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
 
 }  // namespace
 
-void identify(Finding& finding, const Crash& crash) {
+void identify(Finding& finding, const CrashReport& crash) {
     const std::vector<std::string> words = stable_words(crash.reason);
     if (words.empty() && crash.place.empty()) return;
     const std::string whole = fmt::format("{}", fmt::join(words, "_"));

@@ -32,7 +32,7 @@ std::optional<std::uint64_t> position_in(const List& list, std::string_view word
     return static_cast<std::uint64_t>(found - list.begin());
 }
 
-std::optional<std::uint64_t> number_in(std::string_view digits) {
+std::optional<std::uint64_t> decimal_in(std::string_view digits) {
     std::uint64_t number = 0;
     const char* const end = digits.data() + digits.size();
     const auto [stopped, error] = std::from_chars(digits.data(), end, number);
@@ -41,7 +41,7 @@ std::optional<std::uint64_t> number_in(std::string_view digits) {
 }
 
 std::optional<std::uint64_t> message_kind(std::string_view word, const Schema& schema) {
-    if (word.starts_with("kind-")) return number_in(word.substr(5));
+    if (word.starts_with("kind-")) return decimal_in(word.substr(5));
     for (const Schema::LabelList& list : schema.labels)
         if (list.name == "message") return position_in(list.words, word);
     return std::nullopt;
@@ -124,7 +124,7 @@ std::vector<std::string_view> split_at_spaces(std::string_view text) {
 }
 
 std::optional<std::uint64_t> amount_in(std::string_view word) {
-    if (word.starts_with('#')) return number_in(word.substr(1));
+    if (word.starts_with('#')) return decimal_in(word.substr(1));
     const bool is_negative = word.starts_with('-');
     if (is_negative || word.starts_with('+')) word.remove_prefix(1);
     const std::size_t unit_at = std::min(word.find_first_not_of("0123456789."), word.size());
@@ -134,7 +134,7 @@ std::optional<std::uint64_t> amount_in(std::string_view word) {
     const std::size_t point = std::min(word.find('.'), unit_at);
     std::string decimals(word.substr(0, unit_at).substr(std::min(point + 1, unit_at)));
     decimals.resize(static_cast<std::size_t>(*zeros), '0');
-    const auto amount = number_in(std::string(word.substr(0, point)) + decimals);
+    const auto amount = decimal_in(std::string(word.substr(0, point)) + decimals);
     return amount && is_negative ? 0 - *amount : amount;
 }
 

@@ -9,7 +9,7 @@
 #include "sim/base/check.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::cluster_test {
 namespace {
 
 using Ending = OperationResult::Ending;
@@ -222,4 +222,4 @@ TEST(Cluster, ReportsAFailedCheck) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::cluster_test

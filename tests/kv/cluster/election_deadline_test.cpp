@@ -6,7 +6,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::election_deadline_test {
 namespace {
 
 // Follows the deadlines and roles of the servers while a cluster runs.
@@ -81,4 +81,4 @@ TEST_F(ElectionDeadline, IsAbsentWhileTheServerLeadsOrIsDown) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::election_deadline_test

@@ -11,7 +11,7 @@
 #include "tests/kv/cluster/allocations.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::steady_state_test {
 namespace {
 
 constexpr Duration hour = seconds(3'600);
@@ -119,4 +119,4 @@ TEST(SteadyState, VersionsOfAValueShareItsMemory) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::steady_state_test

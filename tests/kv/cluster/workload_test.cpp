@@ -10,7 +10,7 @@
 
 #include "tests/kv/cluster/run_cluster.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::workload_test {
 namespace {
 
 using linearizability::Operation;
@@ -215,4 +215,4 @@ TEST(Workload, NamesItsKeys) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::workload_test

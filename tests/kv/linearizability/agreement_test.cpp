@@ -9,7 +9,7 @@
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::agreement_test {
 namespace {
 
 std::string listing(const History& history) {
@@ -142,4 +142,4 @@ TEST(Checker, AgreesWithTheDefinitionOnMediumHistories) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::agreement_test

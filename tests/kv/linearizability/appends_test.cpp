@@ -14,7 +14,7 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::appends_test {
 namespace {
 
 using Finding = BlocksResult::Finding;
@@ -161,4 +161,4 @@ TEST(Bystanders, AreRemovedTogetherWithWhatOnlyTheyNeeded) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::appends_test

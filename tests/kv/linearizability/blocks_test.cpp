@@ -11,7 +11,7 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::blocks_test {
 namespace {
 
 using Finding = BlocksResult::Finding;
@@ -198,4 +198,4 @@ TEST(Blocks, LeadToOrdersThatAreLinearizations) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::blocks_test

@@ -3,7 +3,7 @@
 
 #include "kv/linearizability/models/causes.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::causes_budget_test {
 namespace {
 
 constexpr int operations = 1'000;
@@ -54,4 +54,4 @@ TEST(CausesBudget, IsBoundedForEveryCore) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::causes_budget_test

@@ -6,7 +6,7 @@
 #include "kv/linearizability/models/models.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::causes_test {
 namespace {
 
 using CauseOf = Cause (*)(const Log&, const Core&, const ShouldStop&);
@@ -141,4 +141,4 @@ TEST(Causes, AreReplacedByAListOfAnswersIfNoneIsFound) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::causes_test

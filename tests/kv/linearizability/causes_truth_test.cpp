@@ -10,7 +10,7 @@
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::causes_truth_test {
 namespace {
 
 using CauseOf = Cause (*)(const Log&, const Core&, const ShouldStop&);
@@ -245,4 +245,4 @@ TEST(Causes, OfListsAreNeverFoundInAGoodHistoryButInMostBadOnes) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::causes_truth_test

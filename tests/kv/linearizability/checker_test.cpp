@@ -6,7 +6,7 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::checker_test {
 namespace {
 
 Judgement judged(const std::vector<Interval>& intervals) {
@@ -234,4 +234,4 @@ TEST(Checker, GivesTheSameVerdictTwice) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::checker_test

@@ -9,7 +9,7 @@
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::containers_test {
 namespace {
 
 // The same objects without ranks.
@@ -111,4 +111,4 @@ TEST(Containers, StackHasTheSameVerdictWithAndWithoutRanks) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::containers_test

@@ -5,7 +5,7 @@
 #include "kv/linearizability/readers/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::etcd_report_test {
 namespace {
 
 // Returns an operation of client 1.
@@ -149,4 +149,4 @@ TEST(EtcdReport, RejectsRequestsThatItDoesNotKnow) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::etcd_report_test

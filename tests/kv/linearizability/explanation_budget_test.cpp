@@ -11,7 +11,7 @@
 #include "tests/kv/linearizability/long_history.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::explanation_budget_test {
 namespace {
 
 constexpr std::uint32_t operations = 5'000;
@@ -155,4 +155,4 @@ TEST(ExplanationBudget, IsSmallForAnEasyHistory) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::explanation_budget_test

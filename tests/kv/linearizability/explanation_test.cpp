@@ -6,7 +6,7 @@
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::explanation_test {
 namespace {
 
 Violation violation_of(const std::vector<Interval>& intervals, Value initial = {}) {
@@ -273,4 +273,4 @@ TEST(Explanation, HasAMinimalCoreAndALinearizablePrefix) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::explanation_test

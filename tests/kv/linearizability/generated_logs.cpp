@@ -89,17 +89,16 @@ bool refuse_present_value(const LoggedOperations& all, Operation& victim) {
 }
 
 // Writes the call of an operation, or its end.
-enum class LoggedEvent : std::uint8_t { call, end };
-using WriteEvent = std::string (*)(const Operation&, LoggedEvent, std::uint32_t process);
+enum class Moment : std::uint8_t { call, end };
+using WriteEvent = std::string (*)(const Operation&, Moment, std::uint32_t process);
 
 // The register holds numbers, so the letters a, b, ... become 0, 1, ...
-std::string event_of_register(const Operation& operation, LoggedEvent event,
-                              std::uint32_t process) {
+std::string event_of_register(const Operation& operation, Moment event, std::uint32_t process) {
     const auto number = [](const ValueView& letter) {
         return letter ? std::to_string(letter->front() - 'a') : "nil";
     };
     const RequestView& request = operation.request;
-    const bool is_call = event == LoggedEvent::call;
+    const bool is_call = event == Moment::call;
     const char* f = "read";
     std::string value = is_call ? "nil" : number(operation.response.value);
     if (request.kind == Kind::put) {
@@ -120,9 +119,9 @@ std::string event_of_register(const Operation& operation, LoggedEvent event,
 }
 
 // In this format, a missing key reads as "".
-std::string event_of_store(const Operation& operation, LoggedEvent event, std::uint32_t process) {
+std::string event_of_store(const Operation& operation, Moment event, std::uint32_t process) {
     const RequestView& request = operation.request;
-    const bool is_call = event == LoggedEvent::call;
+    const bool is_call = event == Moment::call;
     const char* f = request.kind == Kind::put ? "put" : "append";
     std::string value = fmt::format("\"{}\"", request.argument);
     if (request.kind == Kind::get) {
@@ -147,12 +146,12 @@ std::string text_of_log(const LoggedOperations& all, std::uint32_t clients, Writ
         Client& state = states[operation.client.value - client(1).value];
         std::string& call = lines[operation.call_position];
         if (state.last != nullptr && state.last->response.outcome == Outcome::unknown) {
-            call = write(*state.last, LoggedEvent::end, state.process);
+            call = write(*state.last, Moment::end, state.process);
             state.process += clients;
         }
-        call += write(operation, LoggedEvent::call, state.process);
+        call += write(operation, Moment::call, state.process);
         if (operation.response.outcome != Outcome::unknown)
-            lines[operation.return_position] = write(operation, LoggedEvent::end, state.process);
+            lines[operation.return_position] = write(operation, Moment::end, state.process);
         state.last = &operation;
     }
     std::string text;

@@ -5,7 +5,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::history_test {
 namespace {
 
 constexpr OperationId first{7};
@@ -84,4 +84,4 @@ TEST(History, ShortensLongValuesInTheMiddle) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::history_test

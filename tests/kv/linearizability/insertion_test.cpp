@@ -8,7 +8,7 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::insertion_test {
 namespace {
 
 // Inserts the mismatch that blocks could not place into their order.
@@ -86,4 +86,4 @@ TEST(Insertion, DecidesLongHistoriesWithoutAFullSearch) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::insertion_test

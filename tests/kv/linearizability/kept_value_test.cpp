@@ -5,7 +5,7 @@
 #include "kv/linearizability/checker.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::kept_value_test {
 namespace {
 
 TEST(KeptValue, IsNotBroughtBackByACasThatNeedsIt) {
@@ -26,4 +26,4 @@ TEST(KeptValue, IsNotBroughtBackByACasThatNeedsIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::kept_value_test

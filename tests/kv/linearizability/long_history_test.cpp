@@ -8,7 +8,7 @@
 #include "tests/kv/linearizability/long_history.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::long_history_test {
 namespace {
 
 void expect_ok(const Shape& shape) {
@@ -88,7 +88,7 @@ TEST(LongHistories, OfManyShapesGetTheCorrectVerdict) {
     for (const Form form : {Form::busy, Form::swapping, Form::few_values})
         for (const std::uint32_t clients : {5U, 10U, 30U, 100U})
             for (const std::uint32_t unknown : {0U, 1U, 5U}) {
-                SCOPED_TRACE(testing::Message() << "form " << static_cast<int>(form) << ", "
+                SCOPED_TRACE(::testing::Message() << "form " << static_cast<int>(form) << ", "
                                                 << clients << " clients, " << unknown << " %");
                 if (form == Form::few_values && clients > 10) continue;
                 expect_right_verdicts({.form = form,
@@ -123,4 +123,4 @@ TEST(LongHistories, WithOneStaleReadAreRejectedAndTheReadIsNamed) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::long_history_test

@@ -4,7 +4,7 @@
 #include "kv/linearizability/models/models.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::models_errors_test {
 namespace {
 
 template <class Model>
@@ -94,4 +94,4 @@ TEST(Models, RejectAnInitialValueThatDoesNotSuitThem) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::models_errors_test

@@ -10,7 +10,7 @@
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::models_test {
 namespace {
 
 template <class Model>
@@ -220,4 +220,4 @@ TEST(Models, AgreeWithTheDefinition) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::models_test

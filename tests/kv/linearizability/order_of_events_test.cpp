@@ -6,7 +6,7 @@
 #include "kv/linearizability/readers/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::order_of_events_test {
 namespace {
 
 // Returns an event of JSON Lines. The process has one operation at a time.
@@ -106,4 +106,4 @@ TEST(OrderOfEvents, OfAJepsenFileComesFromNanoseconds) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::order_of_events_test

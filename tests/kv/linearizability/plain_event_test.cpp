@@ -8,7 +8,7 @@
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::plain_event_test {
 namespace {
 
 std::string text_of(const Log& log) {
@@ -102,4 +102,4 @@ TEST(PlainEvent, AgreesWithTheGeneralReader) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::plain_event_test

@@ -5,7 +5,7 @@
 #include "kv/linearizability/readers/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::readers_test {
 namespace {
 
 std::string error_of(std::string_view text) {
@@ -321,4 +321,4 @@ TEST(Readers, AllowOverlappingOperationsOfAProcessOnlyWithIds) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::readers_test

@@ -10,7 +10,7 @@
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::reappearances_test {
 namespace {
 
 std::string sentence(const std::vector<Interval>& intervals) {
@@ -160,4 +160,4 @@ TEST(Reappearances, ExplainManyViolations) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::reappearances_test

@@ -8,7 +8,7 @@
 #include "tests/kv/linearizability/known_logs.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::recorded_test {
 namespace {
 
 void expect_known_verdict(const KnownLog& log) {
@@ -85,4 +85,4 @@ TEST_F(FolderOfLogs, IsRefusedUnlessItsFilesAndItsTableAgree) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::recorded_test

@@ -7,7 +7,7 @@
 
 #include "tests/kv/linearizability/intervals.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::timeline_test {
 namespace {
 
 History stale_read() {
@@ -52,4 +52,4 @@ TEST(Edges, TellWhoReturnedBeforeWhomAndWhoReadWhom) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::timeline_test

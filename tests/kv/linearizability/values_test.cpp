@@ -6,7 +6,7 @@
 
 #include <bit>
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::values_test {
 namespace {
 
 TEST(Values, AreEqualWhenTheirTextsAre) {
@@ -82,4 +82,4 @@ TEST(ProbeTable, DistinguishesElementsWithEqualHashes) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::values_test

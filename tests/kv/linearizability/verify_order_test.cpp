@@ -6,7 +6,7 @@
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
-namespace whitewater::linearizability {
+namespace whitewater::linearizability::verify_order_test {
 namespace {
 
 History overlapping_puts_and_a_get() {
@@ -118,4 +118,4 @@ TEST(VerifyOrder, RejectsACorrectOrderAfterDamage) {
 }
 
 }  // namespace
-}  // namespace whitewater::linearizability
+}  // namespace whitewater::linearizability::verify_order_test

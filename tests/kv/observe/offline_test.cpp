@@ -13,7 +13,7 @@
 #include "sim/chaos/injector.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::offline_test {
 namespace {
 
 // A run with load and crashes that lose what was not synced, and its trace.
@@ -202,4 +202,4 @@ TEST(Offline, RejectsImpossibleIndexes) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::offline_test

@@ -5,7 +5,7 @@
 
 #include "kv/linearizability/checker.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::operation_tracker_test {
 namespace {
 
 using Order = std::vector<OperationId>;
@@ -174,4 +174,4 @@ TEST_F(OperationTrackerTest, KnowsWhichEntriesWriteAValue) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::operation_tracker_test

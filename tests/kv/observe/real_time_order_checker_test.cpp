@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::kv {
+namespace whitewater::kv::real_time_order_checker_test {
 namespace {
 
 using linearizability::Request;
@@ -72,4 +72,4 @@ TEST_F(RealTimeOrderCheckerTest, CountsAllViolationsAndKeepsTheFirstFew) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::real_time_order_checker_test

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::kv {
+namespace whitewater::kv::server_view_test {
 namespace {
 
 using raft::Index;
@@ -164,4 +164,4 @@ TEST_F(ServerViewTest, KeepsTheLastStateUntilTheRestart) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::server_view_test

@@ -11,7 +11,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::kv::trace_words_test {
 namespace {
 
 std::string arbitrary_word() {
@@ -142,4 +142,4 @@ TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv
+}  // namespace whitewater::kv::trace_words_test

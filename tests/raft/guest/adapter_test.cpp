@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::raft::guest {
+namespace whitewater::raft::guest::adapter_test {
 namespace {
 
 int asked = 0;
@@ -99,4 +99,4 @@ TEST(Adapter, NeedsDistinctWordsForItsOptions) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft::guest
+}  // namespace whitewater::raft::guest::adapter_test

@@ -7,7 +7,7 @@
 
 #include "tests/raft/guest/scripted_adapter.hpp"
 
-namespace whitewater::raft::guest {
+namespace whitewater::raft::guest::guest_test {
 namespace {
 
 using guest_tests::Script;
@@ -261,4 +261,4 @@ TEST(AdapterTest, RefusesWhatItCannotUse) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft::guest
+}  // namespace whitewater::raft::guest::guest_test

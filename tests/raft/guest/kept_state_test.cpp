@@ -13,7 +13,7 @@
 #include "scenarios/runner/run.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::kept_state_test {
 namespace {
 
 using guest_tests::Script;
@@ -305,4 +305,4 @@ TEST(GuestLog, KeepsTheLinesBeforeAFailure) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::kept_state_test

@@ -5,7 +5,7 @@
 
 #include "tests/raft/guest/guest_order.hpp"
 
-namespace whitewater::raft::guest {
+namespace whitewater::raft::guest::order_of_members_test {
 namespace {
 
 void append_configuration(ww_harness& harness, std::uint64_t id, std::uint64_t index) {
@@ -159,4 +159,4 @@ TEST_F(GuestOrder, AnEntryThatRepeatsTheMembersHidesNoChange) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft::guest
+}  // namespace whitewater::raft::guest::order_of_members_test

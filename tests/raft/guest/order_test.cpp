@@ -3,7 +3,7 @@
 
 #include "tests/raft/guest/guest_order.hpp"
 
-namespace whitewater::raft::guest {
+namespace whitewater::raft::guest::order_test {
 namespace {
 
 using guest_tests::Script;
@@ -145,4 +145,4 @@ TEST_F(GuestOrder, AServerThatLeavesDoesNothingAfterThat) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft::guest
+}  // namespace whitewater::raft::guest::order_test

@@ -7,7 +7,7 @@
 #include "scenarios/runner/run.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::restart_test {
 namespace {
 
 using guest_tests::Script;
@@ -66,4 +66,4 @@ TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::restart_test

@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::commits_test {
 namespace {
 
 TEST(CommitRecount, ReportsACommitWithoutAMajority) {
@@ -218,4 +218,4 @@ TEST(MonotonicCommit, AcceptsALowerCommitIndexAfterARestart) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::commits_test

@@ -4,7 +4,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::safety_durability_test {
 namespace {
 
 // n1 leads. The entry at index 1 is on the disks of n1 and n2, committed, and acknowledged.
@@ -260,4 +260,4 @@ TEST(AcknowledgedBeforeDurable, AcceptsAWriteThatAMajorityHasOnDisk) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::safety_durability_test

@@ -7,7 +7,7 @@
 #include <deque>
 #include <vector>
 
-namespace whitewater::raft {
+namespace whitewater::raft::durable_state_test {
 namespace {
 
 // The server's memory when a write started.
@@ -159,4 +159,4 @@ TEST(DurableState, HoldsWhatASnapshotCovers) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::durable_state_test

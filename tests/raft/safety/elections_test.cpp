@@ -4,7 +4,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::elections_test {
 namespace {
 
 TEST(ElectionSafety, ReportsTwoLeadersInOneTerm) {
@@ -256,4 +256,4 @@ TEST(MonotonicTerm, AcceptsARestartThatForgetsTheTermOfADamagedDisk) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::elections_test

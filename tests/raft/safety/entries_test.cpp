@@ -6,7 +6,7 @@
 
 #include <map>
 
-namespace whitewater::raft {
+namespace whitewater::raft::entries_test {
 namespace {
 
 KnownEntry entry(std::uint64_t term, std::uint64_t prefix) {
@@ -72,4 +72,4 @@ TEST(IndexTable, FreesMemoryWhenItIsPruned) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::entries_test

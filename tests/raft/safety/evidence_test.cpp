@@ -8,7 +8,7 @@
 #include "sim/base/check.hpp"
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::evidence_test {
 namespace {
 
 using enum Evidence;
@@ -143,4 +143,4 @@ TEST(Evidence, MustExist) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::evidence_test

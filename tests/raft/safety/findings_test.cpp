@@ -7,7 +7,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::findings_test {
 namespace {
 
 Violation violation_of(Check check, std::uint64_t event = 0) {
@@ -152,4 +152,4 @@ TEST(Findings, RejectAViolationWithTheNameOfAnotherCheck) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::findings_test

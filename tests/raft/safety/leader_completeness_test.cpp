@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::leader_completeness_test {
 namespace {
 
 TEST(LeaderCompleteness, ReportsALeaderWithoutACommittedEntry) {
@@ -98,4 +98,4 @@ TEST(LeaderCompleteness, RequiresEntriesCommittedInEarlierTermsOfALeaderThatWins
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::leader_completeness_test

@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::logs_test {
 namespace {
 
 TEST(LeaderAppendOnly, ReportsALeaderThatTruncatesItsLog) {
@@ -272,4 +272,4 @@ TEST(KeepsCommitted, AcceptsTheRemovalOfEntriesAfterTheCommitIndex) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::logs_test

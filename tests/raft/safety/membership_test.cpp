@@ -1,7 +1,7 @@
 // The checks of configurations and leases, with scripted servers.
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::membership_test {
 namespace {
 
 struct Changing : CheckerHarness {
@@ -88,4 +88,4 @@ TEST(ExclusiveLease, EndsWithItsTimeOrItsHolder) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::membership_test

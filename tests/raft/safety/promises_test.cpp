@@ -4,7 +4,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::promises_test {
 namespace {
 
 TEST(PersistedBeforeVote, ReportsAVoteThatIsSentBeforeItIsDurable) {
@@ -339,4 +339,4 @@ TEST(MonotonicMatch, AcceptsALowerMatchIndexAfterANewElection) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::promises_test

@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::prune_test {
 namespace {
 
 // n1 leads. n1 and n2 have committed and applied ten entries, and the first five are forgotten.
@@ -176,4 +176,4 @@ TEST(Prune, IgnoresAnIndexThatIsAlreadyForgotten) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::prune_test

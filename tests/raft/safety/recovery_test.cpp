@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::recovery_test {
 namespace {
 
 TEST(DurableStateRecovered, ReportsALostDurableEntry) {
@@ -224,4 +224,4 @@ TEST(Crash, RestartsTheTokens) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::recovery_test

@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::snapshots_test {
 namespace {
 
 // A cluster in which n1 has committed two entries of term 1.
@@ -64,4 +64,4 @@ TEST(SnapshotCheck, AcceptsAnyStateIfNobodyReportedOneAtThatIndex) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::snapshots_test

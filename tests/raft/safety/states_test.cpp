@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::states_test {
 namespace {
 
 // n1 and n2 have two entries, which n1 has committed.
@@ -131,4 +131,4 @@ TEST(ApplyWithinCommit, ReportsAServerThatAppliesBeyondItsCommitIndex) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::states_test

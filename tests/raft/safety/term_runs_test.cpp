@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace whitewater::raft {
+namespace whitewater::raft::term_runs_test {
 namespace {
 
 // terms[i] is the term at index i. terms[0], before the log, is 0.
@@ -185,4 +185,4 @@ TEST(TermRuns, HasAnEmptyTailAfterItsEnd) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::term_runs_test

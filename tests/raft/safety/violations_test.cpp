@@ -8,7 +8,7 @@
 #include "tests/raft/safety/checker_harness.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::violations_test {
 namespace {
 
 class Violations {
@@ -313,4 +313,4 @@ TEST(Violations, ReadAsInTheTranscript) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::violations_test

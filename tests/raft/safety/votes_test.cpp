@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::votes_test {
 namespace {
 
 TEST(VoteOncePerTerm, ReportsVotesForTwoCandidatesInOneTerm) {
@@ -198,4 +198,4 @@ TEST(CountsVotesSent, IgnoresPreVotesAndTheCandidatesOwnVote) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::votes_test

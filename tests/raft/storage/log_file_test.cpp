@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace whitewater::raft {
+namespace whitewater::raft::log_file_test {
 namespace {
 
 // A file, and the state of the log after each of its records.
@@ -194,4 +194,4 @@ RC_GTEST_PROP(LogFile, SurvivesAnyBytes, (Bytes bytes)) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::log_file_test

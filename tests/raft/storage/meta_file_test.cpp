@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace whitewater::raft {
+namespace whitewater::raft::meta_file_test {
 namespace {
 
 constexpr std::size_t sector = 512;
@@ -135,4 +135,4 @@ TEST(MetaFile, RejectsImpossibleContents) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::meta_file_test

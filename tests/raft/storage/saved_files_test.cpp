@@ -5,7 +5,7 @@
 
 #include "raft/storage/storage.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::saved_files_test {
 namespace {
 
 Recovered recovered_from(const SavedFiles& files) {
@@ -38,4 +38,4 @@ TEST(SavedFiles, EqualPrefixesHaveEqualHashes) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::saved_files_test

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace whitewater::raft {
+namespace whitewater::raft::storage_test {
 namespace {
 
 // A disk that can lose any sector that was not synced.
@@ -305,4 +305,4 @@ TEST(Storage, DetectsALostFile) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::storage_test

@@ -6,7 +6,7 @@
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::habits_test {
 namespace {
 
 // Our Raft, for a test to change its steps.
@@ -179,4 +179,4 @@ TEST(AStepThatViolatesANeed, IsRefusedEvenIfOnlyTheRunShowsThat) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::habits_test

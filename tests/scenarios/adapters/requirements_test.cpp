@@ -6,7 +6,7 @@
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::requirements_test {
 namespace {
 
 bool runs(const ww_raft& raft, const std::string& text) {
@@ -171,4 +171,4 @@ TEST(APlantedBug, HasScenariosThatPassWithoutIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::requirements_test

@@ -5,7 +5,7 @@
 
 #include "scenarios/runner/run.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::cost_meter_test {
 namespace {
 
 using Change = void (*)(raft::Settings&);
@@ -140,4 +140,4 @@ TEST_F(Events, ARetransmissionFromTheStartOfTheLogIsNeedless) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::cost_meter_test

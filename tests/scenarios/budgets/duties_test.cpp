@@ -8,7 +8,7 @@
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tests/scenarios/judge/altered_raft.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::duties_test {
 namespace {
 
 struct Neglect {
@@ -172,4 +172,4 @@ TEST(BudgetSums, AllowAFewBadRunsAndMoreInALongCampaign) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::duties_test

@@ -4,7 +4,7 @@
 #include "scenarios/bugs/planted.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::durability_and_reads_test {
 namespace {
 
 using Disks = RaftHarness::Disks;
@@ -121,4 +121,4 @@ TEST(PlantedBug, ReadLocalLeaderAnswersWithoutAMajority) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::durability_and_reads_test

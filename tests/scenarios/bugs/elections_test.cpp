@@ -4,7 +4,7 @@
 #include "scenarios/bugs/planted.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::elections_test {
 namespace {
 
 Settings settings_without_pre_vote(std::uint32_t voters = 3) {
@@ -148,4 +148,4 @@ TEST(PlantedElectionBug, WrongUpToDateChecksAcceptLogsThatAreBehind) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::elections_test

@@ -4,7 +4,7 @@
 #include "scenarios/bugs/planted.hpp"
 #include "tests/raft/raft_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::replication_test {
 namespace {
 
 Settings settings_without_pre_vote() {
@@ -175,4 +175,4 @@ TEST(PlantedReplicationBug, RollbackOnStepdownRemovesUncommittedEntries) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::replication_test

@@ -11,7 +11,7 @@
 #include "kv/trace_schema.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::correct_raft_test {
 namespace {
 
 using raft::Check;
@@ -150,4 +150,4 @@ TEST(CorrectRaft, GivesEachCheckThatIsNotSkippedSomethingToCompare) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::correct_raft_test

@@ -10,7 +10,7 @@
 #include "raft/safety/names.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::harms_test {
 namespace {
 
 using raft::Check;
@@ -105,4 +105,4 @@ TEST(Hazards, EachHaveAStory) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::harms_test

@@ -11,7 +11,7 @@
 #include "tests/scenarios/play.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::planted_bugs_test {
 namespace {
 
 using Names = std::set<std::string>;
@@ -91,4 +91,4 @@ TEST(PlantedBugs, BreakTheirOwnRuleFirstAndThenAProperty) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::planted_bugs_test

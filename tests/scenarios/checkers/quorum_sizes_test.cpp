@@ -6,7 +6,7 @@
 #include "scenarios/runner/guest_raft.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::quorum_sizes_test {
 namespace {
 
 // Our Raft does the work, and the adapter only declares.
@@ -44,4 +44,4 @@ TEST(QuorumSizes, ReachTheMembershipAndTheTrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::quorum_sizes_test

@@ -16,7 +16,7 @@
 #include "scenarios/runner/run.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::fingerprint_test {
 namespace {
 
 const std::filesystem::path source_dir = testing::project_file("");
@@ -75,4 +75,4 @@ TEST(Fingerprint, IsTheSameForASecondRunInTheProcess) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::fingerprint_test

@@ -10,7 +10,7 @@
 #include "tests/scenarios/judge/altered_raft.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::consequences_test {
 namespace {
 
 // Returns the options for a Raft that sends such promises before they are on disk, which is known.
@@ -244,4 +244,4 @@ TEST(Advice, FailsOurRaftButNotAnotherOne) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::consequences_test

@@ -5,7 +5,7 @@
 
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::state_differences_test {
 namespace {
 
 kv::Store store_after_put(std::string_view key, NodeId by) {
@@ -37,4 +37,4 @@ TEST(StateDifferences, SayWhatASnapshotLacks) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::state_differences_test

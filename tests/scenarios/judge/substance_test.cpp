@@ -9,7 +9,7 @@
 #include "tests/scenarios/judge/altered_raft.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::substance_test {
 namespace {
 
 template <class Request>
@@ -105,4 +105,4 @@ TEST(Coverage, CountsOnlyChecksThatComparedSomething) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::substance_test

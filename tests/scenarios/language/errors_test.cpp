@@ -6,7 +6,7 @@
 
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::errors_test {
 namespace {
 
 TEST(Errors, QuoteTheLineAndSuggestACorrection) {
@@ -370,4 +370,4 @@ TEST(Errors, ContainNoControlCharactersAndAreShort) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::errors_test

@@ -3,7 +3,7 @@
 
 #include "scenarios/language/scenario.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::fault_rows_test {
 namespace {
 
 TEST(FaultRows, OfMachinesAreReadAsTheyArePrinted) {
@@ -30,4 +30,4 @@ TEST(FaultRows, ThatRepairOrActOnceAreNoClauses) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::fault_rows_test

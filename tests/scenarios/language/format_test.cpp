@@ -6,7 +6,7 @@
 #include "tests/scenarios/language/samples.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::format_test {
 namespace {
 
 std::string formatted(std::string_view text) {
@@ -189,4 +189,4 @@ TEST(Library, IsInCanonicalForm) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::format_test

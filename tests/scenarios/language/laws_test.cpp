@@ -9,7 +9,7 @@
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/scenarios/language/samples.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::laws_test {
 namespace {
 
 // Any text must either be a scenario that keeps its meaning when printed, or have errors that are
@@ -133,4 +133,4 @@ TEST(Language, HugeFilesAreParsedQuickly) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::laws_test

@@ -4,7 +4,7 @@
 
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::logs_test {
 namespace {
 
 TEST(Logs, EachLineSetsTheLogsOfItsNodes) {
@@ -82,4 +82,4 @@ TEST(Logs, MustMatch) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::logs_test

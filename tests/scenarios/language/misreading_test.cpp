@@ -8,7 +8,7 @@
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/scenarios/language/samples.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::misreading_test {
 namespace {
 
 void expect_only_error(const std::string& text, std::string_view place, std::string_view part) {
@@ -207,4 +207,4 @@ TEST(OldFiles, WhatTheFirstReleaseAcceptedIsAtMostDoubtful) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::misreading_test

@@ -4,7 +4,7 @@
 #include "scenarios/language/parse/other_words.hpp"
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::other_words_test {
 namespace {
 
 struct Hint {
@@ -106,4 +106,4 @@ TEST(Hints, OfferOnlyWordsThatFitThePlace) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::other_words_test

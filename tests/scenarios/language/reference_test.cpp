@@ -10,7 +10,7 @@
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::reference_test {
 namespace {
 
 const std::string& reference() {
@@ -130,4 +130,4 @@ TEST(Reference, ExplainsEveryReservedWord) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::reference_test

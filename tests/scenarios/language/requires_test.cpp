@@ -4,7 +4,7 @@
 #include "scenarios/language/features.hpp"
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::requires_test {
 namespace {
 
 TEST(Requires, ListsFeaturesOrNothing) {
@@ -46,4 +46,4 @@ TEST(JustWith, ChangesNoRandomChoiceOfItsStep) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::requires_test

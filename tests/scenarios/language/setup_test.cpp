@@ -6,7 +6,7 @@
 
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::setup_test {
 namespace {
 
 Setup setup_of(std::string_view lines) {
@@ -178,4 +178,4 @@ TEST(Setup, SettingsThatAProgramChangesGetLinesOfTheirOwn) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::setup_test

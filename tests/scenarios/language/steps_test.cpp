@@ -4,7 +4,7 @@
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/scenarios/language/samples.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::steps_test {
 namespace {
 
 TEST(Steps, EveryFormIsPrintedAsItWasWritten) {
@@ -335,4 +335,4 @@ TEST(Conditions, EachExampleIsOfItsKindAndPrintsAsItIsWritten) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::steps_test

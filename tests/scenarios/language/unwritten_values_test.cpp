@@ -5,7 +5,7 @@
 
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::unwritten_values_test {
 namespace {
 
 TEST(UnwrittenValues, PointAtTheValueAndSuggestACorrection) {
@@ -72,4 +72,4 @@ TEST(UnwrittenValues, LoadsWriteTheirOwnKeysAndValues) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::unwritten_values_test

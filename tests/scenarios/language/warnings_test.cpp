@@ -3,7 +3,7 @@
 
 #include "tests/scenarios/language/reading.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::warnings_test {
 namespace {
 
 TEST(Warnings, NameAWatchThatEndsAtOnce) {
@@ -74,4 +74,4 @@ TEST(Warnings, NeverConcernTheDefaults) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::warnings_test

@@ -6,7 +6,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/vocabulary.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::words_test {
 namespace {
 
 // Returns "kind:text@column+length" for each token.
@@ -182,4 +182,4 @@ TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::words_test

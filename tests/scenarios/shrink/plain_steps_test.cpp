@@ -9,7 +9,7 @@
 #include "scenarios/shrink/shrinker.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::plain_steps_test {
 namespace {
 
 const char* const stormy = R"(nodes 3
@@ -89,4 +89,4 @@ TEST(PlainSteps, EndAFaultWhenItsChaosEnded) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::plain_steps_test

@@ -9,7 +9,7 @@
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::shrinker_test {
 namespace {
 
 Scenario scenario_in(const std::string& text) {
@@ -153,4 +153,4 @@ TEST(Shrinker, ReturnsTheShortestScenarioSoFarIfInterrupted) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::shrinker_test

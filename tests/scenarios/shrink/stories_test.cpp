@@ -12,7 +12,7 @@
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::stories_test {
 namespace {
 
 // A failure, and the file that the shrinker makes of it.
@@ -137,4 +137,4 @@ TEST(Story, OfAFailedRecoveryEndsWithTheRepairs) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::stories_test

@@ -8,7 +8,7 @@
 #include "scenarios/failure/harm/search.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::harm_test {
 namespace {
 
 Scenario calm_run_with(const std::string& bug) {
@@ -85,4 +85,4 @@ TEST(HarmSearch, IsOnlyForRulesThatCanLeadToHarm) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::harm_test

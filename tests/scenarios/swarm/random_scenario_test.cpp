@@ -8,7 +8,7 @@
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::random_scenario_test {
 namespace {
 
 // Returns the first scenario that fails, up to this seed.
@@ -153,4 +153,4 @@ INSTANTIATE_TEST_SUITE_P(Swarm, FindsAPlantedBug,
                          [](const auto& bug) { return std::string(bug.param); });
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::random_scenario_test

@@ -7,7 +7,7 @@
 
 #include "scenarios/shrink/local_executor.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::service_test {
 namespace {
 
 using Ids = std::set<std::string>;
@@ -101,4 +101,4 @@ TEST(Service, ByEachVoterFindsOneThatRefusesCommands) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::service_test

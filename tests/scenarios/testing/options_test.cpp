@@ -6,7 +6,7 @@
 
 #include "scenarios/testing/scenario_test.hpp"
 
-namespace whitewater::testing {
+namespace whitewater::testing::options_test {
 namespace {
 
 // Returns a Raft that gives up at once, and names the value of its option.
@@ -55,4 +55,4 @@ TEST(AdapterOptions, ReachTheServersOfPropertyTests) {
 }
 
 }  // namespace
-}  // namespace whitewater::testing
+}  // namespace whitewater::testing::options_test

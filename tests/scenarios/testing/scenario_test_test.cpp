@@ -9,7 +9,7 @@
 #include "sim/trace/file.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::testing {
+namespace whitewater::testing::scenario_test_test {
 namespace {
 
 // These two register themselves.
@@ -168,4 +168,4 @@ TEST(Properties, AreShrunkWithTheirScenario) {
 }
 
 }  // namespace
-}  // namespace whitewater::testing
+}  // namespace whitewater::testing::scenario_test_test

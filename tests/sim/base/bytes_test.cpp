@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-namespace whitewater {
+namespace whitewater::bytes_test {
 namespace {
 
 // A value of any type that Writer can write.
@@ -110,4 +110,4 @@ TEST(Bytes, TextIsAViewOfTheSameBytes) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::bytes_test

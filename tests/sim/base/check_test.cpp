@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-namespace whitewater {
+namespace whitewater::check_test {
 namespace {
 
 // Returns the message of the CHECK that fails in `body`, or an empty string.
@@ -65,4 +65,4 @@ TEST(ProjectPath, RemovesOnlyTheFolderOfTheProject) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::check_test

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace whitewater {
+namespace whitewater::fifo_test {
 namespace {
 
 // Each word of the script pushes, pops at either end, or clears.
@@ -63,4 +63,4 @@ TEST(Fifo, MovesEachElementAFewTimesHoweverLongItIs) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::fifo_test

@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-namespace whitewater {
+namespace whitewater::hash_test {
 namespace {
 
 TEST(Hash, KeepsTheValuesThatOldTracesContain) {
@@ -62,4 +62,4 @@ TEST(Hash, FlipsHalfOfTheOutputBitsForEachInputBit) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::hash_test

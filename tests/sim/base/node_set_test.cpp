@@ -9,7 +9,7 @@
 
 #include "sim/base/ids.hpp"
 
-namespace whitewater {
+namespace whitewater::node_set_test {
 namespace {
 
 using Model = std::set<std::uint32_t>;
@@ -107,4 +107,4 @@ TEST(Ids, AnAddressIsANodeOrAClientOrNobody) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::node_set_test

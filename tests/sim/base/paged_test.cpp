@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace whitewater {
+namespace whitewater::paged_test {
 namespace {
 
 // So large that four elements fill a page.
@@ -79,4 +79,4 @@ RC_GTEST_PROP(Paged, CountsTheElementsBelowABound,
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::paged_test

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace whitewater {
+namespace whitewater::printable_test {
 namespace {
 
 TEST(Printable, EscapesControlCharacters) {
@@ -35,4 +35,4 @@ TEST(Printable, EscapesBytesThatAreNotUtf8) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::printable_test

@@ -12,7 +12,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater {
+namespace whitewater::prng_test {
 namespace {
 
 constexpr std::uint64_t whole_range = std::numeric_limits<std::uint64_t>::max();
@@ -196,4 +196,4 @@ TEST(Exponential, IsZeroForAMeanOfZero) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::prng_test

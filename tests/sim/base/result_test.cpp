@@ -5,7 +5,7 @@
 
 #include <memory>
 
-namespace whitewater {
+namespace whitewater::result_test {
 namespace {
 
 Diagnostic mistake(Place place, std::string source_line) {
@@ -93,4 +93,4 @@ TEST(Result, RefusesAnEmptyListOfMistakes) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::result_test

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace whitewater {
+namespace whitewater::shared_texts_test {
 namespace {
 
 const std::string long_text(100, 'a');
@@ -67,4 +67,4 @@ RC_GTEST_PROP(SharedTexts, KeepsEveryText, (const std::vector<std::uint16_t>& sc
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::shared_texts_test

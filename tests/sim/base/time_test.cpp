@@ -7,7 +7,7 @@
 
 #include "sim/base/ratio.hpp"
 
-namespace whitewater {
+namespace whitewater::time_test {
 namespace {
 
 template <class A, class B>
@@ -72,4 +72,4 @@ TEST(Ratio, PrintsAsAnExactPercentage) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::time_test

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace whitewater {
+namespace whitewater::utf8_test {
 namespace {
 
 TEST(Utf8, AcceptsExactlyWhatTheStandardDoes) {
@@ -69,4 +69,4 @@ TEST(Utf8, PrefixAndSuffixOfMalformedTextStayInBounds) {
 }
 
 }  // namespace
-}  // namespace whitewater
+}  // namespace whitewater::utf8_test

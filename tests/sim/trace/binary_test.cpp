@@ -9,7 +9,7 @@
 #include "sim/trace/json.hpp"
 #include "tests/sim/trace/samples.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::binary_test {
 namespace {
 
 TEST(TraceBinary, ReadsTheSmallTraceWithChunksOfAnySize) {
@@ -174,4 +174,4 @@ TEST(TraceBinary, KeepsTheStateAtTheStartOfEachChunk) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::binary_test

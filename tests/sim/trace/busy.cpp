@@ -9,7 +9,7 @@ namespace whitewater::sim {
 
 namespace {
 
-constexpr Kind invoke{65};
+constexpr Kind client_invoke{65};
 constexpr Kind appended{69};
 constexpr Kind applied{72};
 
@@ -21,7 +21,7 @@ class BusyTrace {
 
     void put(std::uint64_t index) {
         OperationId op{mix(index)};
-        const Seq invoked = event(invoke, client(1), nobody, 0);
+        const Seq invoked = event(client_invoke, client(1), nobody, 0);
         trace_.records.back().op = op;
         trace_.add_text(invoked, fmt::format("put k{} {}", index % 7, index));
         entry(node(1), index);

@@ -13,7 +13,7 @@
 #include "sim/trace/json.hpp"
 #include "tests/sim/trace/samples.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::damaged_test {
 namespace {
 
 std::string error_reading(ByteView bytes) {
@@ -289,4 +289,4 @@ TEST(TraceFile, SaysWhatAForeignFileProbablyIs) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::damaged_test

@@ -8,7 +8,7 @@
 #include "tests/sim/trace/samples.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::findings_test {
 namespace {
 
 using Entries = std::vector<TraceFinding::Entry>;
@@ -106,4 +106,4 @@ TEST(OldFindings, HaveAnIdWithoutAPath) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::findings_test

@@ -11,7 +11,7 @@
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::json_test {
 namespace {
 
 std::string error_reading(const std::string& text) {
@@ -174,4 +174,4 @@ TEST(TraceJson, SurvivesDeepNesting) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::json_test

@@ -10,7 +10,7 @@
 #include "sim/trace/numbers.hpp"
 #include "tests/sim/trace/samples.hpp"
 
-namespace whitewater::sim {
+namespace whitewater::sim::parts_test {
 namespace {
 
 std::string number_text(std::uint64_t value) {
@@ -170,4 +170,4 @@ TEST(TraceInvariants, AreEachReportedIfViolated) {
 }
 
 }  // namespace
-}  // namespace whitewater::sim
+}  // namespace whitewater::sim::parts_test

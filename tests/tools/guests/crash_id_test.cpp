@@ -3,7 +3,7 @@
 
 #include "scenarios/runner/findings.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::scenarios::crash_id_test {
 namespace {
 
 std::string id_of(const std::string& reason) {
@@ -66,4 +66,4 @@ TEST(CrashId, DiffersBetweenBugs) {
 }
 
 }  // namespace
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::scenarios::crash_id_test

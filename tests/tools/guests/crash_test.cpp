@@ -4,7 +4,7 @@
 
 #include "tests/tools/guests/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::crash_test {
 namespace {
 
 TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
@@ -87,4 +87,4 @@ TEST(ProgramThatSleeps, IsAHangAndIsNamedMeanwhile) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::crash_test

@@ -4,7 +4,7 @@
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tests/tools/guests/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::options_test {
 namespace {
 
 const char* const broken = "id: failure.async_is_broken\n";
@@ -130,4 +130,4 @@ TEST(AdapterOptions, StayInATraceWhoseReplayAsksForTheRaft) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::options_test

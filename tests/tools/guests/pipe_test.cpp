@@ -6,7 +6,7 @@
 #include "raft/guest/adapter.hpp"
 #include "tests/tools/guests/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::pipe_test {
 namespace {
 
 using raft::guest::bytes_of;
@@ -116,4 +116,4 @@ TEST(Pipe, QuotesStrayOutputOfAnyLength) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::pipe_test

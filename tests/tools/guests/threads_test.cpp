@@ -2,7 +2,7 @@
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tests/tools/guests/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::threads_test {
 namespace {
 
 // Each server stalls at its start, with the rates that it got as the place. None ever leads.
@@ -66,4 +66,4 @@ TEST(Threads, AreInterruptedByTheSwarmWhichChangesNoOtherDraw) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::threads_test

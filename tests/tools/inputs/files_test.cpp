@@ -9,7 +9,7 @@
 #include "tests/tools/inputs/checked.hpp"
 #include "tools/whitewater/support/input.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::files_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -166,4 +166,4 @@ TEST(SavedHistory, IsRefusedBeyondTheLimits) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::files_test

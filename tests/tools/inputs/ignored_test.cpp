@@ -5,7 +5,7 @@
 
 #include "tests/tools/inputs/checked.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::ignored_test {
 namespace {
 
 TEST(IgnoredInput, IsCountedWithTheFirstOfEachKind) {
@@ -175,4 +175,4 @@ TEST(IgnoredInput, MakesAReportOfEtcdUndecidedIfARequestUsesIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::ignored_test

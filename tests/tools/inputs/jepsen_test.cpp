@@ -3,7 +3,7 @@
 
 #include "tests/tools/inputs/checked.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::jepsen_test {
 namespace {
 
 // Returns a write of 123 and a read, in lines that begin with `prefix`.
@@ -161,4 +161,4 @@ TEST(JepsenInput, NamesElleIfItIsTooHard) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::jepsen_test

@@ -3,7 +3,7 @@
 
 #include "tests/tools/inputs/checked.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::values_test {
 namespace {
 
 int code_of_read(const std::string& written, const std::string& found) {
@@ -118,4 +118,4 @@ TEST(ExplanationOfAHistory, NamesTheElementThatAListMustNotHave) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::values_test

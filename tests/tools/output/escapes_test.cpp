@@ -5,7 +5,7 @@
 #include "sim/trace/binary.hpp"
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::escapes_test {
 namespace {
 
 using Command = int (*)(const Words&);
@@ -134,4 +134,4 @@ TEST(Escapes, KeepJsonValid) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::escapes_test

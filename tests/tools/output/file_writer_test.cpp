@@ -10,7 +10,7 @@
 #include "tests/tools/output/replaced_files.hpp"
 #include "tools/whitewater/support/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::file_writer_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -145,4 +145,4 @@ TEST(FileWriter, WritesDirectlyToDevicesAndStandardOutput) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::file_writer_test

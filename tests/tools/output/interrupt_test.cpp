@@ -7,7 +7,7 @@
 
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::interrupt_test {
 namespace {
 
 // Runs the command in a process group of its own, and calls `interrupt` with its number once the
@@ -62,4 +62,4 @@ TEST(Interrupt, PrintsASummary) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::interrupt_test

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::tools {
+namespace whitewater::tools::text_lines_test {
 namespace {
 
 TEST(TextLines, WrapAtSpacesAndNeverWithinAWord) {
@@ -43,4 +43,4 @@ TEST(TextLines, WrapTheCommentOfAScenarioButNoStep) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::text_lines_test

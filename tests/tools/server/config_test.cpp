@@ -7,7 +7,7 @@
 #include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/snapshot_schedule.hpp"
 
-namespace whitewater::server {
+namespace whitewater::server::config_test {
 namespace {
 
 const std::string smallest = "name: a\nservers:\n  - {id: 1, client: 'h:1', peer: 'h:2'}\n";
@@ -165,4 +165,4 @@ TEST(SnapshotSchedule, DependsOnTheServerTheLogAndTheStore) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::config_test

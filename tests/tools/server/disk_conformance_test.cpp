@@ -26,7 +26,7 @@ extern "C" int fdatasync(int descriptor) {
     return static_cast<int>(syscall(SYS_fdatasync, syncs_fail ? -1 : descriptor));
 }
 
-namespace whitewater::server {
+namespace whitewater::server::disk_conformance_test {
 namespace {
 
 using namespace std::string_literals;
@@ -261,4 +261,4 @@ TEST(RealDisk, SyncsEachChangedSegmentAndTheFolderOfANewOne) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::disk_conformance_test

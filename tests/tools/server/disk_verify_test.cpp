@@ -6,7 +6,7 @@
 #include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/disk/disk.hpp"
 
-namespace whitewater::server {
+namespace whitewater::server::disk_verify_test {
 namespace {
 
 class DiskBeforeAStart : public ::testing::Test {
@@ -79,4 +79,4 @@ TEST_F(DiskBeforeAStart, IgnoresATornFileSynced) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::disk_verify_test

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace whitewater::server {
+namespace whitewater::server::heavy_requests_test {
 namespace {
 
 TEST(HeavyRequests, LookAtMuchInAnyBranchOrCondition) {
@@ -48,4 +48,4 @@ TEST(HeavyRequests, StartOneAtATimeInTheirOrder) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::heavy_requests_test

@@ -6,7 +6,7 @@
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/report/histogram.hpp"
 
-namespace whitewater::server {
+namespace whitewater::server::protocols_test {
 namespace {
 
 // A client that is connected to a session, whose service keeps its calls.
@@ -147,4 +147,4 @@ TEST(Histogram, IsRightWithinThreePercent) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::protocols_test

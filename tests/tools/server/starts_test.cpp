@@ -11,7 +11,7 @@
 #include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/disk/data_directory.hpp"
 
-namespace whitewater::server {
+namespace whitewater::server::starts_test {
 namespace {
 
 // One start of a server, which has recovered this much.
@@ -99,4 +99,4 @@ TEST(Starts, OfAPeerAreRememberedAndNeverReplacedByThoseOfACopy) {
 }
 
 }  // namespace
-}  // namespace whitewater::server
+}  // namespace whitewater::server::starts_test

@@ -14,7 +14,7 @@
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/traces/diff/names.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::diff_test {
 namespace {
 
 using How = Difference::Kind;
@@ -330,4 +330,4 @@ TEST(Diff, ExitsWithOneIfTheRunsDiffer) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::diff_test

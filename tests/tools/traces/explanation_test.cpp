@@ -16,7 +16,7 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/traces/judge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::explanation_test {
 namespace {
 
 sim::Trace trace_of(std::size_t events) {
@@ -176,4 +176,4 @@ TEST(Judge, ExplainsTheCausesOfEachKindOfBug) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::explanation_test

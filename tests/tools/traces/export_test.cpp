@@ -14,7 +14,7 @@
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/histories/judge_log.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::export_test {
 namespace {
 
 using linearizability::Judgement;
@@ -239,4 +239,4 @@ TEST(Mermaid, AcceptsAnEmptyTrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::export_test

@@ -5,7 +5,7 @@
 #include "kv/transactions/transaction.hpp"
 #include "tools/whitewater/traces/journals/merge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::journals_test {
 namespace {
 
 using sim::Kind;
@@ -125,4 +125,4 @@ TEST(Journals, OfAnotherVersionAreRefusedAsSuch) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::journals_test

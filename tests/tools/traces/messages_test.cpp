@@ -8,7 +8,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::messages_test {
 namespace {
 
 class MessageContent : public ::testing::Test {
@@ -109,4 +109,4 @@ TEST_F(MessageContent, HasTheOffsetsOfChunks) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::messages_test

@@ -6,7 +6,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/traces/server_logs/judge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::mixed_logs_test {
 namespace {
 
 std::string event(int node, const std::string& name, int term, const std::string& more = "") {
@@ -156,4 +156,4 @@ TEST(MixedLogs, AreRefusedBeyondTheLimit) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::mixed_logs_test

@@ -11,7 +11,7 @@
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::old_script_test {
 namespace {
 
 bool is_fault(const sim::Record& event) {
@@ -142,4 +142,4 @@ TEST(OldScripts, KeepAFaultOfNoKnownFormAsText) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::old_script_test

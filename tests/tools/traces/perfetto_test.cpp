@@ -12,7 +12,7 @@
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::perfetto_test {
 namespace {
 
 using Json = nlohmann::json;
@@ -202,4 +202,4 @@ TEST(Perfetto, AcceptsAnEmptyTrace) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::perfetto_test

@@ -5,7 +5,7 @@
 
 #include "tests/tools/support.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::server_log_files_test {
 namespace {
 
 constexpr const char* first =
@@ -117,4 +117,4 @@ TEST(ServerLogFiles, HaveNoLinearizationOrTimeline) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::server_log_files_test

@@ -9,7 +9,7 @@
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/traces/server_logs/judge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::server_logs_test {
 namespace {
 
 using kv::TraceKind;
@@ -228,4 +228,4 @@ TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::server_logs_test

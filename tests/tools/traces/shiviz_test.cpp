@@ -12,7 +12,7 @@
 #include "tools/whitewater/traces/export/export.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::shiviz_test {
 namespace {
 
 struct Entry {
@@ -159,4 +159,4 @@ TEST(ShiViz, LogStaysValidWithHostileText) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::shiviz_test

@@ -13,7 +13,7 @@
 #include "tools/whitewater/traces/show/columns.hpp"
 #include "tools/whitewater/traces/show/event_formatter.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::show_test {
 namespace {
 
 using Detail = ShowOptions::Detail;
@@ -304,4 +304,4 @@ TEST(Show, WritesALongRunInPieces) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::show_test

@@ -9,7 +9,7 @@
 #include "tests/tools/support.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::trace_files_test {
 namespace {
 
 TEST(TraceCommand, ConvertsATraceToJsonLinesAndBack) {
@@ -147,4 +147,4 @@ TEST(DamagedTraces, AreRefusedIfNewerOrOfAnotherFormat) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::trace_files_test

@@ -17,7 +17,7 @@
 
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 
-namespace whitewater::tools {
+namespace whitewater::tools::pool_test {
 namespace {
 
 Bytes bytes_of(const std::string& text) {
@@ -217,4 +217,4 @@ TEST(Pool, LeavesNoWorkerBehindIfTheMainProcessIsKilled) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::pool_test

@@ -10,7 +10,7 @@
 #include "sim/trace/file.hpp"
 #include "tests/scenarios/play.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::tools::scenario_task_test {
 namespace {
 
 using scenarios::RunResult;
@@ -158,4 +158,4 @@ TEST(Confirm, AcceptsAFailureThatAlwaysHappens) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools
+}  // namespace whitewater::tools::scenario_task_test

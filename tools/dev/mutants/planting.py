@@ -86,7 +86,7 @@ class Planter:
             for source, copy in copies.items():
                 text = text.replace(f'#include "{source}"', f'#include "{copy}"')
             if text != original:
-                mutated = self.scratch / f"{unit.parent.name}-{unit.name}"
+                mutated = self.scratch / f"{unit.parents[1].name}-{unit.name}"
                 mutated.write_text(text)
                 units[mutated] = words
         return units

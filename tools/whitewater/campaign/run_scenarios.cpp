@@ -5,7 +5,6 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/folder.hpp"
 #include "tools/whitewater/campaign/failure_text.hpp"

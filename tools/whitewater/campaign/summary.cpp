@@ -5,7 +5,6 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/substance.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"  // for tools/dev/unite
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

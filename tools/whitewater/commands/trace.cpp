@@ -29,7 +29,7 @@ namespace po = boost::program_options;
 
 namespace {
 
-enum class Format : std::uint8_t { jsonl, binary, shiviz, perfetto, history, mermaid };
+enum class OutputFormat : std::uint8_t { jsonl, binary, shiviz, perfetto, history, mermaid };
 
 void print_printable(std::string_view text) {
     print_bytes(printable_lines(text));
@@ -37,17 +37,17 @@ void print_printable(std::string_view text) {
 
 struct FormatRow {
     std::string_view name;
-    Format format;
+    OutputFormat format;
     bool takes_filter;                // the others always contain the whole run
     void (*print)(std::string_view);  // to standard output, so that a terminal can show it safely
 };
 constexpr std::array formats = {
-    FormatRow{"jsonl", Format::jsonl, false, print_json_lines},
-    FormatRow{"binary", Format::binary, false, print_bytes},
-    FormatRow{"shiviz", Format::shiviz, true, print_printable},
-    FormatRow{"perfetto", Format::perfetto, true, print_json_lines},
-    FormatRow{"history", Format::history, false, print_json_lines},
-    FormatRow{"mermaid", Format::mermaid, true, print_printable},
+    FormatRow{"jsonl", OutputFormat::jsonl, false, print_json_lines},
+    FormatRow{"binary", OutputFormat::binary, false, print_bytes},
+    FormatRow{"shiviz", OutputFormat::shiviz, true, print_printable},
+    FormatRow{"perfetto", OutputFormat::perfetto, true, print_json_lines},
+    FormatRow{"history", OutputFormat::history, false, print_json_lines},
+    FormatRow{"mermaid", OutputFormat::mermaid, true, print_printable},
 };
 
 struct TraceCommandOptions {
@@ -118,28 +118,28 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
                                        const TextOut& out, std::string& remark) {
     EventFilter filter = options.filter;
     switch (options.format.format) {
-        case Format::jsonl:
+        case OutputFormat::jsonl:
             sim::write_jsonl(trace, out);
             break;
-        case Format::binary:
+        case OutputFormat::binary:
             out(as_text(sim::to_binary(trace)));
             break;
-        case Format::shiviz:
+        case OutputFormat::shiviz:
             filter.with_arrivals = true;
             write_shiviz(trace, filter, out);
             remark = fmt::format(
                 "upload the file to ShiViz, or paste it with this regular expression:\n{}\n",
                 shiviz_expression);
             break;
-        case Format::perfetto:
+        case OutputFormat::perfetto:
             if (filter.detail == EventFilter::Detail::standard)
                 filter.detail = EventFilter::Detail::everything;
             write_perfetto(trace, filter, out);
             remark = "open it at https://ui.perfetto.dev or chrome://tracing\n";
             break;
-        case Format::history:
+        case OutputFormat::history:
             return write_history(trace, options.file, out);
-        case Format::mermaid:
+        case OutputFormat::mermaid:
             filter.with_arrivals = true;
             if (const std::size_t left = write_mermaid(trace, filter, options.size, out); left > 0)
                 remark = fmt::format(
@@ -197,7 +197,7 @@ int trace_command(const Words& words) {
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
     if (!errors.empty()) return report_errors(errors);
-    if (options.format.format == Format::binary && options.output.empty() &&
+    if (options.format.format == OutputFormat::binary && options.output.empty() &&
         isatty(STDOUT_FILENO) != 0)
         return report_errors(
             {about("--output", "a terminal cannot show a binary trace; name a file")});

@@ -70,7 +70,7 @@ void Child::report_end() {
     const int status = transport_->final_status();
     const int signal = WIFSIGNALED(status) && WTERMSIG(status) != SIGTERM ? WTERMSIG(status) : 0;
     std::string words = errors_->text();
-    const std::optional<scenarios::Crash> crash = scenarios::crash_in(words);
+    const std::optional<scenarios::CrashReport> crash = scenarios::crash_in(words);
     if (!crash) words = last_words(words);
     // Unless the program aborted by itself, its last line is not about its end.
     if (signal != 0 && (words.empty() || (!crash && signal != SIGABRT))) words = strsignal(signal);

@@ -22,10 +22,7 @@
 
 namespace whitewater::tools {
 
-using linearizability::Ending;
-using linearizability::Judgement;
 using linearizability::Log;
-using scenarios::Verdict;
 
 namespace {
 
@@ -34,7 +31,7 @@ std::size_t columns() {
     return std::clamp<std::size_t>(terminal_width() == 0 ? 80 : terminal_width(), 20, 80) - 2;
 }
 
-bool has_ending(const Log& log, Ending ending) {
+bool has_ending(const Log& log, linearizability::Ending ending) {
     return std::any_of(log.operations.begin(), log.operations.end(),
                        [ending](const auto& logged) { return logged.ending == ending; });
 }
@@ -52,16 +49,20 @@ struct HistoryResult {
     std::vector<linearizability::Omission> doubts;
 
     // Returns the verdict on what was read.
-    Verdict as_read() const {
-        if (found.judgement == Judgement::not_linearizable) return Verdict::not_linearizable;
-        if (!has_ending(log, Ending::ok)) return Verdict::vacuous;
-        return found.judgement == Judgement::ok ? Verdict::passed : Verdict::undecided;
+    scenarios::Verdict as_read() const {
+        if (found.judgement == linearizability::Judgement::not_linearizable)
+            return scenarios::Verdict::not_linearizable;
+        if (!has_ending(log, linearizability::Ending::ok)) return scenarios::Verdict::vacuous;
+        return found.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
+                                                                 : scenarios::Verdict::undecided;
     }
-    Verdict verdict() const { return doubts.empty() ? as_read() : Verdict::undecided; }
+    scenarios::Verdict verdict() const {
+        return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
+    }
 };
 
-const char* name_for_history(Verdict verdict) {
-    return verdict == Verdict::passed ? "linearizable" : name_of(verdict);
+const char* name_for_history(scenarios::Verdict verdict) {
+    return verdict == scenarios::Verdict::passed ? "linearizable" : name_of(verdict);
 }
 
 void print_headline(const HistoryResult& result) {
@@ -72,15 +73,16 @@ void print_headline(const HistoryResult& result) {
     if (!result.doubts.empty())
         print_out("undecided         {}  {} as read, but something was ignored\n", what,
                   name_for_history(result.as_read()));
-    else if (result.verdict() == Verdict::vacuous)
+    else if (result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);
-    else if (result.verdict() == Verdict::undecided)
+    else if (result.verdict() == scenarios::Verdict::undecided)
         print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
                   verdict.steps, verdict.advice);
     else
-        print_out("{:<18}{}  ({})\n",
-                  result.verdict() == Verdict::passed ? "linearizable" : "NOT LINEARIZABLE", what,
-                  verdict.path);
+        print_out(
+            "{:<18}{}  ({})\n",
+            result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
+            what, verdict.path);
     print_out("  {}\n", reading_text(log));
     if (!log.parts.empty() && !log.has_times)
         print_out(
@@ -188,20 +190,21 @@ bool is_history(std::string_view text) {
     return linearizability::detect_format(text).has_value();
 }
 
-Verdict check_history(Log& log, const CheckHistoryOptions& options) {
+scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
-    const bool has_answers = has_ending(log, Ending::ok) || has_ending(log, Ending::fail);
+    const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
+                             has_ending(log, linearizability::Ending::fail);
     Result<LogVerdict> judged =
         has_answers ? judge_log(log, options.model, options.budget, timeline_of) : LogVerdict();
     if (!judged) {
         report_errors(judged.errors());
-        return Verdict::usage;
+        return scenarios::Verdict::usage;
     }
     HistoryResult result{log, std::move(judged.value()), {}};
     const LogVerdict& verdict = result.found;
-    if (verdict.judgement != Judgement::undecided)
+    if (verdict.judgement != linearizability::Judgement::undecided)
         result.doubts = doubts_about(log, verdict.judgement, options.ignore);
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
         log.format != linearizability::Format::etcd_report)
@@ -210,7 +213,7 @@ Verdict check_history(Log& log, const CheckHistoryOptions& options) {
             "sorted\n",
             log.file);
     options.json ? print_json(result, options) : print_headline(result);
-    if (!options.json && verdict.judgement == Judgement::not_linearizable)
+    if (!options.json && verdict.judgement == linearizability::Judgement::not_linearizable)
         print_violation(log, verdict);
     if (!options.html_file.empty() && has_answers)
         write_file(options.html_file, to_html(verdict.timeline));

@@ -28,7 +28,7 @@ constexpr Position narrow = 14;  // pixels per event
 constexpr std::size_t row_height = 26;
 constexpr std::size_t longest_title = 400;
 
-constexpr std::string_view style = R"(
+constexpr std::string_view style_sheet = R"(
 :root { color-scheme: light dark; --ink: #1d2330; --paper: #fbfbf9; --bar: #c9d4e3; --line: #dcdfe4;
   --core: #f0b35a; --culprit: #d9534a; --mark: #8a63b8; }
 @media (prefers-color-scheme: dark) { :root { --ink: #e4e6ea; --paper: #15181e; --bar: #36445a;
@@ -219,7 +219,8 @@ std::string to_html(const Timeline& timeline) {
         "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
         "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
         "<p class=\"sentence\">{2}</p>\n",
-        as_html(utf8_prefix(timeline.title, longest_title)), style, as_html(timeline.sentence));
+        as_html(utf8_prefix(timeline.title, longest_title)), style_sheet,
+        as_html(timeline.sentence));
     static const std::vector<Mark> no_marks;
     const std::vector<Bar> all = bars_near_violation(timeline);
     std::vector<Bar> core = all;

@@ -12,8 +12,6 @@ namespace whitewater::tools {
 
 namespace {
 
-using Outcome = JunitCase::Outcome;
-
 // Escapes text for an attribute or an element. XML has no way to write control characters,
 // malformed UTF-8, U+FFFE, or U+FFFF, so these get a backslash.
 std::string xml(const std::string& raw) {
@@ -39,11 +37,11 @@ std::string time_of(Duration time) {
 }
 
 std::string content_of(const JunitCase& test) {
-    if (test.outcome == Outcome::failed)
+    if (test.outcome == JunitCase::Outcome::failed)
         return fmt::format(R"(<failure type="{}" message="{}">{}</failure>)", xml(test.type),
                            xml(test.message), xml(test.details));
     std::string text;
-    if (test.outcome == Outcome::skipped)
+    if (test.outcome == JunitCase::Outcome::skipped)
         text = fmt::format(R"(<skipped message="{}"/>)", xml(test.message));
     return test.details.empty() ? text
                                 : text + "<system-out>" + xml(test.details) + "</system-out>";
@@ -60,8 +58,8 @@ std::string junit_text(const std::string& title, const std::vector<JunitCase>& c
         text += fmt::format("    <testcase classname=\"{}\" name=\"{}\" {}>{}</testcase>\n",
                             xml(title), xml(test.name), time_of(test.time), content_of(test));
         time = time + test.time;
-        failed += test.outcome == Outcome::failed ? 1 : 0;
-        skipped += test.outcome == Outcome::skipped ? 1 : 0;
+        failed += test.outcome == JunitCase::Outcome::failed ? 1 : 0;
+        skipped += test.outcome == JunitCase::Outcome::skipped ? 1 : 0;
     }
     return fmt::format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"

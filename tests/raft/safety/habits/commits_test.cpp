@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::habits_commits_test {
 namespace {
 
 TEST(CommitHabits, ALeaderMayStepDownBeforeItsCommitIsSeen) {
@@ -306,4 +306,4 @@ TEST(MemberHabits, ARaftThatSwitchesWhenItAppliesIsRecountedWithWhatItUses) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::habits_commits_test

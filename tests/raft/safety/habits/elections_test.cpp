@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::habits_elections_test {
 namespace {
 
 // n1 is the only voter, and starts in term 1 without a vote.
@@ -247,4 +247,4 @@ TEST(PersistedBeforeSent, NamesTheOptionIfTheMessageLeftBeforeABlockingSave) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::habits_elections_test

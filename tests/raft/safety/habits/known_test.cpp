@@ -3,7 +3,7 @@
 
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::habits_known_test {
 namespace {
 
 constexpr const char* vote_request = "persisted_before_sent.vote_request";
@@ -86,4 +86,4 @@ TEST(OneKnownWord, VotesDoNotCountAfterTheCandidateHasFollowedTheWinner) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::habits_known_test

@@ -4,7 +4,7 @@
 #include "sim/base/hash.hpp"
 #include "tests/raft/safety/checker_harness.hpp"
 
-namespace whitewater::raft {
+namespace whitewater::raft::habits_logs_test {
 namespace {
 
 using enum ObservationKind;
@@ -174,4 +174,4 @@ TEST(Checkers, SurviveAnySequenceOfObservations) {
 }
 
 }  // namespace
-}  // namespace whitewater::raft
+}  // namespace whitewater::raft::habits_logs_test

@@ -12,7 +12,7 @@
 
 namespace whitewater::tools {
 
-using scenarios::Crash;
+using scenarios::CrashReport;
 using scenarios::Finding;
 using scenarios::make_finding;
 using scenarios::Verdict;
@@ -52,29 +52,30 @@ Finding finding_for(const FailedAssertion& failed, const std::string& when) {
         fmt::format("assertion `{}` failed in {} ({}:{}){}", expression, function, file,
                     failed.line, when),
         {expression, function, file});
-    identify(finding, Crash{expression, scenarios::function_in(function), function + expression});
+    identify(finding,
+             CrashReport{expression, scenarios::function_in(function), function + expression});
     return finding;
 }
 
 // Returns why a process that ended by itself says it did so.
-std::optional<Crash> last_words(const Death& death) {
+std::optional<CrashReport> last_words(const Death& death) {
     const bool has_exited = death.cause == Death::Cause::exit;
     if (!has_exited && (death.code == SIGSEGV || death.code == SIGBUS || death.code == SIGFPE))
         return std::nullopt;
-    if (std::optional<Crash> crash = scenarios::crash_in(death.output)) return crash;
+    if (std::optional<CrashReport> crash = scenarios::crash_in(death.output)) return crash;
     const std::string_view line = scenarios::last_line_of(death.output);
     if (line.empty() || (!has_exited && death.code != SIGABRT)) return std::nullopt;
-    return Crash{std::string(line)};
+    return CrashReport{std::string(line)};
 }
 
 // Adds the last words and the top frame to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_quote = 300;
-    const std::optional<Crash> said = last_words(death);
+    const std::optional<CrashReport> said = last_words(death);
     if (!said && death.top_frame.empty()) return finding;
     // Not word_for(): the ID for a function called "tick" must differ from the old one for all
     // ticks.
-    Crash crash = said ? *said : Crash{::strsignal(death.code)};
+    CrashReport crash = said ? *said : CrashReport{::strsignal(death.code)};
     if (crash.place.empty()) crash.place = death.top_frame;
     if (!crash.place.empty()) finding.sentence += " in " + crash.place;
     if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_quote));

@@ -20,7 +20,7 @@ using sim::Seq;
 
 namespace {
 
-using Field = std::pair<std::string, std::string>;  // name and value
+using NamedValue = std::pair<std::string, std::string>;  // name and value
 
 // Returns the number and description of another event.
 std::string reference(const Side& side, Seq seq) {
@@ -28,12 +28,12 @@ std::string reference(const Side& side, Seq seq) {
     return fmt::format("{}: {}", seq, side.formatter.describe(side.trace.records[seq - 1]));
 }
 
-std::vector<Field> fields_of(const Side& side) {
+std::vector<NamedValue> fields_of(const Side& side) {
     if (side.seq == 0) return {};
     const Record& record = side.trace.records[side.seq - 1];
     const Names names(side.trace.schema);
     const Names::KindNames& kind = names.of(record.kind);
-    std::vector<Field> fields;
+    std::vector<NamedValue> fields;
     fields.emplace_back("event", std::to_string(record.seq));
     fields.emplace_back("time", full_time(record.time));
     fields.emplace_back("kind",
@@ -64,7 +64,7 @@ std::vector<Field> fields_of(const Side& side) {
     return fields;
 }
 
-std::string value_in(const std::vector<Field>& fields, const std::string& name) {
+std::string value_in(const std::vector<NamedValue>& fields, const std::string& name) {
     for (const auto& [each, value] : fields)
         if (each == name) return value;
     return fields.empty() ? "" : "-";
@@ -78,8 +78,8 @@ std::string padded(const std::string& text, std::size_t width) {
 
 std::vector<std::string> field_table(const Side& a, const Side& b) {
     constexpr std::size_t widest = 56;  // keeps a line below 140 characters
-    const std::vector<Field> in_a = fields_of(a);
-    const std::vector<Field> in_b = fields_of(b);
+    const std::vector<NamedValue> in_a = fields_of(a);
+    const std::vector<NamedValue> in_b = fields_of(b);
     std::vector<std::string> names;
     for (const auto* fields : {&in_a, &in_b})
         for (const auto& [name, value] : *fields)

@@ -22,7 +22,7 @@ const std::string_view shiviz_expression =
 
 namespace {
 
-using Clock = std::vector<std::uint32_t>;  // by host
+using VectorClock = std::vector<std::uint32_t>;  // by host
 
 // Computes the vector clocks.
 class Clocks {
@@ -41,15 +41,15 @@ class Clocks {
             }
             if (is_from_elsewhere(record)) is_needed_[record.cause - 1] = true;
         }
-        known_.assign(names_.size(), Clock(names_.size(), 0));
+        known_.assign(names_.size(), VectorClock(names_.size(), 0));
     }
 
     // Returns the clock after this event. Call it for each event in order.
-    const Clock& pass(const Record& record) {
+    const VectorClock& pass(const Record& record) {
         const std::uint32_t host = hosts_[record.node.value];
-        Clock& clock = known_[host];
+        VectorClock& clock = known_[host];
         if (is_from_elsewhere(record)) {
-            const Clock& before = kept_[place_[record.cause - 1]];
+            const VectorClock& before = kept_[place_[record.cause - 1]];
             for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], before[i]);
         }
         if (counted_[record.seq - 1]) ++clock[host];
@@ -77,11 +77,11 @@ class Clocks {
     const std::vector<bool>& counted_;
     std::vector<std::uint32_t> hosts_;  // by address
     std::vector<std::string> names_;
-    std::vector<Clock> known_;  // by host
+    std::vector<VectorClock> known_;  // by host
     // The clocks of events that cause events on other hosts.
     std::vector<bool> is_needed_;
     std::vector<std::uint32_t> place_;  // by event: its index in kept_
-    std::vector<Clock> kept_;
+    std::vector<VectorClock> kept_;
 };
 
 // Replaces spaces, which the regular expression does not allow in a kind.
@@ -111,7 +111,7 @@ void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& 
     // separates several runs.
     buffer.text() += fmt::format("{}\n\n", shiviz_expression);
     for (const Record& record : trace.records) {
-        const Clock& clock = clocks.pass(record);
+        const VectorClock& clock = clocks.pass(record);
         if (!wanted[record.seq - 1]) continue;
         std::string& line = buffer.text();
         const std::string_view kind = names.kinds().word(static_cast<std::uint64_t>(record.kind));

@@ -19,7 +19,7 @@ using raft::EntryId;
 using raft::Evidence;
 using raft::Index;
 using raft::Term;
-using Kind = ServerEvent::Kind;
+using LogKind = ServerEvent::Kind;
 
 // A server as its log describes it since its last start.
 class ServerFollower {
@@ -30,29 +30,29 @@ class ServerFollower {
     void take(const ServerEvent& e) {
         // A missing event may have been a start, after which the least is known.
         if (e.follows_gap) start({});
-        if (e.kind == Kind::start) return start(e.term);
+        if (e.kind == LogKind::start) return start(e.term);
         monotonic_term(e);
         if (elected_ != nullptr && elected_->term != e.term) end_leadership();
         switch (e.kind) {
-            case Kind::start:
+            case LogKind::start:
                 return;
-            case Kind::other_role:
+            case LogKind::other_role:
                 return end_leadership();
-            case Kind::leader:
+            case LogKind::leader:
                 agreement_.add_leader(e);
                 if (elected_ == nullptr) elected_ = &e;
                 return;
-            case Kind::vote:
+            case LogKind::vote:
                 return vote(e);
-            case Kind::append:
+            case LogKind::append:
                 return append(e);
-            case Kind::truncate:
+            case LogKind::truncate:
                 return truncate(e);
-            case Kind::commit:
+            case LogKind::commit:
                 return commit(e);
-            case Kind::apply:
+            case LogKind::apply:
                 return agreement_.add_committed(e, e.entry);
-            case Kind::snapshot:
+            case LogKind::snapshot:
                 log_.reset();
                 commit_ = std::max(commit_, e.entry.index);
                 return;
@@ -185,9 +185,9 @@ constexpr std::array possible = {
 raft::EvidenceSet missing_evidence(const ServerLogs& logs) {
     raft::EvidenceSet missing;
     for (const auto& [kind, evidence] :
-         {std::pair(Kind::leader, Evidence::roles), std::pair(Kind::vote, Evidence::votes),
-          std::pair(Kind::append, Evidence::log), std::pair(Kind::commit, Evidence::commits),
-          std::pair(Kind::apply, Evidence::states)}) {
+         {std::pair(LogKind::leader, Evidence::roles), std::pair(LogKind::vote, Evidence::votes),
+          std::pair(LogKind::append, Evidence::log), std::pair(LogKind::commit, Evidence::commits),
+          std::pair(LogKind::apply, Evidence::states)}) {
         const bool is_there =
             std::any_of(logs.events.begin(), logs.events.end(),
                         [wanted = kind](const ServerEvent& e) { return e.kind == wanted; });

@@ -12,22 +12,22 @@ namespace whitewater::tools {
 namespace {
 
 using linearizability::Datum;
-using Kind = ServerEvent::Kind;
+using LogKind = ServerEvent::Kind;
 using WordList = std::initializer_list<std::string_view>;
 
-constexpr std::array<std::pair<std::string_view, Kind>, 12> kinds = {{
-    {"start", Kind::start},
-    {"follower", Kind::other_role},
-    {"pre_candidate", Kind::other_role},
-    {"candidate", Kind::other_role},
-    {"learner", Kind::other_role},
-    {"leader", Kind::leader},
-    {"vote", Kind::vote},
-    {"append", Kind::append},
-    {"truncate", Kind::truncate},
-    {"commit", Kind::commit},
-    {"apply", Kind::apply},
-    {"snapshot", Kind::snapshot},
+constexpr std::array<std::pair<std::string_view, LogKind>, 12> kinds = {{
+    {"start", LogKind::start},
+    {"follower", LogKind::other_role},
+    {"pre_candidate", LogKind::other_role},
+    {"candidate", LogKind::other_role},
+    {"learner", LogKind::other_role},
+    {"leader", LogKind::leader},
+    {"vote", LogKind::vote},
+    {"append", LogKind::append},
+    {"truncate", LogKind::truncate},
+    {"commit", LogKind::commit},
+    {"apply", LogKind::apply},
+    {"snapshot", LogKind::snapshot},
 }};
 
 // A field's name in lower case and without separators: "entryterm" for "Entry-Term".
@@ -83,7 +83,7 @@ bool is_of_logger(const Spelling& name) {
 
 }  // namespace
 
-std::optional<Kind> server_event_named(std::string_view name) {
+std::optional<LogKind> server_event_named(std::string_view name) {
     for (const auto& [known, kind] : kinds)
         if (known == name) return kind;
     return std::nullopt;
@@ -94,8 +94,8 @@ const Datum* misnamed_event_key(const Datum& object) {
     for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
         const std::string_view key = object.items[i].text;
         const bool is_role = key == "role" || key == "state" || key == "from" || key == "to";
-        const std::optional<Kind> kind = server_event_named(object.items[i + 1].text);
-        if (!is_role && kind && (kind == Kind::start || object.find("term") != nullptr))
+        const std::optional<LogKind> kind = server_event_named(object.items[i + 1].text);
+        if (!is_role && kind && (kind == LogKind::start || object.find("term") != nullptr))
             return &object.items[i];
     }
     return nullptr;
@@ -113,19 +113,20 @@ bool may_void_a_vote(std::string_view name, const Datum& value) {
                               : word.has({"prevote", "reject", "denied"}) || word.is({"pre"});
 }
 
-bool is_field_of(Kind kind, std::string_view name) {
+bool is_field_of(LogKind kind, std::string_view name) {
     if (name == "node" || name == "event" || name == "term") return true;
-    if (name == "for" || name == "durable") return kind == Kind::vote;
-    if (name == "entry_term" || name == "data") return kind == Kind::append || kind == Kind::apply;
-    if (name == "state") return kind == Kind::apply;
-    return name == "index" && kind >= Kind::append;
+    if (name == "for" || name == "durable") return kind == LogKind::vote;
+    if (name == "entry_term" || name == "data")
+        return kind == LogKind::append || kind == LogKind::apply;
+    if (name == "state") return kind == LogKind::apply;
+    return name == "index" && kind >= LogKind::append;
 }
 
-std::string_view field_meant_by(Kind kind, std::string_view name) {
-    if (kind != Kind::vote && kind != Kind::append && kind != Kind::apply) return {};
+std::string_view field_meant_by(LogKind kind, std::string_view name) {
+    if (kind != LogKind::vote && kind != LogKind::append && kind != LogKind::apply) return {};
     const Spelling word(name);
     if (is_of_logger(word)) return {};
-    if (kind == Kind::vote) {
+    if (kind == LogKind::vote) {
         const bool is_meant = word.is_typo_of("durable") ||
                               word.has({"durab", "persist", "sync", "disk", "flushed", "stable"}) ||
                               word.is({"saved", "stored", "written"});
@@ -139,11 +140,11 @@ std::string_view field_meant_by(Kind kind, std::string_view name) {
     if (word.is_typo_of("data") || word.is({"value", "val", "body", "op", "operation", "entry"}) ||
         word.ends_with({"data", "payload", "command", "cmd", "content", "contents"}) ||
         (is_checksum &&
-         (kind == Kind::append || word.has({"data", "entry", "payload", "command"}))))
+         (kind == LogKind::append || word.has({"data", "entry", "payload", "command"}))))
         return "data";
     const bool is_state = is_checksum || word.is_typo_of("state") || word.ends_with({"state"}) ||
                           word.is({"statemachine", "fsm", "rsm", "sm", "store", "kv", "db"});
-    return kind == Kind::apply && is_state ? "state" : "";
+    return kind == LogKind::apply && is_state ? "state" : "";
 }
 
 }  // namespace whitewater::tools

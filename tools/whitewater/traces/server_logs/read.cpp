@@ -17,7 +17,7 @@ namespace whitewater::tools {
 namespace {
 
 using linearizability::Datum;
-using Kind = ServerEvent::Kind;
+using LogKind = ServerEvent::Kind;
 using Problem = std::optional<Diagnostic>;
 
 // Returns the name of a server, or an empty text. The number 1 means n1. Some IDs need all 64 bits.
@@ -124,7 +124,7 @@ class Reader {
                 doubt_damage();
             return std::nullopt;
         }
-        const std::optional<Kind> kind = server_event_named(name->text);
+        const std::optional<LogKind> kind = server_event_named(name->text);
         const bool is_ours = object.find("node") != nullptr || object.find("term") != nullptr;
         if (kind && is_ours) return take(object, *kind);
         if (kind || is_ours)
@@ -135,7 +135,7 @@ class Reader {
         return std::nullopt;
     }
 
-    void count_other_fields(const Datum& object, Kind kind) {
+    void count_other_fields(const Datum& object, LogKind kind) {
         for (std::size_t i = 0; i + 1 < object.items.size(); i += 2) {
             const std::string_view name = object.items[i].text;
             if (is_field_of(kind, name)) continue;
@@ -149,19 +149,19 @@ class Reader {
         }
     }
 
-    void note_excuse(Kind kind, std::string_view name, const Datum& value) {
+    void note_excuse(LogKind kind, std::string_view name, const Datum& value) {
         const auto excuse = [&](std::string_view why) {
             note(this_field(name, fmt::format("the field \"{}\", which may mean {}", name, why)),
                  logs_.excuses);
         };
-        if (kind == Kind::vote && may_void_a_vote(name, value)) excuse("that this is no vote");
+        if (kind == LogKind::vote && may_void_a_vote(name, value)) excuse("that this is no vote");
         if (!may_name_a_group(name)) return;
         const std::string group = to_text(value);
         if (logs_.groups.try_emplace(std::string(name), group).first->second != group)
             excuse("that these are several Rafts");
     }
 
-    Problem take(const Datum& object, Kind kind) {
+    Problem take(const Datum& object, LogKind kind) {
         ServerEvent event;
         event.kind = kind;
         event.file = file();
@@ -169,7 +169,7 @@ class Reader {
         if (Problem problem = take_server(object, "node", event.server)) return problem;
         if (Problem problem = take_file(object, event)) return problem;
         if (Problem problem = take_numbers(object, event)) return problem;
-        if (event.kind == Kind::vote)
+        if (event.kind == LogKind::vote)
             if (Problem problem = take_server(object, "for", event.candidate)) return problem;
         if (const Datum* durable = object.find("durable")) {
             if (durable->kind != Datum::Kind::boolean)
@@ -211,9 +211,9 @@ class Reader {
     }
 
     Problem take_numbers(const Datum& object, ServerEvent& event) const {
-        const Kind kind = event.kind;
-        const bool changes_log = kind == Kind::append || kind == Kind::truncate ||
-                                 kind == Kind::apply || kind == Kind::snapshot;
+        const LogKind kind = event.kind;
+        const bool changes_log = kind == LogKind::append || kind == LogKind::truncate ||
+                                 kind == LogKind::apply || kind == LogKind::snapshot;
         struct Field {
             const char* key;
             std::uint64_t& value;
@@ -221,10 +221,10 @@ class Reader {
             std::int64_t least;
         };
         const std::array fields = {
-            Field{"term", event.term.value, kind != Kind::start, 0},
-            Field{"index", event.entry.index.value, changes_log || kind == Kind::commit,
+            Field{"term", event.term.value, kind != LogKind::start, 0},
+            Field{"index", event.entry.index.value, changes_log || kind == LogKind::commit,
                   changes_log ? 1 : 0},
-            Field{"entry_term", event.entry.term.value, kind == Kind::append, 0}};
+            Field{"entry_term", event.entry.term.value, kind == LogKind::append, 0}};
         for (const Field& field : fields) {
             const Datum* datum = object.find(field.key);
             if (datum == nullptr && field.is_required)

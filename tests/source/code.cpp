@@ -1,5 +1,5 @@
 // Blanks the comments, literals, and preprocessor lines of C++ text.
-#include "tools/dev/unite/code.hpp"
+#include "tests/source/code.hpp"
 
 #include <algorithm>
 #include <cctype>
