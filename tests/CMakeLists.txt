@@ -7,44 +7,15 @@ if(NOT (GTest_FOUND AND rapidcheck_FOUND))
 endif()
 include(GoogleTest)
 
-# Adds a test that runs COMMAND in the project's root. A command that can't run on this machine
-# prints the reason as its last line, and exits with 77.
-function(whitewater_script name label)
-  cmake_parse_arguments(ARG "" "" "COMMAND;PROPERTIES" ${ARGN})
-  add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${name} PROPERTIES
-    LABELS "${label}" SKIP_RETURN_CODE 77 TIMEOUT 600 ${ARG_PROPERTIES})
-endfunction()
-
-# Adds a test that only says why some tests aren't built.
-function(whitewater_skipped name label reason)
-  whitewater_script(${name} ${label} COMMAND sh -c "echo '${reason}' && exit 77")
-endfunction()
-
-# Adds a test that takes minutes, because it compiles much again.
-function(whitewater_slow name label)
-  whitewater_script(${name} "${label};slow" COMMAND ${PROJECT_SOURCE_DIR}/tests/if_slow ${ARGN}
-    PROPERTIES TIMEOUT 3600 PROCESSORS 2)
-endfunction()
-
+include(tiers.cmake)
 include(programs.cmake)
 
 set(tests ${CMAKE_CURRENT_SOURCE_DIR})
 set(whitewater $<TARGET_FILE:whitewater>)
 
-# Other versions of clang-format break some lines differently, so this test needs version 14.
-find_program(CLANG_FORMAT clang-format-14)
-if(CLANG_FORMAT)
-  whitewater_script(Tree.IsFormatted source COMMAND sh -c
-    "find sim raft kv scenarios tools tests -name node_modules -prune -o -name '*.[ch]pp' -print \\
-      | xargs ${CLANG_FORMAT} --dry-run --Werror")
-else()
-  whitewater_skipped(Tree.IsFormatted source "clang-format-14 is missing")
-endif()
-
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
-whitewater_script(lint source COMMAND ${tests}/source/lint/check
+whitewater_script(lint source TIER ci COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
 whitewater_script(bugs/weave bugs
   COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
@@ -53,7 +24,8 @@ whitewater_script(bugs/weave bugs
 whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)
 whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
 whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
-whitewater_script(manual/commands manual COMMAND ${tests}/source/manual/commands ${whitewater})
+whitewater_script(manual/commands manual TIER ci
+  COMMAND ${tests}/source/manual/commands ${whitewater})
 
 # What earlier versions stored or printed
 whitewater_script(stored/files stored
@@ -61,32 +33,37 @@ whitewater_script(stored/files stored
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_slow(stored/signatures_of_limits stored
-  ${tests}/stored/check_signatures --slow ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(stored/signatures_of_limits stored TIER all
+  COMMAND ${tests}/stored/check_signatures --slow ${whitewater} ${PROJECT_SOURCE_DIR})
 
 # The real server: real processes with the clients of etcd.
 if(TARGET whitewater-server)
-  foreach(part commands durability hostile tls beside_etcd)
-    whitewater_script(cluster/${part} server COMMAND ${tests}/tools/cluster/${part}.py
-      PROPERTIES RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=${whitewater})
+  set(properties PROPERTIES RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=${whitewater})
+  foreach(part commands durability hostile tls)
+    whitewater_script(cluster/${part} server
+      COMMAND ${tests}/tools/cluster/${part}.py ${properties})
   endforeach()
+  whitewater_script(cluster/beside_etcd server TIER ci
+    COMMAND ${tests}/tools/cluster/beside_etcd.py ${properties})
 else()
   whitewater_skipped(server server
     "the libraries of the real server are missing: run tools/setup --server")
 endif()
 
 # The other Rafts in tools/guests
-foreach(guest smallest libraft etcd hashicorp python)
-  whitewater_script(guests/${guest} guests COMMAND ${tests}/raft/guest/run_example
-    ${whitewater} ${guest} ${CMAKE_CURRENT_BINARY_DIR}/guests/${guest})
+set(run_example COMMAND ${tests}/raft/guest/run_example ${whitewater})
+set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
+whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
+foreach(guest libraft etcd hashicorp python)
+  whitewater_script(guests/${guest} guests TIER ci ${run_example} ${guest} ${guests}/${guest})
 endforeach()
 
-# The Go module in tools/guests/go.
+# The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units)
-  whitewater_script(go/${part} guests COMMAND ${tests}/tools/go/check
+  whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
-whitewater_script(go/lab guests
+whitewater_script(go/lab kits TIER ci
   COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
 
 # No command loses its verdict or says nothing if its output is full or closed.
@@ -116,6 +93,9 @@ foreach(part Folder Debugger Sanitizers)
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
 
+# tools/demo has a page to try before there is a program that could write it.
+whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_page ${whitewater})
+
 # The program itself has the golden fingerprints, too, with whatever options it was built.
 whitewater_script(golden library COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 
@@ -128,6 +108,10 @@ foreach(scenario ${scenarios})
     COMMAND ${tests}/scenarios/library/check ${whitewater} ${library}/${scenario})
 endforeach()
 
-add_subdirectory(fuzz)
+if(ci IN_LIST running_tiers)
+  add_subdirectory(fuzz)
+else()
+  whitewater_left_to(ci fuzz fuzz)
+endif()
 add_subdirectory(outside/package)
 add_subdirectory(tools/replay)

@@ -4,20 +4,21 @@ set(out ${CMAKE_CURRENT_BINARY_DIR})
 set(everything ${out}/prefix/everything)
 set(compiler CXX=${CMAKE_CXX_COMPILER} CXXFLAGS=${CMAKE_CXX_FLAGS})
 
-whitewater_script(outside/install outside COMMAND sh -c "rm -rf '${out}/prefix' && \
+whitewater_script(outside/install outside TIER ci COMMAND sh -c "rm -rf '${out}/prefix' && \
   '${CMAKE_COMMAND}' --install '${PROJECT_BINARY_DIR}' --prefix '${everything}' && \
   '${CMAKE_COMMAND}' --install '${PROJECT_BINARY_DIR}' --prefix '${out}/prefix/checker' \
     --component linearizability"
   PROPERTIES FIXTURES_SETUP outside)
-whitewater_script(outside/program outside COMMAND ${here}/try_program ${everything})
-whitewater_script(outside/recipe outside COMMAND ${here}/try_recipe installed ${everything})
-whitewater_script(stored/headers stored COMMAND ${tests}/stored/check_headers ${everything})
-whitewater_slow(stored/each_header stored ${tests}/stored/check_headers --each ${everything})
+whitewater_script(outside/program outside TIER ci COMMAND ${here}/try_program ${everything})
+whitewater_script(outside/recipe outside TIER ci COMMAND ${here}/try_recipe installed ${everything})
+whitewater_script(stored/headers stored TIER ci COMMAND ${tests}/stored/check_headers ${everything})
+whitewater_script(stored/each_header stored TIER all
+  COMMAND ${tests}/stored/check_headers --each ${everything} PROPERTIES PROCESSORS 2)
 
 # tests/outside is somebody else's project, which uses Whitewater in three ways: only the
 # linearizability checker installed, everything installed, and from its sources.
 foreach(way checker everything subdirectory)
-  whitewater_script(outside/${way} outside COMMAND ${CMAKE_CTEST_COMMAND}
+  whitewater_script(outside/${way} outside TIER ci COMMAND ${CMAKE_CTEST_COMMAND}
     --build-and-test ${tests}/outside ${out}/${way} --build-noclean
     --build-generator ${CMAKE_GENERATOR} --build-options -DWAY=${way}
     -DCMAKE_PREFIX_PATH=${out}/prefix/${way}
@@ -26,18 +27,16 @@ foreach(way checker everything subdirectory)
 endforeach()
 
 # FetchContent gets the last commit, without the changes since.
-whitewater_script(outside/fetched_targets outside COMMAND ${here}/try_recipe configured)
-whitewater_slow(outside/fetched outside ${here}/try_recipe fetched)
+whitewater_script(outside/fetched_targets outside TIER ci COMMAND ${here}/try_recipe configured)
+whitewater_script(outside/fetched outside TIER all COMMAND ${here}/try_recipe fetched
+  PROPERTIES PROCESSORS 2)
 
 set_tests_properties(outside/program outside/recipe stored/headers stored/each_header
   outside/checker outside/everything outside/subdirectory outside/fetched_targets outside/fetched
   PROPERTIES FIXTURES_REQUIRED outside ENVIRONMENT "${compiler}")
-# These compile much, so a busy machine needs more than the usual time.
-set_tests_properties(stored/headers outside/everything outside/subdirectory outside/fetched_targets
-  PROPERTIES TIMEOUT 1500)
 
 if(PROJECT_BINARY_DIR STREQUAL ${PROJECT_SOURCE_DIR}/build/release AND TARGET whitewater-server)
-  whitewater_script(outside/packages outside COMMAND ${here}/try_packages)
+  whitewater_script(outside/packages outside TIER ci COMMAND ${here}/try_packages)
 else()
   whitewater_skipped(outside/packages outside
     "tools/package needs the preset release and the libraries of the real server")
