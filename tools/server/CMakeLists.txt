@@ -1,5 +1,6 @@
 # The real server, and the commands that talk to it. They are built only if their libraries are
 # there: `tools/setup --server` installs them.
+add_custom_target(generated_headers)  # for the linter, which compiles nothing
 find_package(OpenSSL 3 QUIET)
 find_package(Protobuf QUIET)
 find_package(Threads QUIET)
@@ -16,7 +17,10 @@ file(MAKE_DIRECTORY ${generated})
 add_custom_command(OUTPUT ${api}.cc ${api}.h DEPENDS etcd/api.proto
   COMMAND protobuf::protoc --proto_path=${PROJECT_SOURCE_DIR} --cpp_out=${generated}
     ${CMAKE_CURRENT_SOURCE_DIR}/etcd/api.proto)
+add_custom_target(whitewater_etcd_header DEPENDS ${api}.h)
+add_dependencies(generated_headers whitewater_etcd_header)
 add_library(whitewater_etcd_api STATIC ${api}.cc)
+add_dependencies(whitewater_etcd_api whitewater_etcd_header)
 target_include_directories(whitewater_etcd_api SYSTEM PUBLIC ${generated})
 target_link_libraries(whitewater_etcd_api PUBLIC protobuf::libprotobuf-lite)
 
