@@ -86,6 +86,10 @@ void allow_idle_rot(Scenario& scenario) {
 bool GuestRaft::has(Feature feature) const {
     const ww_raft& raft = adapter_.functions();
     if (feature == Feature::majorities) return raft.quorum_count == 0;
+    // Version 1 of the header can't say WW_NEEDS_NEW_IDS. Its adapters were written for a harness
+    // that added a removed server again only with its disk: `wipe n1`, `remove n1`, and `add n1`
+    // wasn't applicable. etcd's raft panics in that scenario, and rightly so.
+    if (feature == Feature::replacement && raft.header_version == 1) return false;
     for (const Declaration& each : declarations) {
         const std::uint64_t flags = raft.*each.field;
         if (each.feature == feature)

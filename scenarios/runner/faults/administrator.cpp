@@ -221,6 +221,8 @@ std::optional<Feature> Administrator::lacking_for(const Configuration& current,
     const NodeSet added = target.members() - current.members();
     const std::pair<Feature, bool> uses[] = {
         {Feature::reused_ids, !(added & removed_).is_empty()},
+        {Feature::replacement,
+         !(added & removed_ & cluster_.world().lost_disks().all()).is_empty()},
         {Feature::demotion, !(target.learners() & current.voters()).is_empty()},
         {Feature::single_voter, target.voters().size() == 1}};
     for (const auto& [feature, is_used] : uses)

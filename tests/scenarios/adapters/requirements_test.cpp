@@ -57,6 +57,24 @@ TEST(Requirements, FollowFromTheSteps) {
     }
 }
 
+TEST(AnAdapterOfVersionOne, GetsNoNewMachineWithAnOldId) {
+    ww_raft raft = declaring(all_changes | WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_CHECK_QUORUM);
+    const std::string replaces = "wipe n2\nremove n2\nadd n2";
+    // Here, only the run shows that the wiped server comes back.
+    const Scenario hidden =
+        scenario_of("nodes 3\nelect n1\nwipe n2\nremove n2\nlet back = n2\nadd back\nwait 3s\n");
+    const auto is_refused = [&] {
+        return exempt(run_as(raft, hidden)).find("needs.replacement") != std::string::npos;
+    };
+    raft.header_version = 2;
+    EXPECT_TRUE(runs(raft, replaces));
+    EXPECT_FALSE(is_refused());
+    raft.header_version = 1;
+    EXPECT_FALSE(runs(raft, replaces));
+    EXPECT_TRUE(is_refused());
+    EXPECT_TRUE(runs(raft, "remove n2\nadd n2"));
+}
+
 TEST(Settings, AreObeyedOrNamed) {
     const Scenario scenario = scenario_of(
         "nodes 3\nraft batch 1 inflight 1 pre-vote on audit off\nawait leader within 5s\n");
