@@ -47,7 +47,7 @@ TEST(Junit, ListsFailures) {
         result_of(run_command, {testing::project_file(bug), "--seed", "1", "--junit", file});
     EXPECT_EQ(result.code, 1);
     const std::string text = testing::read_file(file);
-    EXPECT_NE(text.find("tests=\"1\" failures=\"1\""), std::string::npos) << text;
+    EXPECT_NE(text.find("tests=\"2\" failures=\"2\""), std::string::npos) << text;
     EXPECT_NE(text.find("<failure type=\"safety\""), std::string::npos) << text;
 }
 

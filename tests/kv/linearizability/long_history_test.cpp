@@ -89,7 +89,7 @@ TEST(LongHistories, OfManyShapesGetTheCorrectVerdict) {
         for (const std::uint32_t clients : {5U, 10U, 30U, 100U})
             for (const std::uint32_t unknown : {0U, 1U, 5U}) {
                 SCOPED_TRACE(::testing::Message() << "form " << static_cast<int>(form) << ", "
-                                                << clients << " clients, " << unknown << " %");
+                                                  << clients << " clients, " << unknown << " %");
                 if (form == Form::few_values && clients > 10) continue;
                 expect_right_verdicts({.form = form,
                                        .operations = operations,

@@ -78,6 +78,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     if (options.guest == nullptr) return plan;
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();
+    plan.raft_name = options.guest->raft().adapter().name();
     plan.raft_option = options.guest->option();
     plan.terms = options.terms;
     plan.left_out = options.left_out;

@@ -39,7 +39,8 @@ struct Plan {
     std::string version = WHITEWATER_VERSION;
     std::string sources{hash_of_sources()};  // empty in a plan of version 0.1.0
     std::string raft;                        // its title and hash; empty: ours
-    std::string raft_title;
+    std::string raft_title;                  // its name and version
+    std::string raft_name;
     std::string raft_option;  // only for commands that are printed
     Guest::Terms terms;
     std::vector<ScenarioText> scenarios;

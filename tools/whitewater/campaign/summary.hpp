@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/whitewater/campaign/saved/folder.hpp"
+#include "tools/whitewater/report/junit.hpp"
 
 namespace whitewater::tools {
 
@@ -91,6 +92,7 @@ class Summary {
     void add_findings_of_campaign(CampaignPage& page) const;
     void add_budgets(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
+    JunitCase case_of_scenario(std::size_t index, const std::vector<Problem>& all) const;
     std::string junit() const;
 
     const Plan& plan_;

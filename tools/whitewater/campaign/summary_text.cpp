@@ -9,7 +9,6 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
-#include "tools/whitewater/report/junit.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -190,13 +189,40 @@ std::string Summary::notes_on(std::size_t scenario) const {
            coverage_and_advice(tallies_[scenario], seed_of);
 }
 
-// Each problem is a case, and so is each scenario without one. A scenario's cases share its time.
+// Returns the case that stands for a whole scenario. Its name is the same whatever happens, so a CI
+// server can show that a scenario broke, and that it was fixed.
+JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem>& all) const {
+    using enum JunitCase::Outcome;
+    JunitCase test{.name = printable(plan_.scenarios[index].name), .time = times_[index]};
+    for (const Problem& problem : all) {
+        if (problem.scenario != index) continue;
+        if (test.outcome != failed) {
+            test.outcome = failed;
+            test.message = printable(problem.finding.sentence);
+            test.type = scenarios::name_of(problem.finding.verdict);
+        }
+        test.details += line_of(problem) + indented(problem.leads);
+    }
+    test.details += notes_on(index);
+    if (test.outcome == failed) return test;
+
+    const scenarios::Tally& tally = tallies_[index];
+    test.outcome = skipped;
+    if (tally.runs == 0)
+        test.message = "not reached";
+    else if (tally.ended > 0 && tally.passed == 0)
+        test.message = "a known finding ended " + counted(tally.ended, "run");
+    else if (index >= finished_)
+        test.message = "unfinished after " + counted(tally.runs, "run");
+    else
+        test.outcome = passed;
+    return test;
+}
+
+// Each problem is a case, and so is each scenario.
 std::string Summary::junit() const {
     using enum JunitCase::Outcome;
     const std::vector<Problem> all = problems();
-    std::vector<std::int64_t> shares(tallies_.size());
-    for (const Problem& problem : all)
-        if (problem.scenario) ++shares[*problem.scenario];
     std::vector<JunitCase> cases;
     for (const Problem& problem : all) {
         const scenarios::Finding& finding = problem.finding;
@@ -206,22 +232,14 @@ std::string Summary::junit() const {
         if (!problem.scenario) continue;
         cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
         cases.back().details += notes_on(*problem.scenario);
-        cases.back().time = times_[*problem.scenario] / shares[*problem.scenario];
     }
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
+        const JunitCase whole = case_of_scenario(i, all);
+        cases.push_back(whole);
         const scenarios::Tally& tally = tallies_[i];
-        const std::string name = printable(plan_.scenarios[i].name);
-        const std::string ended = "a known finding ended " + counted(tally.ended, "run");
-        const bool has_only_ended = tally.ended > 0 && tally.passed == 0 && shares[i] == 0;
-        if (has_only_ended)
-            cases.push_back({name, skipped, ended, "", notes_on(i), times_[i]});
-        else if (shares[i] == 0)
-            cases.push_back(
-                {name, tally.runs > 0 && i < finished_ ? passed : skipped,
-                 tally.runs > 0 ? "unfinished after " + counted(tally.runs, "run") : "not reached",
-                 "", notes_on(i), times_[i]});
-        if (tally.ended > 0 && !has_only_ended)
-            cases.push_back({name + ": " + scenarios::ended_by_known, skipped, ended});
+        if (tally.ended > 0 && (tally.passed > 0 || whole.outcome == failed))
+            cases.push_back({whole.name + ": " + scenarios::ended_by_known, skipped,
+                             "a known finding ended " + counted(tally.ended, "run")});
     }
     const scenarios::RunResult together = judge_together();
     for (const scenarios::Finding& each : together.advice)
@@ -230,7 +248,7 @@ std::string Summary::junit() const {
         cases.push_back({printable(each.id), skipped, line_for(each)});
     for (const scenarios::Exemption& each : plan_.left_out)
         cases.push_back({printable(each.what), skipped, "not applicable: " + each.reason});
-    return junit_text(plan_.raft_title.empty() ? "whitewater" : plan_.raft_title, cases);
+    return junit_text(plan_.raft_name.empty() ? "whitewater" : plan_.raft_name, cases);
 }
 
 void print_summary(const std::string& text) {

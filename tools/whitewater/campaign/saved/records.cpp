@@ -94,6 +94,16 @@ void read_substance(const Json& json, scenarios::RunResult& result) {
     }
 }
 
+// A plan of version 0.2.0 has only a title, such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab".
+std::string name_in_title(const std::string& title) {
+    for (std::size_t at = title.find(' '); at != std::string::npos; at = title.find(' ', at + 1)) {
+        if (at > 0 && title[at - 1] == ',') return title.substr(0, at - 1);
+        const char first = title[at + 1] == 'v' ? title[at + 2] : title[at + 1];
+        if (first >= '0' && first <= '9') return title.substr(0, at);
+    }
+    return title;
+}
+
 }  // namespace
 
 std::string to_json(const Plan& plan) {
@@ -103,6 +113,7 @@ std::string to_json(const Plan& plan) {
     json["sources"] = plan.sources;
     json["raft"] = plan.raft;
     json["raft_title"] = plan.raft_title;
+    json["raft_name"] = plan.raft_name;
     json["raft_option"] = plan.raft_option;
     write_terms(plan.terms, json);
     json["not_applicable"] = exemptions_json(plan.left_out);
@@ -125,6 +136,7 @@ Result<Plan> parse_plan(std::string_view text, const Place& place) {
         plan.sources = json.value("sources", "");
         json.at("raft").get_to(plan.raft);
         plan.raft_title = json.value("raft_title", plan.raft);
+        plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
         plan.raft_option = json.value("raft_option", "--raft FILE");
         plan.terms = terms_in(json);
         plan.left_out = exemptions_in(json, "not_applicable");
