@@ -30,6 +30,9 @@ whitewater_script(manual/commands manual TIER ci
 # What earlier versions stored or printed
 whitewater_script(stored/files stored
   COMMAND ${tests}/stored/check ${whitewater} ${PROJECT_SOURCE_DIR} PROPERTIES RESOURCE_LOCK ports)
+set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(stored/5f5205e2 stored ${check} PROPERTIES RESOURCE_LOCK ports)
+whitewater_script(stored/5f5205e2/go stored TIER ci ${check} --go)
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})

@@ -50,6 +50,7 @@ endfunction()
 
 set(bugs whitewater::planted_bugs)
 whitewater_test(source)
+whitewater_test(stored LINKS whitewater::language)
 whitewater_test(sim/base)
 whitewater_test(sim/trace LINKS whitewater::trace)
 whitewater_test(sim LINKS world_harness whitewater::sim whitewater::trace)

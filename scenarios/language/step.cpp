@@ -12,7 +12,11 @@ Action& Action::operator=(Action&& other) noexcept = default;
 Action::~Action() = default;
 
 bool operator==(const Action& a, const Action& b) {
-    return static_cast<const ActionVariant&>(a) == static_cast<const ActionVariant&>(b);
+    return a == static_cast<const ActionVariant&>(b);
+}
+
+bool operator==(const Action& a, const ActionVariant& b) {
+    return static_cast<const ActionVariant&>(a) == b;
 }
 
 }  // namespace whitewater::scenarios

@@ -156,6 +156,7 @@ struct Action : ActionVariant {
     ~Action();
 
     friend bool operator==(const Action& a, const Action& b);
+    friend bool operator==(const Action& a, const ActionVariant& b);
 };
 
 struct Step {
