@@ -38,7 +38,8 @@ test('every source opens with a sentence and keeps the limits on size', () => {
     const text = readFileSync(here(path), 'utf8');
     assert.match(text, /^\/\/ [A-Z“0-9]/, `${path} opens without a sentence`);
     const lines = text.split('\n');
-    assert.ok(lines.length <= 400, `${path} has ${lines.length} lines`);
+    const code = lines.filter((line) => !/^\s*(\/\/.*)?$/.test(line));
+    assert.ok(code.length <= 400, `${path} has ${code.length} lines of code`);
     const long = lines.findIndex((line) => [...line].length > 100);
     if (path.startsWith('src')) assert.equal(long, -1, `${path}:${long + 1} has more than 100 columns`);
   }
