@@ -32,11 +32,6 @@ jobs:
         with:
           fetch-depth: 0  # tools/dev/lint needs the history to tell which files are new
           persist-credentials: false
-      - uses: actions/cache@v4
-        with:
-          path: ~/.cache/whitewater
-          key: debian-12-${{ github.sha }}
-          restore-keys: debian-12-
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
