@@ -19,7 +19,6 @@ endif()
 
 find_package(fmt REQUIRED)
 include(tools/cmake/compiler.cmake)
-include(tools/cmake/optimization.cmake)
 include(tools/cmake/units.cmake)
 include(tools/cmake/moved_headers.cmake)
 include(tools/cmake/openings.cmake)

@@ -5,6 +5,7 @@
 # redefinition, share the definition or rename one of the two. The preset `dev` compiles each source
 # alone, and `tools/test --all` checks that this gives the same runs.
 option(WHITEWATER_FROM_SCRATCH "Compile sources in units, which is faster from scratch" ON)
+include(${CMAKE_CURRENT_LIST_DIR}/optimization.cmake)
 
 # Sets GROUP to the name of the sources that share a unit with PATH, if they are in the same target.
 # Larger groups compile faster from scratch, but slower after a small change.
@@ -29,19 +30,19 @@ function(whitewater_group_of path group)
 endfunction()
 
 # Compiles the sources that TARGET has so far in units. A source that is added later stays alone.
-# The function whitewater_optimization_of(GROUP OPTIONS) chooses the options of each unit.
 function(whitewater_unite target)
   if(NOT WHITEWATER_FROM_SCRATCH)
     return()
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  get_filename_component(root ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../.. ABSOLUTE)
   get_target_property(sources ${target} SOURCES)
   foreach(source ${sources})
     # A copy with planted bugs belongs to the group of its original.
     cmake_path(ABSOLUTE_PATH source NORMALIZE OUTPUT_VARIABLE path)
     string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/woven/" "" path ${path})
-    string(REPLACE "${whitewater_SOURCE_DIR}/" "" path ${path})
+    string(REPLACE "${root}/" "" path ${path})
     whitewater_group_of(${path} group)
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
 

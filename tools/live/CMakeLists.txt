@@ -15,15 +15,23 @@ foreach(library fmt nlohmann)
   file(CREATE_LINK ${headers}/${library} ${CMAKE_BINARY_DIR}/include/${library} SYMBOLIC)
 endforeach()
 
+include_directories(${root})
+include_directories(SYSTEM ${CMAKE_BINARY_DIR}/include)
+# A fixed separator keeps locales out of the module.
+add_compile_definitions(
+  FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=',' NDEBUG WHITEWATER_VERSION="${version}")
+# The module must not depend on the folder of the checkout.
+add_compile_options(-O2 -fwasm-exceptions -ffile-prefix-map=${root}/=)
+
 # The planted bugs: a program of this machine weaves them into copies of the sources.
 include(${root}/scenarios/bugs/weave/sources.cmake)
 find_planted_bugs(${root} bugs changed)
 list(TRANSFORM changed PREPEND ${CMAKE_BINARY_DIR}/woven/ OUTPUT_VARIABLE woven)
 list(TRANSFORM changed PREPEND ${root}/ OUTPUT_VARIABLE originals)
-list(APPEND woven ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp)
 set(weave ${root}/scenarios/bugs/weave/weave.cpp)
 add_custom_command(OUTPUT weave DEPENDS ${weave} COMMAND c++ -std=c++20 ${weave} -o weave)
-add_custom_command(OUTPUT ${woven} DEPENDS weave ${bugs} ${originals}
+add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
+  DEPENDS weave ${bugs} ${originals}
   COMMAND ./weave ${root} ${CMAKE_BINARY_DIR}/woven ${bugs})
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
@@ -35,23 +43,6 @@ list(REMOVE_ITEM sources ${originals})
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/scenarios/failure/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp)
 
-# The sources are compiled in a few units, so that they share the work on headers and templates.
-# CMake must know the number of units before tools/dev/unite runs, so some will be empty.
-file(GLOB unite CONFIGURE_DEPENDS ${root}/tools/dev/unite/*.cpp)
-add_custom_command(OUTPUT unite DEPENDS ${unite} COMMAND c++ -std=c++20 -I${root} ${unite} -o unite)
-function(add_units name optimization)
-  set(count 16)
-  set(prefix ${CMAKE_BINARY_DIR}/${name})
-  foreach(number RANGE 1 ${count})
-    list(APPEND units ${prefix}.${number}.cpp)
-  endforeach()
-  add_custom_command(OUTPUT ${units} DEPENDS ${CMAKE_BINARY_DIR}/unite ${ARGN}
-    COMMAND ${CMAKE_BINARY_DIR}/unite ${prefix} ${count} ${ARGN}
-    DEPFILE ${prefix}.d WORKING_DIRECTORY ${root} COMMENT "Uniting the ${name} sources")
-  set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS ${optimization})
-  target_sources(simulator PRIVATE ${units})
-endfunction()
-
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, and the audit, which few runs use.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
@@ -59,20 +50,17 @@ string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})
-add_library(simulator STATIC deflate.cpp)
-add_units(fast -O2 ${sources})
-add_units(small -Oz ${small})
-target_include_directories(simulator PUBLIC ${root})
-target_include_directories(simulator SYSTEM PUBLIC ${CMAKE_BINARY_DIR}/include)
-# A fixed separator keeps locales out of the module.
-target_compile_definitions(simulator PUBLIC
-  FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=',' NDEBUG WHITEWATER_VERSION="${version}")
-# The module must not depend on the folder of the checkout.
-target_compile_options(simulator PUBLIC -O2 -fwasm-exceptions -ffile-prefix-map=${root}/=)
+include(${root}/tools/cmake/units.cmake)
+add_library(fast STATIC ${sources})
+add_library(small STATIC ${small})
+whitewater_unite(fast)
+whitewater_unite(small)
+target_sources(fast PRIVATE deflate.cpp ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp)
+target_compile_options(small PRIVATE -Oz)
 
 add_executable(whitewater module.cpp)
 set_target_properties(whitewater PROPERTIES SUFFIX .wasm)
-target_link_libraries(whitewater simulator)
+target_link_libraries(whitewater fast small)
 # Deep searches of the linearizability checker need the stack.
 target_link_options(whitewater PRIVATE -Os -fwasm-exceptions --no-entry -sSTANDALONE_WASM
   -sALLOW_MEMORY_GROWTH -sTOTAL_STACK=4194304
