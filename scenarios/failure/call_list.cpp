@@ -113,11 +113,10 @@ class CallList {
 
     void add(std::size_t index) {
         const CallPart& part = run_.calls[index];
-        const auto& records = run_.trace.records;
         std::string text = part.text;
         if (part.kind == CallPart::Kind::call) {
-            if (text.empty() && part.after - 1 < records.size())
-                text = formatter_.describe_at_node(records[part.after - 1]);
+            if (const sim::Record* input = input_of_call(run_, part))
+                text = formatter_.describe_at_node(*input);
             latest_[part.node] = items_.size();
             items_.push_back({index + 1, part.node, part.time,
                               fmt::format("{:>10} {} {}", full_time(part.time), name_of(part.node),
@@ -150,9 +149,8 @@ class CallList {
     }
 
     bool is_sync(const CallItem& item) const {
-        const CallPart& call = run_.calls[item.call - 1];
-        return call.text.empty() && call.after - 1 < run_.trace.records.size() &&
-               run_.trace.records[call.after - 1].kind == sim::Kind::sync_done;
+        const sim::Record* const input = input_of_call(run_, run_.calls[item.call - 1]);
+        return input != nullptr && input->kind == sim::Kind::sync_done;
     }
 
     void rank() {

@@ -52,44 +52,27 @@ Time failed_at(const Trace& trace) {
     return has_time ? trace.findings.front().at : Time::never();
 }
 
-// A range of lines, [first, last).
-struct Part {
-    std::size_t first = 0;
-    std::size_t last = 0;
-};
-
-bool fits(const Part& part, std::size_t characters, const MermaidSize& size) {
-    return part.last - part.first <= size.most_lines && characters < size.most_characters;
-}
-
-Part first_that_fit(const std::vector<std::string>& lines, std::size_t used,
-                    const MermaidSize& size) {
-    Part part;
-    while (part.last < lines.size()) {
-        used += lines[part.last].size();
-        if (!fits({0, part.last + 1}, used, size)) break;
-        ++part.last;
+// Returns how many of the lines from `first` on fit after `used` characters.
+template <class Iterator>
+std::size_t count_that_fit(Iterator first, Iterator last, std::size_t used,
+                           const MermaidSize& size) {
+    std::size_t count = 0;
+    for (; first != last && count < size.most_lines; ++first, ++count) {
+        used += first->size();
+        if (used >= size.most_characters) break;
     }
-    return part;
-}
-
-Part last_that_fit(const std::vector<std::string>& lines, std::size_t end, std::size_t used,
-                   const MermaidSize& size) {
-    Part part{end, end};
-    while (part.first > 0) {
-        used += lines[part.first - 1].size();
-        if (!fits({part.first - 1, end}, used, size)) break;
-        --part.first;
-    }
-    return part;
+    return count;
 }
 
 class Diagram {
   public:
     Diagram(const Trace& trace, const DiagramContent& content)
         : trace_(trace), formatter_(trace), content_(content) {
-        for (const Record& record : trace.records)
-            if (content_.wanted[record.seq - 1] && is_drawn(record)) add_participants(record);
+        for (const Record& record : trace.records) {
+            if (!is_drawn(record)) continue;
+            if (record.node != nobody) participants_.insert(record.node);
+            if (ends_message(record) && record.peer != nobody) participants_.insert(record.peer);
+        }
     }
 
     std::size_t write(const MermaidSize& size, std::string& out) const {
@@ -101,30 +84,29 @@ class Diagram {
         std::vector<std::string> lines;
         std::size_t until_end = 0;
         for (const Record& record : trace_.records) {
-            if (!content_.wanted[record.seq - 1] || !is_drawn(record)) continue;
+            if (!is_drawn(record)) continue;
             lines.push_back(record.seq == content_.marked ? marked(record) : line_of(record));
             if (record.time <= end) until_end = lines.size();
         }
-        Part part = first_that_fit(lines, out.size(), size);
-        if (content_.prefers_last && part.last < lines.size())
-            part = last_that_fit(lines, until_end, out.size(), size);
-        if (part.first > 0)
-            out += note_over_all(fmt::format("{} earlier events left out", part.first));
-        for (std::size_t i = part.first; i < part.last; ++i) out += lines[i];
-        const std::size_t later = lines.size() - part.last;
+        std::size_t first = 0;
+        std::size_t last = count_that_fit(lines.begin(), lines.end(), out.size(), size);
+        if (content_.prefers_last && last < lines.size()) {
+            last = until_end;
+            first = last - count_that_fit(lines.rend() - static_cast<std::ptrdiff_t>(last),
+                                          lines.rend(), out.size(), size);
+        }
+        if (first > 0) out += note_over_all(fmt::format("{} earlier events left out", first));
+        for (std::size_t i = first; i < last; ++i) out += lines[i];
+        const std::size_t later = lines.size() - last;
         if (later > 0) out += note_over_all(fmt::format("{} later events left out", later));
         if (participants_.is_empty()) out += "    participant nobody\n";
-        return part.first + later;
+        return first + later;
     }
 
   private:
     // A message is drawn when it arrives or is lost, not when it is sent.
-    static bool is_drawn(const Record& record) { return record.kind != Kind::send; }
-
-    void add_participants(const Record& record) {
-        if (record.node != nobody) participants_.insert(record.node);
-        const bool is_message = record.kind == Kind::deliver || record.kind == Kind::drop;
-        if (is_message && record.peer != nobody) participants_.insert(record.peer);
+    bool is_drawn(const Record& record) const {
+        return content_.wanted[record.seq - 1] && record.kind != Kind::send;
     }
 
     std::string line_of(const Record& record) const {
@@ -148,10 +130,9 @@ class Diagram {
     // Returns the description without the nodes, which the arrow or note shows already.
     std::string about(const Record& record) const {
         std::string words = formatter_.describe_at_node(record);
-        const bool is_message = record.kind == Kind::deliver || record.kind == Kind::drop;
         for (const char* arrow : {"<- ", "-x "}) {
             const std::string start = arrow + name_of(record.peer) + " ";
-            if (is_message && words.starts_with(start)) words.erase(0, start.size());
+            if (ends_message(record) && words.starts_with(start)) words.erase(0, start.size());
         }
         return words;
     }

@@ -136,7 +136,7 @@ std::string entry_text(std::uint64_t index, std::uint64_t term) {
 }
 
 std::string word_or_number(const WordList* words, std::uint64_t value) {
-    const std::string_view word = words == nullptr ? std::string_view() : words->word(value);
+    const std::string_view word = word_in(words, value);
     return word.empty() ? number_text(value) : printable(word);
 }
 
@@ -218,7 +218,7 @@ std::string EventFormatter::describe_at_node(const Record& record) const {
     return text;
 }
 
-std::string EventFormatter::describe(const Fact& fact) const {
+FactWords EventFormatter::describe(const Fact& fact) const {
     const WordList* const words = names_.values_of_field(fact.field);
     const std::string field = word_or_number(&names_.fields(), fact.field);
     const bool is_address = field == "vote" || field == "leader";
@@ -229,8 +229,7 @@ std::string EventFormatter::describe(const Fact& fact) const {
                    ? name_of(NodeId{static_cast<std::uint32_t>(number)})
                    : word_or_number(words, number);
     };
-    return fmt::format("{} {}: {} -> {}", name_of(fact.entity), field, text(fact.before),
-                       text(fact.after));
+    return {name_of(fact.entity) + " " + field, text(fact.before), text(fact.after)};
 }
 
 EventFormatter::Value EventFormatter::value(std::string_view placeholder,

@@ -36,17 +36,39 @@ struct Phrase {
 // Returns the phrase for a kind, or null if there is none.
 const Phrase* phrase_for(std::string_view kind);
 
+// Returns true if the event is the delivery or the loss of a message.
+inline bool ends_message(const sim::Record& record) {
+    return record.kind == sim::Kind::deliver || record.kind == sim::Kind::drop;
+}
+
+// Returns the word for a number; empty if it has none. `words` may be null.
+inline std::string_view word_in(const sim::WordList* words, std::uint64_t value) {
+    return words == nullptr ? std::string_view() : words->word(value);
+}
+
 // Returns the word for a number or, if it has none, the number.
 std::string word_or_number(const sim::WordList* words, std::uint64_t value);
 
 // Returns "entry 4 (term 3)". A term of 0 is unknown.
 std::string entry_text(std::uint64_t index, std::uint64_t term);
 
+// A change of state in words: "n2 role" went from "candidate" to "leader".
+struct FactWords {
+    std::string field;
+    std::string before;
+    std::string after;
+};
+
 // Describes the events of one trace. Keeps a reference to it.
 class EventFormatter {
   public:
     explicit EventFormatter(const sim::Trace& trace);
 
+    const sim::Names& names() const { return names_; }
+    // Returns the name of the event's kind in the schema; empty if it has none.
+    std::string_view kind_of(const sim::Record& record) const {
+        return names_.kinds().word(static_cast<std::uint64_t>(record.kind));
+    }
     Importance importance(const sim::Record& record) const;
     // Returns true if the standard level shows the event. Messages don't count, because that
     // depends on earlier ones.
@@ -59,8 +81,7 @@ class EventFormatter {
     bool is_unknown_message(const sim::Record& record) const;
     // Returns the description without the node: "<- n1 append_entries".
     std::string describe_at_node(const sim::Record& record) const;
-    // Returns a description such as "n2 role: candidate -> leader".
-    std::string describe(const sim::Fact& fact) const;
+    FactWords describe(const sim::Fact& fact) const;
 
   private:
     struct Value {

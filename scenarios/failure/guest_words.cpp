@@ -11,6 +11,7 @@
 #include "kv/observe/trace_words.hpp"
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/failure/words.hpp"
 
 namespace whitewater::scenarios {
@@ -29,11 +30,6 @@ const char* guest_message_name(std::uint32_t kind) {
 constexpr std::array guest_role_names = {"role unknown", "follower", "pre-candidate",
                                          "candidate",    "leader",   "learner"};
 
-std::string entry_name(std::uint64_t index, std::uint64_t term) {
-    if (term == 0) return fmt::format("entry {}", index);
-    return fmt::format("entry {} (term {})", index, term);
-}
-
 // Names the content of a few entries. Of more, it names each range with one term.
 std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
     std::string text;
@@ -45,7 +41,7 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
             text +=
                 fmt::format("entries {} to {} (term {})", first + i, first + end - 1, entry.term);
         else
-            text += fmt::format("{} [{}]", entry_name(first + i, entry.term),
+            text += fmt::format("{} [{}]", entry_text(first + i, entry.term),
                                 entry.kind == WW_COMMAND ? command_words(entry.data)
                                 : entry.kind == WW_NOOP  ? "no-op"
                                                          : "configuration");
@@ -60,7 +56,7 @@ std::string term_and_vote(std::uint64_t term, std::uint32_t vote) {
 
 std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_key> keys) {
     std::string text;
-    if (snapshot.index != 0) text = ", snapshot up to " + entry_name(snapshot.index, snapshot.term);
+    if (snapshot.index != 0) text = ", snapshot up to " + entry_text(snapshot.index, snapshot.term);
     for (const ww_key& each : keys)
         text += ", key " + kv::word_of(cut_to(as_text(raft::guest::view_of(each.key)), 30));
     return text;
@@ -85,7 +81,7 @@ std::string reply_words(const ww_message& message) {
     std::string text = ", rejected";
     if (message.index != 0) text += fmt::format(" with index {}", message.index);
     if (message.prev_index != 0)
-        text += ", conflict at " + entry_name(message.prev_index, message.prev_term);
+        text += ", conflict at " + entry_text(message.prev_index, message.prev_term);
     return text;
 }
 
@@ -145,11 +141,11 @@ std::string sent_words(const ww_message& message) {
         message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY;
     if (is_reply && message.accepted != WW_NOT_TOLD) return text + reply_words(message);
     if (message.prev_index != 0)
-        text += ", after " + entry_name(message.prev_index, message.prev_term);
+        text += ", after " + entry_text(message.prev_index, message.prev_term);
     const bool asks_for_vote = message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
     if (message.index != 0 && message.index != message.prev_index)
         text += fmt::format(", {} {}", asks_for_vote ? "last" : "up to",
-                            entry_name(message.index, message.last_term));
+                            entry_text(message.index, message.last_term));
     if (message.commit_index != 0) text += fmt::format(", commit {}", message.commit_index);
     return text;
 }

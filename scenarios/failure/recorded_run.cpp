@@ -44,6 +44,11 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
     return last_call(run, [&](const CallPart& call) { return is_there(call) && call.after < seq; });
 }
 
+const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call) {
+    const bool has_event = call.text.empty() && call.after - 1 < run.trace.records.size();
+    return has_event ? &run.trace.records[call.after - 1] : nullptr;
+}
+
 bool tells_actions(const RecordedRun& run) {
     return std::any_of(run.calls.begin(), run.calls.end(),
                        [](const CallPart& part) { return part.kind != CallPart::Kind::call; });

@@ -26,6 +26,9 @@ struct RecordedRun {
 // none. REQUIRES: the trace has the event.
 std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event);
 
+// Returns the event that is the input of a call and describes it, or null if it has its own words.
+const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call);
+
 // Returns whether `run.calls` has the actions of the Raft. If not, they are events of the trace.
 bool tells_actions(const RecordedRun& run);
 

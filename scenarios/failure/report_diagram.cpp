@@ -6,6 +6,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/diagram.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 
 namespace whitewater::scenarios {
 
@@ -18,8 +19,7 @@ class DiagramChoice {
   public:
     explicit DiagramChoice(const sim::Trace& trace) : trace_(trace), wanted_(trace.records.size()) {
         for (const sim::Record& event : trace.records)
-            if (event.kind == sim::Kind::deliver || event.kind == sim::Kind::drop)
-                fates_.emplace(event.msg, event.seq);
+            if (ends_message(event)) fates_.emplace(event.msg, event.seq);
     }
 
     // Returns the event that is drawn for this one, or 0. A message is drawn when it arrives.
@@ -45,9 +45,8 @@ class DiagramChoice {
     void add_milestones_before(sim::Seq last) {
         for (sim::Seq seq = last; seq != 0; --seq) {
             const sim::Record& event = at(seq);
-            const bool is_election =
-                event.kind == static_cast<sim::Kind>(kv::TraceKind::role_changed) &&
-                event.label == static_cast<std::uint8_t>(raft::Role::leader);
+            const bool is_election = has_kind(event, kv::TraceKind::role_changed) &&
+                                     event.label == static_cast<std::uint8_t>(raft::Role::leader);
             const bool is_restart = event.kind == sim::Kind::boot && event.a > 1;
             if (is_election || is_restart || event.kind == sim::Kind::crash) add(seq);
         }

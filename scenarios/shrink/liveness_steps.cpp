@@ -17,14 +17,11 @@ namespace {
 // The number of drafts that differ only in the values that they write.
 constexpr std::uint64_t sets_of_values = 6;
 
-bool is_step_event(const sim::Record& event) {
-    return event.kind == static_cast<sim::Kind>(kv::TraceKind::step);
-}
-
 // Returns the event with which the phase began, or null.
 const sim::Record* start_of_phase(const sim::Trace& trace) {
     for (const sim::Record& event : trace.records)
-        if (is_step_event(event) && kv::StepKind{event.label} == kv::StepKind::closing)
+        if (has_kind(event, kv::TraceKind::step) &&
+            kv::StepKind{event.label} == kv::StepKind::closing)
             return &event;
     return nullptr;
 }
@@ -139,7 +136,7 @@ Time end_of_steps(const Scenario& scenario, const sim::Trace& trace, const sim::
     const auto* wait = std::get_if<Wait>(&scenario.steps.back().action);
     Time last;
     for (const sim::Record& event : trace.records)
-        if (is_step_event(event) && event.seq < start.seq) last = event.time;
+        if (has_kind(event, kv::TraceKind::step) && event.seq < start.seq) last = event.time;
     return wait != nullptr ? last + wait->lasting : last;
 }
 

@@ -32,10 +32,10 @@ class RunWriter {
         find_durations();
         for (const Record& event : trace_.records) {
             if (failure_.event != 0 && event.seq > failure_.event) break;
-            if (is(event, TraceKind::step) && !add_step(event)) return text_;
+            if (has_kind(event, TraceKind::step) && !add_step(event)) return text_;
             if (event.kind == sim::Kind::fault_on) add_fault(event);
-            if (is(event, TraceKind::requested)) add_request(event);
-            if (is(event, TraceKind::invoke) && !is_of_kept_load(event))
+            if (has_kind(event, TraceKind::requested)) add_request(event);
+            if (has_kind(event, TraceKind::invoke) && !is_of_kept_load(event))
                 add(event.time, name_of(event.node) + " " + std::string(trace_.text_of(event.seq)));
         }
         wait_until(failure_.at + microseconds(1));  // the run must still see the failure
@@ -45,10 +45,6 @@ class RunWriter {
     bool has_ended() const { return has_ended_; }
 
   private:
-    static bool is(const Record& event, TraceKind kind) {
-        return event.kind == static_cast<sim::Kind>(kind);
-    }
-
     // The end of a fault needs no step if its cause is the fault itself, or the chaos that drew it.
     // No step can call off a crash that still waits for its moment, as the liveness phase does.
     void find_durations() {
@@ -64,7 +60,7 @@ class RunWriter {
     bool is_crash_called_off(const Record& off) const {
         if (off.cause == 0 || sim::row_of(off).verb != "crash") return false;
         const Record& cause = trace_.records[off.cause - 1];
-        return is(cause, TraceKind::step) && StepKind{cause.label} == StepKind::closing;
+        return has_kind(cause, TraceKind::step) && StepKind{cause.label} == StepKind::closing;
     }
 
     void wait_until(Time time) {
@@ -132,7 +128,7 @@ class RunWriter {
     bool is_of_kept_load(const Record& event) const {
         if (kept_loads_.empty()) return false;
         const bool has_step =
-            event.cause != 0 && is(trace_.records[event.cause - 1], TraceKind::step);
+            event.cause != 0 && has_kind(trace_.records[event.cause - 1], TraceKind::step);
         return !has_step || kept_loads_.contains(event.cause);
     }
 

@@ -2,11 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "kv/trace_schema.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 #include "sim/trace/binary.hpp"
 #include "tests/scenarios/play.hpp"
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools::messages_test {
 namespace {
@@ -69,7 +69,7 @@ TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
     sim::DetailList details;
     details.add(prev_index, 5).add(prev_term, 2).add(last_term, 0).add(commit, 4);
     const sim::Schema schema = kv::trace_schema();
-    EXPECT_EQ(message_words({}, details.view(), sim::Names(schema)),
+    EXPECT_EQ(scenarios::message_words({}, details.view(), sim::Names(schema)),
               " after entry 5 (term 2), commit 4");
 }
 

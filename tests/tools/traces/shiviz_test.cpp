@@ -7,10 +7,10 @@
 #include <set>
 #include <vector>
 
+#include "scenarios/failure/event_formatter.hpp"
 #include "tests/tools/support.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools::shiviz_test {
 namespace {

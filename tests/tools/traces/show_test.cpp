@@ -6,12 +6,12 @@
 #include <algorithm>
 
 #include "kv/trace_schema.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 #include "sim/fault.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/show/columns.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {
@@ -121,9 +121,9 @@ TEST(Show, HasAPhraseForEveryKindOfTheSchema) {
     for (const sim::Schema::KindRow& row : kv::trace_schema().kinds) {
         std::string name = row.name;
         std::replace(name.begin(), name.end(), ' ', '_');
-        EXPECT_NE(phrase_for(name), nullptr) << name;
+        EXPECT_NE(scenarios::phrase_for(name), nullptr) << name;
     }
-    EXPECT_EQ(phrase_for("lease granted"), nullptr);
+    EXPECT_EQ(scenarios::phrase_for("lease granted"), nullptr);
 }
 
 TEST(Show, DescribesUnknownKindsWithTheNamesOfTheSchema) {

@@ -15,10 +15,10 @@
 #include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 
+using scenarios::Importance;
 using sim::Record;
 using sim::Seq;
 using sim::Trace;

@@ -6,13 +6,15 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/event_formatter.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/result.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
+
+using scenarios::EventFormatter;
 
 struct EventFilter {
     // `summary` has role changes, faults, crashes, and steps. `standard` leaves out timers, disk

@@ -72,9 +72,9 @@ void stop_for_debugger(const Guest* guest) {
 void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
     const scenarios::EventFormatter formatter(run.trace);
     const auto& records = run.trace.records;
-    const bool has_own_event = call.text.empty() && call.after - 1 < records.size();
+    const sim::Record* const input = input_of_call(run, call);
     print_err("stopped at {}, before this call: {} {}\n", to_text(call.time), name_of(call.node),
-              has_own_event ? formatter.describe_at_node(records[call.after - 1]) : call.text);
+              input != nullptr ? formatter.describe_at_node(*input) : call.text);
     if (event != 0)
         print_err("it leads to event {}: {}\n", event, formatter.describe(records[event - 1]));
 }

@@ -58,25 +58,35 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
     return pairs;
 }
 
+// An event that no root difference has reached.
+constexpr std::uint32_t unreached = from_scenario;
+
+// One of the two runs, and how far the differences have spread in it.
+struct Side {
+    const Trace& trace;
+    EventNames names;
+    // By event: the root that may have led to it.
+    std::vector<std::uint32_t> reached =
+        std::vector<std::uint32_t>(trace.records.size() + 1, unreached);
+    std::map<std::uint64_t, std::uint32_t> faults{};  // roots of those that only it has, by ordinal
+
+    const Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
+    std::uint64_t name_of_cause(sim::Seq seq) const {
+        return at(seq).cause == 0 ? 0 : names.names[at(seq).cause - 1];
+    }
+};
+
 class Comparer {
   public:
     Comparer(const Trace& a, const Trace& b)
-        : a_(a),
-          b_(b),
-          names_a_(event_names(a)),
-          names_b_(event_names(b, replaced_operations(a, b))) {
-        reached_a_.resize(a.records.size() + 1, none);
-        reached_b_.resize(b.records.size() + 1, none);
-        is_same_a_.resize(a.records.size() + 1, false);
-        reached_nodes_.fill(none);
-        for (std::size_t kind = 0; kind < 256; ++kind) {
-            is_script_a_.push_back(is_of_script(a, static_cast<Kind>(kind)));
-            is_script_b_.push_back(is_of_script(b, static_cast<Kind>(kind)));
-        }
+        : a_{a, event_names(a)},
+          b_{b, event_names(b, replaced_operations(a, b))},
+          is_same_a_(a.records.size() + 1, false) {
+        reached_nodes_.fill(unreached);
     }
 
     Comparison compare() {
-        const std::vector<Pair> pairs = paired(a_, b_, names_a_, names_b_);
+        const std::vector<Pair> pairs = paired(a_.trace, b_.trace, a_.names, b_.names);
         result_.differences.reserve(pairs.size());
         for (const Pair& pair : pairs) {
             if (is_same(pair)) {
@@ -91,32 +101,23 @@ class Comparer {
     }
 
   private:
-    static constexpr std::uint32_t none = from_scenario;
-
-    const Record* record_a(const Pair& pair) const {
-        return pair.a == 0 ? nullptr : &a_.records[pair.a - 1];
-    }
-    const Record* record_b(const Pair& pair) const {
-        return pair.b == 0 ? nullptr : &b_.records[pair.b - 1];
-    }
-
     Difference::Kind kind_of(const Pair& pair) const {
         if (pair.b == 0) return Difference::Kind::only_a;
         if (pair.a == 0) return Difference::Kind::only_b;
-        const bool is_changed = names_a_.contents[pair.a - 1] != names_b_.contents[pair.b - 1];
+        const bool is_changed = a_.names.contents[pair.a - 1] != b_.names.contents[pair.b - 1];
         return is_changed ? Difference::Kind::changed : Difference::Kind::moved;
     }
     bool is_same(const Pair& pair) const {
-        if (kind_of(pair) != Difference::Kind::moved) return false;
-        const Record& one = *record_a(pair);
-        const Record& other = *record_b(pair);
-        const std::uint64_t cause_a = one.cause == 0 ? 0 : names_a_.names[one.cause - 1];
-        const std::uint64_t cause_b = other.cause == 0 ? 0 : names_b_.names[other.cause - 1];
-        return one.time == other.time && (cause_a == cause_b || is_script(pair));
+        return kind_of(pair) == Difference::Kind::moved &&
+               a_.at(pair.a).time == b_.at(pair.b).time &&
+               (a_.name_of_cause(pair.a) == b_.name_of_cause(pair.b) || is_script(pair));
     }
+    // Returns true if the event is a step or a fault of the scenario.
     bool is_script(const Pair& pair) const {
-        return pair.a != 0 ? is_script_a_[static_cast<std::size_t>(record_a(pair)->kind)]
-                           : is_script_b_[static_cast<std::size_t>(record_b(pair)->kind)];
+        const Side& side = pair.a != 0 ? a_ : b_;
+        const Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
+        return kind == Kind::fault_on || kind == Kind::fault_off ||
+               name_of(kind, side.trace.schema) == "step";
     }
 
     // Returns the node that the event affects. The trace records a loss at the sender, but only the
@@ -128,24 +129,21 @@ class Comparer {
     // Returns true if a message was sent at the same time in both runs, but arrived or was lost
     // differently. Only the network decides that, unless the receiver was down.
     bool is_fate(const Pair& pair) const {
-        const auto is_end = [](const Record* record) {
-            const bool is_arrival = record->kind == Kind::deliver || record->kind == Kind::drop;
+        const auto is_by_network = [](const Record& record) {
             const bool is_of_receiver =
-                record->kind == Kind::drop &&
-                record->b == static_cast<std::uint64_t>(sim::DropCause::down);
-            return is_arrival && !is_of_receiver && record->msg != 0 && record->msg < record->seq;
+                record.kind == Kind::drop &&
+                record.b == static_cast<std::uint64_t>(sim::DropCause::down);
+            return ends_earlier_message(record) && !is_of_receiver;
         };
-        const Record* const one = record_a(pair);
-        const Record* const other = record_b(pair);
-        if (one == nullptr || other == nullptr) return false;
-        return is_end(one) && is_end(other) && is_same_a_[one->msg];
+        return pair.a != 0 && pair.b != 0 && is_by_network(a_.at(pair.a)) &&
+               is_by_network(b_.at(pair.b)) && is_same_a_[a_.at(pair.a).msg];
     }
 
     void differ(const Pair& pair) {
         Difference difference{kind_of(pair), pair.a, pair.b, explanation(pair)};
         if (is_script(pair)) {
             difference.root = explanation_of_script(pair, difference.root);
-        } else if (difference.root == none || is_fate(pair)) {
+        } else if (difference.root == unreached || is_fate(pair)) {
             difference.root = static_cast<std::uint32_t>(result_.roots.size());
             result_.roots.push_back(result_.differences.size());
         }
@@ -157,57 +155,41 @@ class Comparer {
     // follows from the first difference. The end of a fault has the same root as its start.
     std::uint32_t explanation_of_script(const Pair& pair, std::uint32_t explained) {
         if (pair.a != 0 && pair.b != 0)
-            return explained == none && !result_.roots.empty() ? 0 : explained;
-        const Record& record = pair.a != 0 ? *record_a(pair) : *record_b(pair);
-        std::map<std::uint64_t, std::uint32_t>& faults = pair.a != 0 ? faults_a_ : faults_b_;
-        if (record.kind == Kind::fault_on) faults[record.a] = explained;
-        const auto begun = faults.find(record.a);
-        const bool is_end = record.kind == Kind::fault_off && begun != faults.end();
+            return explained == unreached && !result_.roots.empty() ? 0 : explained;
+        Side& side = pair.a != 0 ? a_ : b_;
+        const Record& record = side.at(pair.order());
+        if (record.kind == Kind::fault_on) side.faults[record.a] = explained;
+        const auto begun = side.faults.find(record.a);
+        const bool is_end = record.kind == Kind::fault_off && begun != side.faults.end();
         return is_end ? begun->second : explained;
     }
 
     // Returns the earliest root that may have led to the event.
     std::uint32_t explanation(const Pair& pair) const {
-        std::uint32_t earliest = none;
-        if (const Record* const record = record_a(pair))
-            earliest = std::min(earliest, explanation(*record, reached_a_));
-        if (const Record* const record = record_b(pair))
-            earliest = std::min(earliest, explanation(*record, reached_b_));
-        return earliest;
+        return std::min(explanation(a_, pair.a), explanation(b_, pair.b));
     }
     // The scenario causes events without a cause, and it waits for earlier events.
-    std::uint32_t explanation(const Record& record,
-                              const std::vector<std::uint32_t>& reached) const {
+    std::uint32_t explanation(const Side& side, sim::Seq seq) const {
+        if (seq == 0) return unreached;
+        const Record& record = side.at(seq);
         const std::uint32_t cause =
-            record.cause == 0 ? reached_nodes_[nobody.value] : reached[record.cause];
+            record.cause == 0 ? reached_nodes_[nobody.value] : side.reached[record.cause];
         return std::min(cause, reached_nodes_[place_of(record).value]);
     }
 
     void reach(const Pair& pair, std::uint32_t root) {
-        if (root == none) return;
-        reached_a_[pair.a] = pair.a == 0 ? none : root;
-        reached_b_[pair.b] = pair.b == 0 ? none : root;
-        if (const Record* const record = record_a(pair)) reach(place_of(*record), root);
-        if (const Record* const record = record_b(pair)) reach(place_of(*record), root);
-    }
-    void reach(NodeId node, std::uint32_t root) {
-        std::uint32_t& reached = reached_nodes_[node.value];
-        reached = std::min(reached, root);
+        for (const auto& [side, seq] : {std::pair(&a_, pair.a), std::pair(&b_, pair.b)}) {
+            if (seq == 0) continue;
+            side->reached[seq] = root;
+            std::uint32_t& at_node = reached_nodes_[place_of(side->at(seq)).value];
+            at_node = std::min(at_node, root);
+        }
     }
 
-    const Trace& a_;
-    const Trace& b_;
-    EventNames names_a_;
-    EventNames names_b_;
-    std::vector<bool> is_script_a_;  // by kind
-    std::vector<bool> is_script_b_;
-    std::vector<bool> is_same_a_;           // by event of A
-    std::vector<std::uint32_t> reached_a_;  // by event: the root that may have led to it
-    std::vector<std::uint32_t> reached_b_;
+    Side a_;
+    Side b_;
+    std::vector<bool> is_same_a_;  // by event of A
     std::array<std::uint32_t, max_addresses> reached_nodes_{};
-    std::map<std::uint64_t, std::uint32_t>
-        faults_a_;  // roots of faults that only A has, by ordinal
-    std::map<std::uint64_t, std::uint32_t> faults_b_;
     Comparison result_;
 };
 

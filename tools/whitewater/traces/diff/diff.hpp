@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/event_formatter.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::tools {
@@ -24,6 +25,8 @@ struct Difference {
     // The root difference that may have led to this one, as an index into Comparison::roots.
     // `from_scenario` if the scenarios themselves differ here.
     std::uint32_t root = 0;
+
+    bool is_in_both() const { return a != 0 && b != 0; }
 };
 inline constexpr std::uint32_t from_scenario = 0xFFFFFFFFU;
 
@@ -60,5 +63,18 @@ std::string format_comparison(const sim::Trace& a, const sim::Trace& b,
 // Returns lines for both runs and for differences in version, seed, and scenario.
 std::vector<std::string> head_lines(const sim::Trace& a, const sim::Trace& b,
                                     const DiffOptions& options);
+
+// A run with the words for its events.
+struct ComparedRun {
+    const sim::Trace& trace;
+    scenarios::EventFormatter formatter{trace};
+
+    const sim::Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
+    std::string describe(sim::Seq seq) const { return formatter.describe(at(seq)); }
+};
+
+// Returns a line for each field, with its value in each run. Lines that differ begin with a star.
+std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
+                                     const Difference& difference);
 
 }  // namespace whitewater::tools

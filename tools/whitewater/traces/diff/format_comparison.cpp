@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -9,8 +11,6 @@
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
-#include "tools/whitewater/traces/diff/table.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 
@@ -31,15 +31,10 @@ class ComparisonFormatter {
   public:
     ComparisonFormatter(const Trace& a, const Trace& b, const Comparison& comparison,
                         const DiffOptions& options)
-        : a_(a),
-          b_(b),
-          comparison_(comparison),
-          options_(options),
-          formatter_a_(a),
-          formatter_b_(b) {}
+        : a_{a}, b_{b}, comparison_(comparison), options_(options) {}
 
     std::string text() {
-        for (const std::string& each : head_lines(a_, b_, options_)) line(each);
+        for (const std::string& each : head_lines(a_.trace, b_.trace, options_)) line(each);
         line("");
         if (comparison_.differences.empty()) {
             same();
@@ -53,7 +48,8 @@ class ComparisonFormatter {
         other_differences();
         line("");
         line(fmt::format("the same in both runs: {}, of {} in A and {} in B",
-                         counted(comparison_.same, "event"), a_.records.size(), b_.records.size()));
+                         counted(comparison_.same, "event"), a_.trace.records.size(),
+                         b_.trace.records.size()));
         return std::move(out_);
     }
 
@@ -69,7 +65,7 @@ class ComparisonFormatter {
     void same() {
         line(fmt::format("no differences: all {} match in content and time",
                          counted(comparison_.same, "event")));
-        if (a_.fingerprint != b_.fingerprint)
+        if (a_.trace.fingerprint != b_.trace.fingerprint)
             line(
                 "but the fingerprints differ: events at the same instant are in another order, or "
                 "counters such as tokens differ");
@@ -89,57 +85,46 @@ class ComparisonFormatter {
         const Difference& difference = comparison_.differences[comparison_.roots.front()];
         line(fmt::format("first difference, at {}: {}", full_time(time_of(difference)),
                          what_differs(difference)));
-        for (const std::string& row :
-             field_table({a_, formatter_a_, difference.a}, {b_, formatter_b_, difference.b}))
-            line("  " + row);
+        for (const std::string& row : field_table(a_, b_, difference)) line("  " + row);
         line("");
         consequences();
     }
 
     std::string what_differs(const Difference& difference) const {
-        if (is_end_of_message(difference) && difference.kind == Difference::Kind::changed)
-            return "the same message ended differently";
-        if (is_end_of_message(difference) && difference.kind == Difference::Kind::moved)
-            return "the same message arrived at a different time";
-        switch (difference.kind) {
-            case Difference::Kind::moved:
-                return "the same event at a different time or with a different cause";
-            case Difference::Kind::changed:
-                if (kind_of(difference) == "invoke") return changed_request(difference);
-                return "the same event with different details";
-            case Difference::Kind::only_a:
-                return "an event that is only in A";
-            case Difference::Kind::only_b:
-                break;
-        }
-        return "an event that is only in B";
-    }
-    std::string changed_request(const Difference& difference) const {
-        const Record& in_a = a_.records[difference.a - 1];
-        const Record& in_b = b_.records[difference.b - 1];
-        return fmt::format("{} asks for something different: {} in A, {} in B", name_of(in_a.node),
-                           printable(a_.text_of(in_a.seq)), printable(b_.text_of(in_b.seq)));
-    }
-    bool is_end_of_message(const Difference& difference) const {
-        if (difference.a == 0) return false;
-        const sim::Kind kind = a_.records[difference.a - 1].kind;
-        return kind == sim::Kind::deliver || kind == sim::Kind::drop;
+        if (difference.b == 0) return "an event that is only in A";
+        if (difference.a == 0) return "an event that is only in B";
+        const bool is_moved = difference.kind == Difference::Kind::moved;
+        if (scenarios::ends_message(event_of(difference)))
+            return is_moved ? "the same message arrived at a different time"
+                            : "the same message ended differently";
+        if (is_moved) return "the same event at a different time or with a different cause";
+        if (kind_of(difference) != "invoke") return "the same event with different details";
+        return fmt::format(
+            "{} asks for something different: {} in A, {} in B", name_of(event_of(difference).node),
+            printable(a_.trace.text_of(difference.a)), printable(b_.trace.text_of(difference.b)));
     }
 
     void consequences() {
         std::vector<const Difference*> notable;
-        Tally tally;
+        std::map<NodeId, std::array<std::uint64_t, 4>> counts;  // by node and Difference::Kind
+        std::uint64_t all = 0;
         const std::size_t first = comparison_.roots.front();
         for (std::size_t i = first + 1; i < comparison_.differences.size(); ++i) {
             const Difference& each = comparison_.differences[i];
             if (each.root != 0) continue;
-            tally.count(each, event_of(each).node);
+            ++counts[event_of(each).node][static_cast<std::size_t>(each.kind)];
+            ++all;
             if (is_notable(each)) notable.push_back(&each);
         }
-        if (tally.all() == 0) return line("it had no consequences");
-        line(
-            fmt::format("consequences of the first difference: {}", counted(tally.all(), "event")));
-        for (const std::string& row : tally.rows()) line("  " + row);
+        if (all == 0) return line("it had no consequences");
+        line(fmt::format("consequences of the first difference: {}", counted(all, "event")));
+        line("           only in A only in B   changed different time");
+        for (const auto& [place, by_kind] : counts) {
+            const auto [moved, changed, only_a, only_b] = by_kind;
+            line(fmt::format("  {:<8} {:>9} {:>9} {:>9} {:>14}",
+                             place == nobody ? "scenario" : name_of(place), only_a, only_b, changed,
+                             moved));
+        }
         if (notable.empty()) return;
         line("");
         table(notable);
@@ -158,24 +143,28 @@ class ComparisonFormatter {
         line("later consequences that clients or checkers saw:");
         table(last);
     }
-    std::string_view kind_of(const Difference& difference) const {
-        return name_of(event_of(difference).kind, (difference.a != 0 ? a_ : b_).schema);
+
+    // These are about the event in A or, if only B has it, in B.
+    const ComparedRun& run_of(const Difference& difference) const {
+        return difference.a != 0 ? a_ : b_;
     }
-    Time time_of(const Difference& difference) const {
-        Time time = Time::never();
-        if (difference.a != 0) time = a_.records[difference.a - 1].time;
-        if (difference.b != 0) time = std::min(time, b_.records[difference.b - 1].time);
-        return time;
+    const Record& event_of(const Difference& difference) const {
+        return difference.a != 0 ? a_.at(difference.a) : b_.at(difference.b);
+    }
+    std::string_view kind_of(const Difference& difference) const {
+        return run_of(difference).formatter.kind_of(event_of(difference));
     }
 
-    const Record& event_of(const Difference& difference) const {
-        return difference.a != 0 ? a_.records[difference.a - 1] : b_.records[difference.b - 1];
+    // Returns the earlier of the two times.
+    Time time_of(const Difference& difference) const {
+        const Time time = event_of(difference).time;
+        return difference.is_in_both() ? std::min(time, b_.at(difference.b).time) : time;
     }
 
     // Leaves out minor events and those that only happened at a different time.
     bool is_notable(const Difference& difference) const {
-        if (difference.kind == Difference::Kind::moved) return false;
-        return (difference.a != 0 ? formatter_a_ : formatter_b_).is_notable(event_of(difference));
+        return difference.kind != Difference::Kind::moved &&
+               run_of(difference).formatter.is_notable(event_of(difference));
     }
 
     void other_differences() {
@@ -202,37 +191,29 @@ class ComparisonFormatter {
     }
 
     void row(const Difference& difference) {
-        const Record* const a = difference.a == 0 ? nullptr : &a_.records[difference.a - 1];
-        const Record* const b = difference.b == 0 ? nullptr : &b_.records[difference.b - 1];
-        const auto number = [](const Record* record) {
-            return record == nullptr ? std::string("-") : std::to_string(record->seq);
-        };
-        std::string words;
-        if (b == nullptr) words = "only in A: " + formatter_a_.describe(*a);
-        if (a == nullptr) words = "only in B: " + formatter_b_.describe(*b);
-        if (a != nullptr && b != nullptr) words = describe_both(*a, *b);
-        line(fmt::format("  {:>12} {:>9} {:>9}  {}", full_time(time_of(difference)), number(a),
-                         number(b), words),
+        const auto number = [](sim::Seq seq) { return seq == 0 ? "-" : std::to_string(seq); };
+        line(fmt::format("  {:>12} {:>9} {:>9}  {}", full_time(time_of(difference)),
+                         number(difference.a), number(difference.b), describe(difference)),
              table_indent);
     }
 
-    std::string describe_both(const Record& a, const Record& b) const {
-        const std::string words_a = formatter_a_.describe(a);
-        const std::string words_b = formatter_b_.describe(b);
+    std::string describe(const Difference& difference) const {
+        if (difference.b == 0) return "only in A: " + a_.describe(difference.a);
+        if (difference.a == 0) return "only in B: " + b_.describe(difference.b);
+        const std::string words_a = a_.describe(difference.a);
+        const std::string words_b = b_.describe(difference.b);
         std::string words = words_a == words_b ? words_a : "A: " + words_a + " | B: " + words_b;
-        const std::int64_t later = b.time.us - a.time.us;
+        const std::int64_t later = b_.at(difference.b).time.us - a_.at(difference.a).time.us;
         if (later != 0) words += fmt::format(", {} in B", shift_text(later));
         return words;
     }
 
     static constexpr std::size_t table_indent = 36;  // where the description in a row begins
 
-    const Trace& a_;
-    const Trace& b_;
+    ComparedRun a_;
+    ComparedRun b_;
     const Comparison& comparison_;
     const DiffOptions& options_;
-    EventFormatter formatter_a_;
-    EventFormatter formatter_b_;
     std::string out_;
 };
 

@@ -130,7 +130,7 @@ class EventNamer {
         result_.contents.reserve(trace_.records.size());
         ends_.resize(trace_.records.size() + 1, 0);
         for (const Record& record : trace_.records) {
-            const std::string_view text = next_text(record.seq);
+            const std::string_view text = trace_.text_of(record.seq);
             const std::uint64_t name = name_of_event(record, text);
             result_.names.push_back(combine(name, counts_.next(name)));
             result_.contents.push_back(content_of(record, text));
@@ -153,14 +153,9 @@ class EventNamer {
         return row;
     }
 
-    static bool is_end(const Record& record) {
-        const bool is_arrival = record.kind == Kind::deliver || record.kind == Kind::drop;
-        return is_arrival && record.msg != 0 && record.msg < record.seq;
-    }
-
     // A delivery or loss is named after its message and the copy.
     std::uint64_t name_of_event(const Record& record, std::string_view text) {
-        if (is_end(record)) {
+        if (ends_earlier_message(record)) {
             const std::uint64_t ended = ends_[record.msg]++;
             const std::uint64_t copy = record.kind == Kind::deliver ? record.b : ended;
             return combine(combine(hash_text("end"), result_.names[record.msg - 1]), copy);
@@ -172,8 +167,9 @@ class EventNamer {
     std::uint64_t content_of(const Record& record, std::string_view text) {
         const Row& row = rows_[static_cast<std::size_t>(record.kind)];
         std::uint32_t parts = ~(row.identity.by | row.identity.noise | cause_part);
-        if (is_end(record)) parts = ~std::uint32_t{cause_part};
-        if (record.kind == Kind::deliver && is_end(record)) parts &= ~std::uint32_t{b_part};
+        if (ends_earlier_message(record)) parts = ~std::uint32_t{cause_part};
+        if (record.kind == Kind::deliver && ends_earlier_message(record))
+            parts &= ~std::uint32_t{b_part};
         parts &= ~std::uint32_t{details_part};  // the messages of old traces have none
         std::uint64_t content =
             fold(hash_text(names_.kinds().word(static_cast<std::uint64_t>(record.kind))), record,
@@ -219,13 +215,8 @@ class EventNamer {
 
     // Hashes the word for a number, because another version may number the same words differently.
     static std::uint64_t value(const sim::WordList* words, std::uint64_t number) {
-        const std::string_view word = words == nullptr ? std::string_view() : words->word(number);
+        const std::string_view word = scenarios::word_in(words, number);
         return word.empty() ? number : hash_text(word);
-    }
-
-    std::string_view next_text(sim::Seq seq) {
-        if (text_ == trace_.texts.size() || trace_.texts[text_].seq != seq) return {};
-        return trace_.texts[text_++].text;
     }
 
     const Trace& trace_;
@@ -235,18 +226,15 @@ class EventNamer {
     Counts counts_;
     std::vector<std::uint32_t> ends_;  // by message: the number of deliveries and losses so far
     std::size_t fact_ = 0;
-    std::size_t text_ = 0;
     EventNames result_;
 };
 
 // Returns the operations of each client, in order.
 std::map<NodeId, std::vector<OperationId>> operations_of(const Trace& trace) {
-    std::vector<bool> is_invoke;
-    for (std::size_t kind = 0; kind < 256; ++kind)
-        is_invoke.push_back(name_of(static_cast<Kind>(kind), trace.schema) == "invoke");
+    const auto invoke = Names(trace.schema).kinds().number("invoke");
     std::map<NodeId, std::vector<OperationId>> found;
     for (const Record& record : trace.records)
-        if (is_invoke[static_cast<std::size_t>(record.kind)])
+        if (static_cast<std::uint64_t>(record.kind) == invoke)
             found[record.node].push_back(record.op);
     return found;
 }
@@ -271,11 +259,6 @@ OperationAliases replaced_operations(const Trace& a, const Trace& b) {
                 aliases.emplace(operations_b[i], operations_a[i]);
     }
     return aliases;
-}
-
-bool is_of_script(const Trace& trace, Kind kind) {
-    return kind == Kind::fault_on || kind == Kind::fault_off ||
-           name_of(kind, trace.schema) == "step";
 }
 
 }  // namespace whitewater::tools

@@ -3,10 +3,9 @@
 
 #include <cstdint>
 #include <map>
-#include <string_view>
 #include <vector>
 
-#include "sim/trace.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 
 namespace whitewater::tools {
 
@@ -32,7 +31,9 @@ EventNames event_names(const sim::Trace& trace, const OperationAliases& aliases 
 // one in `a`, so that their results can be compared.
 OperationAliases replaced_operations(const sim::Trace& a, const sim::Trace& b);
 
-// Returns true if events of this kind are steps or faults of the scenario.
-bool is_of_script(const sim::Trace& trace, sim::Kind kind);
+// Returns true if the event delivers or loses a message whose sending is in the trace.
+inline bool ends_earlier_message(const sim::Record& record) {
+    return scenarios::ends_message(record) && record.msg != 0 && record.msg < record.seq;
+}
 
 }  // namespace whitewater::tools

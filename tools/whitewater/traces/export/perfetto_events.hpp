@@ -5,46 +5,84 @@
 #include <string>
 #include <string_view>
 
-#include "sim/base/time.hpp"
+#include "sim/trace/json_text.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
-#include "tools/whitewater/traces/export/perfetto_tracks.hpp"
 
 namespace whitewater::tools {
+
+// The tracks of a node or client. `lanes` is the first of as many as overlapping slices need.
+enum class Track : std::uint32_t { none, role, messages, happenings, disk, lanes };
 
 // The track and time of an event.
 struct Spot {
     NodeId node;
     Track track{};
+    Time time{};
     std::uint32_t lane = 0;  // added to the track
-    Time time;
 };
 
-// Writes the elements of the list "traceEvents", one per line. `args` is a JSON object or empty.
-// Names may contain any text.
+struct PerfettoLabel {
+    std::string name;  // may contain any text
+    std::string category{};
+    std::string args{};  // a JSON object, or empty
+};
+
+// Writes the elements of the list "traceEvents", one per line.
 class PerfettoEvents {
   public:
     explicit PerfettoEvents(TextBuffer& buffer) : buffer_(buffer) {}
 
-    void process_name(NodeId id, std::string_view name);
-    void track_name(NodeId id, std::uint32_t track, std::string_view name);
+    // Names the track or, if it is Track::none, its process.
+    void name(const Spot& spot, std::string_view text) {
+        const bool is_process = spot.track == Track::none;
+        const std::string what = is_process ? "process" : "thread";
+        std::string args = R"({"name":)";
+        sim::append_string(args, text);
+        write('M', spot, {what + "_name", "", args + "}"});
+        args = fmt::format(R"({{"sort_index":{}}})", is_process ? spot.node.value : track_of(spot));
+        write('M', spot, {what + "_sort_index", "", args});
+    }
 
-    struct Named {
-        std::string_view name;
-        std::string_view category;
-        std::string_view args;
-    };
-    void slice(const Spot& spot, Duration length, const Named& named);
-    void instant(const Spot& spot, const Named& named);
-    // Draws a line across all tracks, for a violation.
-    void global_instant(const Spot& spot, const Named& named);
-    void counter(const Spot& spot, std::string_view name, std::uint64_t value);
-    // Begins and ends the arrow `id`. Each call attaches to the last slice written at `spot`.
-    void arrow_begin(const Spot& spot, std::uint64_t id);
-    void arrow_end(const Spot& spot, std::uint64_t id);
+    void slice(const Spot& spot, Duration length, const PerfettoLabel& label) {
+        write('X', spot, label, fmt::format(R"(,"dur":{})", length.us));
+    }
+    // An instant marks its own track, or draws a line across all tracks.
+    enum class Scope : char { track = 't', all_tracks = 'g' };
+    void instant(const Spot& spot, Scope scope, const PerfettoLabel& label) {
+        write('i', spot, label, fmt::format(R"(,"s":"{}")", static_cast<char>(scope)));
+    }
+    void counter(const Spot& spot, std::string_view field, std::uint64_t value) {
+        write('C', spot, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
+    }
+    // These begin and end the arrow `id`. Each call attaches to the last slice written at `spot`.
+    void arrow_begin(const Spot& spot, std::uint64_t id) {
+        write('s', spot, {"message", "message"}, fmt::format(R"(,"id":{})", id));
+    }
+    void arrow_end(const Spot& spot, std::uint64_t id) {
+        write('f', spot, {"message", "message"}, fmt::format(R"(,"id":{},"bp":"e")", id));
+    }
 
   private:
+    static std::uint32_t track_of(const Spot& spot) {
+        return static_cast<std::uint32_t>(spot.track) + spot.lane;
+    }
+
     // `more` has further members of the object, each after a comma.
-    void write(char phase, const Spot& spot, const Named& named, std::string_view more);
+    void write(char phase, const Spot& spot, const PerfettoLabel& label,
+               std::string_view more = "") {
+        // The format identifies processes and threads by numbers that are unique in the file.
+        constexpr std::uint32_t tracks_per_process = 4096;
+        const std::uint32_t process = spot.node == nobody ? max_addresses : spot.node.value;
+        std::string& line = buffer_.text();
+        line += std::exchange(has_any_, true) ? ",\n" : "\n";
+        fmt::format_to(std::back_inserter(line), R"({{"ph":"{}","pid":{},"tid":{},"ts":{},"name":)",
+                       phase, process, process * tracks_per_process + track_of(spot), spot.time.us);
+        sim::append_string(line, label.name);
+        if (!label.category.empty()) line += R"(,"cat":")" + label.category + '"';
+        if (!label.args.empty()) line.append(R"(,"args":)") += label.args;
+        line.append(more) += '}';
+        buffer_.flush_if_large();
+    }
 
     TextBuffer& buffer_;
     bool has_any_ = false;

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -9,7 +10,6 @@
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
 
 namespace whitewater::tools {
 
@@ -24,65 +24,45 @@ namespace {
 
 using VectorClock = std::vector<std::uint32_t>;  // by host
 
-// Computes the vector clocks.
-class Clocks {
-  public:
-    // Counts only the events in `counted`. Keeps references to both arguments.
-    Clocks(const Trace& trace, const std::vector<bool>& counted)
-        : trace_(trace),
-          counted_(counted),
-          hosts_(max_addresses, no_host),
-          is_needed_(trace.records.size(), false) {
-        for (const Record& record : trace.records) {
-            std::uint32_t& host = hosts_[record.node.value];
-            if (host == no_host) {
-                host = static_cast<std::uint32_t>(names_.size());
-                names_.push_back(record.node == nobody ? "scenario" : name_of(record.node));
-            }
-            if (is_from_elsewhere(record)) is_needed_[record.cause - 1] = true;
-        }
-        known_.assign(names_.size(), VectorClock(names_.size(), 0));
-    }
+// Returns the nodes and clients in the order of their first events.
+std::vector<NodeId> hosts_in(const Trace& trace) {
+    std::vector<NodeId> hosts;
+    for (const Record& record : trace.records)
+        if (std::find(hosts.begin(), hosts.end(), record.node) == hosts.end())
+            hosts.push_back(record.node);
+    return hosts;
+}
 
-    // Returns the clock after this event. Call it for each event in order.
-    const VectorClock& pass(const Record& record) {
-        const std::uint32_t host = hosts_[record.node.value];
-        VectorClock& clock = known_[host];
+// Calls `visit` with each event that is `counted`, and with the clock after it.
+template <class Visit>
+void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
+                    const std::vector<bool>& counted, Visit visit) {
+    const auto is_from_elsewhere = [&trace](const Record& record) {
+        return record.cause != 0 && trace.records[record.cause - 1].node != record.node;
+    };
+    std::map<Seq, VectorClock> kept;  // the clocks of events that cause events on other hosts
+    for (const Record& record : trace.records)
+        if (is_from_elsewhere(record)) kept.try_emplace(record.cause);
+    std::vector<VectorClock> known(hosts.size(), VectorClock(hosts.size(), 0));  // by host
+    for (const Record& record : trace.records) {
+        const auto host = static_cast<std::size_t>(
+            std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());
+        VectorClock& clock = known[host];
         if (is_from_elsewhere(record)) {
-            const VectorClock& before = kept_[place_[record.cause - 1]];
+            const VectorClock& before = kept.at(record.cause);
             for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], before[i]);
         }
-        if (counted_[record.seq - 1]) ++clock[host];
-        if (is_needed_[record.seq - 1]) {
-            place_.resize(trace_.records.size());
-            place_[record.seq - 1] = static_cast<std::uint32_t>(kept_.size());
-            kept_.push_back(clock);
+        if (counted[record.seq - 1]) {
+            ++clock[host];
+            visit(record, clock);
         }
-        return clock;
+        if (const auto needed = kept.find(record.seq); needed != kept.end()) needed->second = clock;
     }
+}
 
-    const std::string& host_of(const Record& record) const {
-        return names_[hosts_[record.node.value]];
-    }
-    const std::vector<std::string>& hosts() const { return names_; }
-
-  private:
-    static constexpr std::uint32_t no_host = 0xFFFFFFFFU;
-
-    bool is_from_elsewhere(const Record& record) const {
-        return record.cause != 0 && trace_.records[record.cause - 1].node != record.node;
-    }
-
-    const Trace& trace_;
-    const std::vector<bool>& counted_;
-    std::vector<std::uint32_t> hosts_;  // by address
-    std::vector<std::string> names_;
-    std::vector<VectorClock> known_;  // by host
-    // The clocks of events that cause events on other hosts.
-    std::vector<bool> is_needed_;
-    std::vector<std::uint32_t> place_;  // by event: its index in kept_
-    std::vector<VectorClock> kept_;
-};
+std::string host_name(NodeId id) {
+    return id == nobody ? "scenario" : name_of(id);
+}
 
 // Replaces spaces, which the regular expression does not allow in a kind.
 std::string one_word(std::string_view name) {
@@ -103,30 +83,26 @@ std::string one_line(std::string text) {
 
 void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& out) {
     const EventFormatter formatter(trace);
-    const sim::Names names(trace.schema);
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);
-    Clocks clocks(trace, wanted);
+    const std::vector<NodeId> hosts = hosts_in(trace);
     TextBuffer buffer(out);
     // ShiViz takes the first line of an uploaded file for the expression, and the second for what
     // separates several runs.
     buffer.text() += fmt::format("{}\n\n", shiviz_expression);
-    for (const Record& record : trace.records) {
-        const VectorClock& clock = clocks.pass(record);
-        if (!wanted[record.seq - 1]) continue;
+    for_each_clock(trace, hosts, wanted, [&](const Record& record, const VectorClock& clock) {
         std::string& line = buffer.text();
-        const std::string_view kind = names.kinds().word(static_cast<std::uint64_t>(record.kind));
         fmt::format_to(std::back_inserter(line), "{} {} {} {} ", record.seq, full_time(record.time),
-                       one_word(kind), clocks.host_of(record));
+                       one_word(formatter.kind_of(record)), host_name(record.node));
         char separator = '{';
         for (std::size_t host = 0; host < clock.size(); ++host) {
             if (clock[host] == 0) continue;
-            fmt::format_to(std::back_inserter(line), "{}\"{}\":{}", separator, clocks.hosts()[host],
-                           clock[host]);
+            fmt::format_to(std::back_inserter(line), "{}\"{}\":{}", separator,
+                           host_name(hosts[host]), clock[host]);
             separator = ',';
         }
         fmt::format_to(std::back_inserter(line), "}} {}\n", one_line(formatter.describe(record)));
         buffer.flush_if_large();
-    }
+    });
 }
 
 }  // namespace whitewater::tools

@@ -14,10 +14,6 @@ using kv::TraceKind;
 
 namespace {
 
-constexpr sim::Kind kind_of(TraceKind kind) {
-    return static_cast<sim::Kind>(kind);
-}
-
 std::optional<kv::Request> request_in(std::string_view text) {
     const std::optional<kv::Transaction> transaction = kv::decode_transaction(text);
     return transaction ? kv::as_request(*transaction) : std::nullopt;
@@ -57,8 +53,8 @@ sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_vi
     timeline_.cause = event.cause;
     event.node = renamed(event.node);
     event.peer = renamed(event.peer);
-    if (event.kind == kind_of(TraceKind::invoke)) return add_call(server, event, text);
-    if (event.kind == kind_of(TraceKind::result)) return add_result(event, text);
+    if (has_kind(event, TraceKind::invoke)) return add_call(server, event, text);
+    if (has_kind(event, TraceKind::result)) return add_result(event, text);
     if (event.kind == sim::Kind::fault_on)
         return add_partition(details.groups(sim::DetailKey::groups));
     if (event.kind == sim::Kind::boot) return add_boot(server);
@@ -164,8 +160,9 @@ void JournalTranslator::end_program(NodeId server) {
     std::vector<sim::Record> results;
     for (const auto& [op, operation] : open_)
         if (operation.server == server)
-            results.push_back(
-                {.kind = kind_of(TraceKind::result), .node = operation.client, .op = op});
+            results.push_back({.kind = static_cast<sim::Kind>(TraceKind::result),
+                               .node = operation.client,
+                               .op = op});
     for (const sim::Record& result : results) add_result(result, "");
 }
 

@@ -12,12 +12,11 @@
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
+#include "sim/fault.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/show/columns.hpp"
-#include "tools/whitewater/traces/show/event_formatter.hpp"
-#include "tools/whitewater/traces/show/loss_reasons.hpp"
 
 namespace whitewater::tools {
 
@@ -28,8 +27,9 @@ using sim::Trace;
 
 namespace {
 
-std::size_t digits(std::uint64_t number) {
-    return std::to_string(number).size();
+bool may_lose_messages(const FaultRow& row) {
+    return !std::holds_alternative<MachineFault>(row.what) &&
+           row.course != FaultRow::Course::repairs;
 }
 
 // Returns the style that makes faults, leaders, and violations stand out.
@@ -40,7 +40,8 @@ Style style_of(const Record& record, const EventFormatter& formatter) {
     for (const sim::Kind fault : {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash,
                                   sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost})
         if (record.kind == fault) return Style::warning;
-    return formatter.importance(record) == Importance::milestone ? Style::strong : Style::plain;
+    return formatter.importance(record) == scenarios::Importance::milestone ? Style::strong
+                                                                            : Style::plain;
 }
 
 EventFilter with_remarks(EventFilter filter) {
@@ -55,8 +56,8 @@ class Show {
           options_(options),
           formatter_(trace),
           selected_(selected_events(trace, with_remarks(options), formatter_)),
-          columns_(trace, options.nodes),
-          seq_width_(std::max<std::size_t>(5, digits(trace.records.size()))),
+          columns_(trace, formatter_.names(), options.nodes),
+          seq_width_(std::max<std::size_t>(5, std::to_string(trace.records.size()).size())),
           out_(out) {}
 
     void write() {
@@ -65,19 +66,18 @@ class Show {
         std::size_t shown = 0;
         for (const Record& record : trace_.records) {
             columns_.follow(record);
-            if (options_.why) loss_reasons_.follow(record, trace_.text_of(record.seq));
+            if (options_.why) follow_faults(record);
             const std::size_t first = fact;
             fact = follow_facts(fact, record.seq);
             if (!selected_[record.seq - 1]) continue;
             event(record);
-            if (options_.why) {
-                changes(first, fact);
-                loss_reasons(record);
-            }
+            if (options_.why) changes(first, fact);
+            if (options_.why && record.kind == sim::Kind::drop) loss_reasons(record);
             ++shown;
             out_.flush_if_large();
         }
-        foot(shown);
+        out_.text() += '\n';
+        line(fmt::format("{} of {} events", shown, trace_.records.size()));
     }
 
   private:
@@ -91,6 +91,15 @@ class Show {
             setter = seq;
         }
         return fact;
+    }
+
+    // Tracks what can lose a message: active network faults, and crashed nodes.
+    void follow_faults(const Record& record) {
+        if (record.kind == sim::Kind::fault_on && may_lose_messages(sim::row_of(record)))
+            active_faults_[record.a] = record.seq;
+        if (record.kind == sim::Kind::fault_off) active_faults_.erase(record.a);
+        if (record.kind == sim::Kind::crash) down_since_[record.node] = record.seq;
+        if (record.kind == sim::Kind::boot) down_since_.erase(record.node);
     }
 
     std::string fitted(const std::string& text, std::size_t indent) const {
@@ -136,8 +145,11 @@ class Show {
         out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
         out_.text() += '\n';
         for (const std::string& remark : formatter_.remarks(record))
-            line(std::string(words_column() + 1, ' ') + "> " + remark, words_column() + 3,
-                 Style::faint);
+            below_event("> " + remark, Style::faint);
+    }
+
+    void below_event(const std::string& text, Style style = Style::plain) {
+        line(std::string(words_column() + 1, ' ') + text, words_column() + 3, style);
     }
 
     // Makes the time and the number faint, and gives the description its style.
@@ -154,26 +166,25 @@ class Show {
     // Writes the facts from `first` up to, but not including, `end`. Each names the event that had
     // set the old value, so that the user can continue with --why from there.
     void changes(std::size_t first, std::size_t end) {
-        const std::string indent(words_column() + 1, ' ');
         for (std::size_t i = first; i < end; ++i) {
-            std::string words = formatter_.describe(trace_.facts[i]);
-            const auto set = set_before_.find(i);
-            if (set != set_before_.end())
-                words.insert(words.rfind(" -> "), fmt::format(" (since event {})", set->second));
-            line(indent + words, words_column() + 3);
+            scenarios::FactWords words = formatter_.describe(trace_.facts[i]);
+            if (const auto set = set_before_.find(i); set != set_before_.end())
+                words.before += fmt::format(" (since event {})", set->second);
+            below_event(fmt::format("{}: {} -> {}", words.field, words.before, words.after));
         }
     }
 
-    // Writes why a message was lost.
-    void loss_reasons(const Record& record) {
-        const std::string indent(words_column() + 1, ' ');
-        for (const std::string& reason : loss_reasons_.reasons(record))
-            line(indent + reason, words_column() + 3);
-    }
-
-    void foot(std::size_t shown) {
-        out_.text() += '\n';
-        line(fmt::format("{} of {} events", shown, trace_.records.size()));
+    // Writes why a message was lost: all active network faults if it was cut off or dropped by a
+    // rule, or the crash of its receiver. Each reason names its event.
+    void loss_reasons(const Record& drop) {
+        const auto why = static_cast<sim::DropCause>(drop.b);
+        if (why == sim::DropCause::cut || why == sim::DropCause::rule)
+            for (const auto& [ordinal, since] : active_faults_)
+                below_event(fmt::format("active fault: {} (event {})",
+                                        printable(trace_.text_of(since)), since));
+        const auto down = down_since_.find(drop.peer);
+        if (why == sim::DropCause::down && down != down_since_.end())
+            below_event(fmt::format("{} is down (event {})", name_of(drop.peer), down->second));
     }
 
     // If fewer characters fit beside the columns, the rest of a line goes below them.
@@ -185,7 +196,8 @@ class Show {
     EventFormatter formatter_;
     std::vector<bool> selected_;
     Columns columns_;
-    LossReasons loss_reasons_;
+    std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
+    std::map<NodeId, Seq> down_since_;
     std::size_t seq_width_;
     std::map<std::pair<NodeId, std::uint8_t>, Seq> setters_;  // of the current value of each field
     std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
