@@ -1,6 +1,4 @@
 // Merges the calls with the trace, and chooses those that fit.
-#include "scenarios/failure/call_list.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +9,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/failure_report.hpp"
 #include "scenarios/failure/words.hpp"
 #include "sim/base/printable.hpp"
 

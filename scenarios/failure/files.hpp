@@ -1,7 +1,11 @@
-// The names of the files in the folder of a failure.
+// The folder that a failure leaves: the names of its files, and what they say.
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 namespace whitewater::scenarios {
 
@@ -27,5 +31,34 @@ inline constexpr const char* report = "REPORT.md";
 inline constexpr const char* reproduce = "REPRODUCE";
 inline constexpr const char* page = "replay.html";
 }  // namespace failure_files
+
+// Everything that is needed to understand and repeat a failure. Only FolderWriter changes it.
+class FailureFolder {
+  public:
+    explicit FailureFolder(std::string path) : path_(std::move(path)) {}
+
+    const std::string& path() const { return path_; }
+    std::string file(std::string_view name) const;
+    bool has(std::string_view name) const;
+    // Returns the content of a file; empty if it can't be read.
+    std::string text_of(std::string_view name) const;
+    // Returns the path and the files with the original run, which no output may replace.
+    std::vector<std::string> originals() const;
+    // Returns the sentence about the harm that a broken rule leads to; empty if there was no
+    // search.
+    std::string harm_note() const;
+
+    // Returns true if the path is that of a failure's folder, with the files that a replay needs.
+    bool is_complete() const;
+    // Returns which file is missing and what to do, if it is an incomplete folder of a failure.
+    // Otherwise returns "".
+    std::string lack() const;
+
+  private:
+    std::string path_;
+};
+
+// Returns the folder in `directory`/failures for the failures with this ID.
+FailureFolder failure_in(const std::string& directory, const std::string& id);
 
 }  // namespace whitewater::scenarios

@@ -16,9 +16,9 @@ namespace whitewater::scenarios {
 struct RecordedRun {
     Scenario scenario;
     RunResult result;
-    sim::Trace trace;  // if the run ended its process, this ends before the last call
-    std::vector<CallPart> calls;
-    kv::Explanation explanation;
+    sim::Trace trace{};  // if the run ended its process, this ends before the last call
+    std::vector<CallPart> calls{};
+    kv::Explanation explanation{};
 };
 
 // Returns the index in `run.calls` of the call in which the event happened. If it happened at no

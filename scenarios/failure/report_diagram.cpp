@@ -1,12 +1,11 @@
 // Chooses the events of the diagram, the most telling ones first.
-#include "scenarios/failure/report_diagram.hpp"
-
 #include <algorithm>
 #include <map>
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/diagram.hpp"
 #include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/failure_report.hpp"
 
 namespace whitewater::scenarios {
 

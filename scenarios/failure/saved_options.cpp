@@ -1,13 +1,19 @@
-// Writes the options as JSON, and as words of a command.
+// Writes the options as JSON and as words of a command, and the Raft as a comment.
 #include "scenarios/failure/saved_options.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 #include "scenarios/failure/words.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
+
+// It is no line of the language, so older versions can run the file.
+constexpr std::string_view found_with_prefix = "# found with: ";
 
 std::optional<std::string> raft_option_in(const std::string& setting) {
     if (!setting.starts_with(raft_option_prefix) || setting.find('=') == std::string::npos)
@@ -35,6 +41,23 @@ std::string option_words(const SavedOptions& options) {
     if (options.fail_on) words += fmt::format(" --fail-on {}", name_of(*options.fail_on));
     if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
     return words + (options.strict ? " --strict" : "");
+}
+
+std::string with_found_with(std::string_view scenario, std::string_view raft) {
+    std::string text =
+        raft.empty() ? "" : fmt::format("{}{}\n", found_with_prefix, printable(raft));
+    while (!scenario.empty()) {
+        const std::size_t size = std::min(scenario.find('\n'), scenario.size() - 1) + 1;
+        if (!scenario.starts_with(found_with_prefix)) text += scenario.substr(0, size);
+        scenario.remove_prefix(size);
+    }
+    return text;
+}
+
+std::string found_with(const std::vector<std::string>& lines) {
+    for (const std::string& line : lines)
+        if (line.starts_with(found_with_prefix)) return line.substr(found_with_prefix.size());
+    return {};
 }
 
 }  // namespace whitewater::scenarios

@@ -43,4 +43,11 @@ struct RaftSource {
     bool is_empty() const { return file.empty() && command.empty(); }
 };
 
+// Returns the text of a scenario whose first line is a comment that names the Raft it was found
+// with, in place of an older one. If `raft` is empty, it is ours, and there is no comment.
+std::string with_found_with(std::string_view scenario, std::string_view raft);
+
+// Returns the Raft that this comment names, such as "libmine 1.4.0, 5f0c21ab"; empty without one.
+std::string found_with(const std::vector<std::string>& lines);
+
 }  // namespace whitewater::scenarios

@@ -7,11 +7,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenarios/failure/folder.hpp"
-#include "scenarios/failure/found_with.hpp"
+#include "scenarios/failure/folder_writer.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/trace/binary.hpp"
 
 namespace whitewater::testing {
@@ -34,11 +32,23 @@ std::string raft_under_test() {
     return is_ours || !run_options().raft.empty() ? run_options().raft : "the Raft of a test";
 }
 
-class TestHost final : public scenarios::FolderHost {
+class TestFolderWriter final : public scenarios::FolderWriter {
   public:
-    explicit TestHost(const PropertyExecutor& executor) : executor_(executor) {}
+    TestFolderWriter(scenarios::Finder finder, const PropertyExecutor& executor)
+        : FolderWriter(std::move(finder)), executor_(executor) {}
 
-    std::optional<RunResult> result(const Scenario& scenario) override {
+    bool write(const std::string& file, std::string_view content) override {
+        const std::string unfinished = file + ".new";
+        std::ofstream out(unfinished, std::ios::binary);
+        out.write(content.data(), static_cast<std::streamsize>(content.size()));
+        out.close();
+        std::error_code problem;
+        if (out) std::filesystem::rename(unfinished, file, problem);
+        return out && !problem;
+    }
+
+  private:
+    std::optional<RunResult> result_of(const Scenario& scenario) override {
         RunResult result = executor_.judged(run_here(scenario, run_options()));
         result.raft = raft_under_test();
         return result;
@@ -51,24 +61,10 @@ class TestHost final : public scenarios::FolderHost {
         run_here(run.scenario, options);
         set_findings(run.trace, run.result.findings);  // also that of a property
         run.trace.version = WHITEWATER_VERSION;
-        latest_trace_ = to_binary(run.trace);
-        return latest_trace_;
-    }
-    bool write(const std::string& file, std::string_view content) override {
-        const std::string unfinished = file + ".new";
-        std::ofstream out(unfinished, std::ios::binary);
-        out.write(content.data(), static_cast<std::streamsize>(content.size()));
-        out.close();
-        std::error_code problem;
-        if (out) std::filesystem::rename(unfinished, file, problem);
-        return out && !problem;
+        return to_binary(run.trace);
     }
 
-    std::string_view latest_trace() const { return as_text(ByteView(latest_trace_)); }
-
-  private:
     const PropertyExecutor& executor_;
-    Bytes latest_trace_;
 };
 
 // The count of seeds is part of the names of the tests.
@@ -118,15 +114,16 @@ std::string save_counterexample(const Scenario& scenario, const RunResult& resul
             std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
             .lexically_normal();
     const scenarios::Finder finder = finder_of_test(folder, result);
-    const std::string text = scenarios::with_found_with(to_text(*shrunk), finder.raft);
+    TestFolderWriter writer(finder, executor);
+    const std::string text = writer.text_of(*shrunk);
     RunResult found = result;
     found.raft = finder.raft;
-    TestHost host(executor);
-    scenarios::FolderWriter writer(folder, finder, host);
+    const scenarios::FailureFolder saved(folder);
     // Scripts for older versions look for the two files beside the folder.
-    const bool is_saved = writer.save(scenario, found) && writer.add(*shrunk) &&
-                          host.write(folder + ".scenario", text) &&
-                          host.write(folder + ".trace", host.latest_trace());
+    const bool is_saved =
+        writer.save(saved, scenario, found) && writer.add(saved, *shrunk) &&
+        writer.write(folder + ".scenario", text) &&
+        writer.write(folder + ".trace", saved.text_of(scenarios::failure_files::shrunk_trace));
     const std::string place =
         is_saved ? fmt::format("  report: {}/{}\n  repeat it with\n    {}\n", folder,
                                scenarios::failure_files::report, finder.test_command)

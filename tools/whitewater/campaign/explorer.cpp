@@ -1,9 +1,9 @@
 // Keeps the folder of a campaign up to date with its runs.
 #include "tools/whitewater/campaign/explorer.hpp"
 
-#include "scenarios/failure/harm/search.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
@@ -91,18 +91,17 @@ struct Explorer {
         const FailureFolder failure = folder.failure(id);
         line.clear();
         print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, id);
+        WorkerFolderWriter writer(options, line);
         // If only the harm is missing, saving would remove a scenario that somebody may have
         // edited.
-        if (!failure.has(failure_files::shrunk) && !failure.save(scenario, result, options)) return;
+        if (!failure.has(failure_files::shrunk) && !writer.save(failure, scenario, result)) return;
         if (!options.shrinks || !can_shrink(result.verdict)) return;
-        const auto show = [this](const std::string& text) { line.show(text); };
-        const auto shrunk = failure.shrink(scenario, options, show);
+        const auto shrunk = writer.shrink(failure, scenario);
         line.clear();
         if (!shrunk) return;
         // The report states the finding.
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
-        if (scenarios::may_lead_to_harm(id))
-            failure.add_with_harm(scenario, *shrunk, options, show);
+        if (scenarios::may_lead_to_harm(id)) writer.add_with_harm(failure, scenario, *shrunk);
         line.clear();
         if (const std::string note = failure.harm_note(); !note.empty()) print_err("{}\n\n", note);
     }

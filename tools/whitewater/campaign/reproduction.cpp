@@ -26,11 +26,6 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
                        options.twice ? " --twice" : "", words_of_raft(plan_of(options, {})));
 }
 
-std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
-                                 std::uint64_t seed) {
-    return command_to_run(without_setup(options), file, {seed, seed});
-}
-
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
     return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
                        words_of_raft(plan_of(options, {})));

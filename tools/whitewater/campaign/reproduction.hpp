@@ -11,9 +11,6 @@ namespace whitewater::tools {
 // quoted for a shell.
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds);
-// Does the same for a scenario that Whitewater wrote, which already has the settings.
-std::string command_to_run_saved(const SimulationOptions& options, const std::string& file,
-                                 std::uint64_t seed);
 // Returns the command for one run of a search. It needs nothing from the campaign's folder.
 std::string command_to_repeat(const Plan& plan, const RunId& run);
 

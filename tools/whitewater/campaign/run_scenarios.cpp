@@ -6,7 +6,7 @@
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
-#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
@@ -161,16 +161,17 @@ class Runner {
     // Two scenarios may fail in the same way, and the first one gets the folder. The folder of an
     // earlier command stays as it is.
     void leave_folder(const RunResult& result) {
-        const std::string path = failure_in(options_.out_folder, result.findings.front().id).path();
+        const std::string path =
+            scenarios::failure_in(options_.out_folder, result.findings.front().id).path();
         if (result.verdict == Verdict::vacuous || !folders_.insert(path).second) return;
         FailureFolder folder(path);
         for (int number = 2; folder.has("."); ++number)
             folder = FailureFolder(fmt::format("{}-{}", path, number));
         Scenario failed = scenario();
         failed.setup.seed = result.seed;
-        if (!folder.save(failed, result, options_)) return;
-        if (can_shrink(result.verdict))
-            folder.shrink(failed, options_, [this](const std::string& s) { progress_.show(s); });
+        WorkerFolderWriter writer(options_, progress_);
+        if (!writer.save(folder, failed, result)) return;
+        if (can_shrink(result.verdict)) writer.shrink(folder, failed);
         progress_.clear();
         print_err("wrote {}\n", folder.file(failure_files::report));
     }

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/runner/adapters/options.hpp"
-#include "tools/whitewater/campaign/failure/saved_raft.hpp"
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -84,12 +84,6 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
     settings.insert(settings.end(), more.begin(), more.end());
     setup = settings;
     return extract_inert_faults(setup, inert);
-}
-
-SimulationOptions without_setup(SimulationOptions options) {
-    std::erase_if(options.settings, [](const std::string& s) { return !s.starts_with("inert="); });
-    options.setup.clear();
-    return options;
 }
 
 void add_simulation_options(po::options_description& options) {

@@ -43,9 +43,6 @@ struct SimulationOptions : VerdictOptions {
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
 };
 
-// Returns the options for a scenario whose text already has the settings.
-SimulationOptions without_setup(SimulationOptions options);
-
 void add_simulation_options(boost::program_options::options_description& options);
 
 // Reads the values of these options, except for the Raft to test. Returns the mistakes.

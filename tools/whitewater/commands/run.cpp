@@ -7,7 +7,6 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -92,10 +91,11 @@ int run_command(const Words& words) {
     RunCommandOptions options;
     if (const auto errors = read_options(parsed, options); !errors.empty())
         return report_errors(errors);
-    if (parsed.files.size() == 1 && is_failure_folder(parsed.files.front()))
+    const FailureFolder folder(parsed.files.front());
+    if (parsed.files.size() == 1 && folder.is_complete())
         if (const auto errors = take_from_folder(parsed, options); !errors.empty())
             return report_errors(errors);
-    if (const std::string lacking = file_that_failure_lacks(parsed.files.front()); !lacking.empty())
+    if (const std::string lacking = folder.lack(); !lacking.empty())
         print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());

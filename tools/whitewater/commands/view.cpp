@@ -25,8 +25,8 @@ namespace {
 
 // Returns the default name of the page: "run.html" for "run.trace" and "run.trace.jsonl".
 std::string page_name(std::string name) {
-    if (is_failure_folder(name))
-        return std::filesystem::path(name) / scenarios::failure_files::page;
+    if (const scenarios::FailureFolder folder(name); folder.is_complete())
+        return folder.file(scenarios::failure_files::page);
     for (const std::string_view ending : {".jsonl", ".trace"})
         if (name.ends_with(ending)) name.erase(name.size() - ending.size());
     return name + ".html";

@@ -14,7 +14,6 @@
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/process_tree.hpp"
-#include "tools/whitewater/campaign/workers/recorded_calls.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -83,7 +82,7 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
-    RecordedRun first{scenario, result_alone(scenario, options), {}, {}, {}};
+    RecordedRun first{scenario, result_alone(scenario, options)};
     if (!record_with_calls(first, run_options(options)).empty())
         first.explanation = explanation_of(first.trace);
     if (event && (*event == 0 || *event > first.trace.records.size()))

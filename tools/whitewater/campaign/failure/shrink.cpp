@@ -1,16 +1,12 @@
 // Shows the shrinker's progress, and writes its result.
 #include <fmt/format.h>
 
-#include "scenarios/failure/found_with.hpp"
-#include "scenarios/failure/harm/search.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/progress.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -68,10 +64,9 @@ class Shrink {
         if (!is_same)
             return print_err("{} stays as it is, because its failure or its options differ\n",
                              file.folder);
-        const auto show = [this](const std::string& text) { progress_.show(text); };
         const bool is_written = scenarios::may_lead_to_harm(found.id)
-                                    ? folder.add_with_harm(failing, shrunk, options_, show)
-                                    : folder.add(shrunk, options_);
+                                    ? writer_.add_with_harm(folder, failing, shrunk)
+                                    : writer_.add(folder, shrunk);
         progress_.clear();
         if (!is_written) return;
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
@@ -79,7 +74,7 @@ class Shrink {
     }
 
     void write(const Shrunk& shrunk) {
-        const std::string text = scenarios::with_found_with(to_text(shrunk), options_.raft());
+        const std::string text = writer_.text_of(shrunk);
         if (output_.empty())
             print_lines(with_wrapped_comment(text, terminal_width()));
         else if (!write_file(output_, text))
@@ -94,7 +89,7 @@ class Shrink {
         print_err("shrunk {}{} in {} runs\n", shrunk.finding.id, saved, shrunk.runs);
         if (output_.empty()) return;
         print_out("{} steps; reproduce with\n  {}\n", shrunk.scenario.steps.size(),
-                  command_to_run_saved(options_, output_, shrunk.scenario.setup.seed));
+                  writer_.command_for(output_, shrunk.scenario.setup.seed));
     }
 
     const SimulationOptions& options_;
@@ -103,6 +98,7 @@ class Shrink {
     std::uint64_t events_at_first_ = 0;
     std::uint64_t shown_ = 0;
     ProgressLine progress_;
+    WorkerFolderWriter writer_{options_, progress_};
     PoolExecutor executor_{options_, [this] { show_progress(); }};
 };
 

@@ -15,7 +15,6 @@
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -51,12 +50,12 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
 
 Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
                                      const std::optional<Seeds>& seeds) {
-    if (const std::string lacking = file_that_failure_lacks(folder.path()); !lacking.empty())
+    if (const std::string lacking = folder.lack(); !lacking.empty())
         return about(folder.path(), lacking);
     if (!folder.has(failure_files::verdict))
         return about(folder.path(),
                      "this is no failure's folder; a campaign has them in failures/");
-    const Result<SavedVerdict> saved = folder.read_verdict();
+    const Result<SavedVerdict> saved = read_verdict(folder);
     if (!saved) return saved.errors();
     Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
     if (!failure) return failure;
@@ -119,7 +118,7 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
         failure = read_from_trace(bytes.value(), file.name, seeds);
     } else if (Result<Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name)) {
         for (const Diagnostic& warning : warnings_about(parsed.value()))
-            if (!is_failure_folder(std::filesystem::path(file.path).parent_path()))
+            if (!FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete())
                 print_diagnostic(warning);
         failure.value().scenario = std::move(parsed.value());
     } else {

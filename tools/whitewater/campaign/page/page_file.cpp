@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
@@ -74,8 +74,8 @@ const FailureStory& PageFile::story_in(const std::string& folder) {
           FailureStory::Link{failure_files::report, failure_files::report},
           FailureStory::Link{"Watch the harm",
                              fs::path(failure_files::harm) / failure_files::page}})
-        if (failure.has(link.path.c_str()))
-            story.links.push_back({link.title, seen_from(path_, failure.file(link.path.c_str()))});
+        if (failure.has(link.path))
+            story.links.push_back({link.title, seen_from(path_, failure.file(link.path))});
     return story;
 }
 

@@ -61,7 +61,7 @@ Words CampaignFolder::own_files() const {
 }
 
 FailureFolder CampaignFolder::failure(const std::string& id) const {
-    return failure_in(path_, id);
+    return scenarios::failure_in(path_, id);
 }
 
 bool CampaignFolder::has_plan() const {

@@ -5,7 +5,7 @@
 //     report.txt      the summary
 //     index.html      the page
 //     times.json      the real time that each scenario took, for JUnit
-//     failures/       one folder per ID (failure/folder.hpp)
+//     failures/       one folder per ID (scenarios/failure/files.hpp)
 //
 // The report follows from the first two alone. So a campaign that was killed can go on behind the
 // last complete line, and ends in the same report.
@@ -15,7 +15,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 
 namespace whitewater::tools {

@@ -5,6 +5,7 @@
 #include <functional>
 #include <vector>
 
+#include "scenarios/failure/recorded_run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 
@@ -16,11 +17,15 @@ scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
                                   const SimulationOptions& options);
 Bytes trace_alone(const scenarios::Scenario& scenario, const SimulationOptions& options);
 
+// Also records the calls to the Raft. Fills in the trace and the calls, which include the last one
+// if the run ends its process.
+Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options);
+
 class PoolExecutor : public scenarios::Executor {
   public:
-    // `report` is called from time to time while scenarios run. Both must outlive this object.
-    PoolExecutor(const SimulationOptions& options, std::function<void()> report)
-        : options_(options), report_(std::move(report)) {}
+    // `report` is called from time to time while scenarios run.
+    PoolExecutor(SimulationOptions options, std::function<void()> report)
+        : options_(std::move(options)), report_(std::move(report)) {}
 
     void run(const std::vector<scenarios::Scenario>& scenarios, const Bounds& bounds,
              const std::function<bool(const scenarios::RunResult&)>& next) override;
@@ -29,7 +34,7 @@ class PoolExecutor : public scenarios::Executor {
     bool is_applicable(const scenarios::Scenario& scenario) const override;
 
   private:
-    const SimulationOptions& options_;
+    SimulationOptions options_;
     std::function<void()> report_;
 };
 

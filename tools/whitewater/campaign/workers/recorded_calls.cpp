@@ -1,11 +1,10 @@
 // Passes the calls through a file in memory, which outlives the worker.
-#include "tools/whitewater/campaign/workers/recorded_calls.hpp"
-
 #include <unistd.h>
 
 #include <algorithm>
 
 #include "sim/base/check.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/recordings.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"

@@ -1,5 +1,5 @@
-// Looks for the files of a Raft, and compares the names of two.
-#include "tools/whitewater/campaign/failure/saved_raft.hpp"
+// Reads verdict.json, looks for the files of its Raft, and compares the names of two Rafts.
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,8 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/found_with.hpp"
-#include "tools/whitewater/campaign/failure/folder.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -16,18 +15,46 @@ namespace whitewater::tools {
 
 namespace {
 
+SavedRaft saved_raft_in(const Json& json) {
+    return {{json.value("file", ""),
+             json.contains("file") ? "" : json.at("command").get<std::string>()},
+            json.at("directory").get<std::string>(),
+            json.at("directory_from_folder").get<std::string>(),
+            json.at("needs").get<Words>()};
+}
+
 // Older folders have no comment in their scenarios.
 std::string raft_of_folder(const std::filesystem::path& file) {
     const std::string name = file.filename();
     const FailureFolder folder(file.parent_path());
     const bool is_ours = name == failure_files::shrunk || name == failure_files::scenario ||
                          name == failure_files::plain;
-    if (!is_ours || !folder.has(failure_files::verdict)) return {};
-    const Result<SavedVerdict> saved = folder.read_verdict();
+    if (!is_ours) return {};
+    const Result<SavedVerdict> saved = read_verdict(folder);
     return saved ? saved.value().raft : "";
 }
 
 }  // namespace
+
+Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
+    const std::string name = folder.file(failure_files::verdict);
+    const Result<Bytes> bytes = read_file(name);
+    if (!bytes) return bytes.errors();
+    SavedVerdict saved;
+    auto errors = read_json(as_text(bytes.value()), {name, 1, 1}, [&](const Json& json) {
+        const Json& finding = json.at("findings").at(0);
+        finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
+        saved.event = count_in(finding.at("event"));
+        saved.is_of_step = count_in(finding.at("line")) != 0;
+        saved.raft = json.value("raft", "");
+        if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
+        saved.test_command = json.value("test_command", "");
+        saved.terms = terms_in(json);
+        saved.options = verdict_options_in(json.at("options"));
+    });
+    if (!errors.empty()) return errors;
+    return saved;
+}
 
 Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder) {
     using std::filesystem::path;
@@ -51,7 +78,7 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
 }
 
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
-    std::string found = found_with(scenario);
+    std::string found = scenarios::found_with(scenario.source.lines);
     if (found.empty()) found = raft_of_folder(scenario.source.file);
     const auto name = [](const std::string& title) {
         return title.substr(0, title.find_first_of(" ,"));

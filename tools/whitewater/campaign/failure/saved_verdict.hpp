@@ -1,14 +1,16 @@
-// The Raft that a failure was found with: finds it again, or says that it is missing.
+// Reads what a failure's folder remembers: its finding, its options, and its Raft.
 #pragma once
 
 #include <string>
 
-#include "scenarios/failure/saved_options.hpp"
-#include "scenarios/language/scenario.hpp"
-#include "sim/base/result.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "scenarios/failure/files.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
 
 namespace whitewater::tools {
+
+using scenarios::FailureFolder;
+// NOLINTNEXTLINE(misc-unused-alias-decls): callers of file() and has() use it
+namespace failure_files = scenarios::failure_files;
 
 // The field "raft_source" of verdict.json.
 struct SavedRaft {
@@ -17,6 +19,20 @@ struct SavedRaft {
     std::string directory_from_folder;  // the same as a relative path
     Words needs;                        // the files that the source names
 };
+
+// The part of verdict.json that a replay needs.
+struct SavedVerdict {
+    std::string id;           // version 1 has only the old signature
+    sim::Seq event = 0;       // at which the run failed
+    bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
+    std::string raft;         // empty: ours
+    SavedRaft source;
+    std::string test_command;  // if a test program found it
+    Guest::Terms terms;
+    VerdictOptions options;
+};
+
+Result<SavedVerdict> read_verdict(const FailureFolder& folder);
 
 // Returns the directory in which the source is valid now. That is the first of these that has its
 // files: the one that has moved with the folder, the old one, or the working directory.

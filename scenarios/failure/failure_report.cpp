@@ -1,13 +1,11 @@
 // Writes the sections of a report. Each has a limit, and the calls get the room that is left.
-#include "scenarios/failure/report.hpp"
+#include "scenarios/failure/failure_report.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cctype>
 
-#include "scenarios/failure/call_list.hpp"
-#include "scenarios/failure/report_diagram.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"

@@ -1,0 +1,187 @@
+// Decides what each file of a failure holds, and in which order they are written.
+#include "scenarios/failure/folder_writer.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "scenarios/failure/judge.hpp"
+#include "scenarios/failure/words.hpp"
+#include "scenarios/runner/report.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+std::string flag_words(const Finder& finder) {
+    std::string words;
+    for (const std::string& flag : finder.raft_flags) words += " " + flag;
+    return words;
+}
+
+// The folder may move alone, or together with the Raft. So this notes the working directory in both
+// ways, and the files by which it can be recognized.
+nlohmann::ordered_json source_json(const RaftSource& source, const std::string& folder) {
+    std::error_code none;
+    std::vector<std::string> files;
+    if (!source.file.empty()) files.push_back(source.file);
+    std::istringstream words(source.command);
+    for (std::string word; words >> word;)
+        if (std::filesystem::is_regular_file(word, none)) files.push_back(word);
+    const std::filesystem::path here = std::filesystem::current_path(none);
+    nlohmann::ordered_json json;
+    json[source.file.empty() ? "command" : "file"] = source.file + source.command;
+    json["directory"] = here.string();
+    json["directory_from_folder"] = std::filesystem::proximate(here, folder, none).string();
+    json["needs"] = files;
+    return json;
+}
+
+std::string verdict_text(const Scenario& scenario, const RunResult& result, const Finder& finder,
+                         const std::string& folder) {
+    auto json =
+        nlohmann::ordered_json::parse(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
+    json["format"] = folder_format_version;
+    json["options"] = json_of(finder.options);
+    if (!finder.raft_flags.empty()) json["raft_flags"] = finder.raft_flags;
+    if (!finder.source.is_empty()) json["raft_source"] = source_json(finder.source, folder);
+    if (!finder.test_command.empty()) json["test_command"] = finder.test_command;
+    return json_line(json);
+}
+
+// Removes what tells of an earlier failure, apart from the files that are always replaced. Other
+// files in the folder of the harm are somebody's own, so they stay.
+void remove_earlier_failure(const FailureFolder& folder) {
+    using namespace failure_files;
+    std::error_code may_be_missing;
+    const FailureFolder inner(folder.file(harm));
+    for (const char* name : {shrunk, shrunk_trace, plain, trace, standard_error, report, page}) {
+        std::filesystem::remove(folder.file(name), may_be_missing);
+        std::filesystem::remove(inner.file(name), may_be_missing);
+    }
+    std::filesystem::remove(folder.file(harm_note), may_be_missing);
+    for (const char* name : {scenario, verdict, reproduce})
+        std::filesystem::remove(inner.file(name), may_be_missing);
+    if (std::filesystem::is_directory(inner.path(), may_be_missing))
+        std::filesystem::remove(inner.path(), may_be_missing);
+}
+
+}  // namespace
+
+std::string FolderWriter::text_of(const Shrunk& shrunk) const {
+    return with_found_with(to_text(shrunk), finder_.raft);
+}
+
+std::string FolderWriter::command_for(const std::string& file, std::uint64_t seed) const {
+    if (finder_.needs_test) return finder_.test_command;
+    std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
+                                      option_words(finder_.options));
+    const RaftSource& source = finder_.source;
+    if (source.is_empty()) return command;
+    return fmt::format("{} --raft{} {}{}   # {}", command, source.file.empty() ? "-command" : "",
+                       shell_word(source.file + source.command), flag_words(finder_),
+                       printable(finder_.raft));
+}
+
+bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
+                        const RunResult& result) {
+    std::error_code reported_by_write;
+    std::filesystem::create_directories(folder.path(), reported_by_write);
+    const std::string text = with_found_with(print(scenario), finder_.raft);
+    // Line numbers must refer to the file.
+    RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
+    if (!write(run.scenario.source.file, text)) return false;
+    remove_earlier_failure(folder);
+    if (!write(folder.file(failure_files::verdict),
+               verdict_text(scenario, result, finder_, folder.path())))
+        return false;
+    if (!result.standard_error.empty())
+        write(folder.file(failure_files::standard_error), result.standard_error);
+    if (!tell(folder, run, {failure_files::scenario, text})) return false;
+    if (!run.trace.records.empty()) save_plain_form(folder, run);
+    return true;
+}
+
+// Writes the run as plain steps, if they fail in the same way.
+void FolderWriter::save_plain_form(const FailureFolder& folder, const RecordedRun& run) {
+    const Finding& failure = run.result.findings.front();
+    const auto plain = plain_steps(run.scenario, run.trace, failure, Loads::kept);
+    const std::optional<RunResult> result = plain ? result_of(*plain) : std::nullopt;
+    if (result && !result->findings.empty() && result->findings.front().id == failure.id)
+        write(folder.file(failure_files::plain), with_found_with(print(*plain), finder_.raft));
+}
+
+bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
+    return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, "");
+}
+
+bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
+                       const HarmAnswer& answer) {
+    if (!keep_earlier(folder, shrunk)) return false;
+    std::string note =
+        fmt::format("No harm was found in {} further runs, which doesn't prove that there is none.",
+                    answer.runs);
+    std::string section = harm_section(note);
+    if (const std::optional<Shrunk>& harm = answer.harm) {
+        const FailureFolder inner(folder.file(failure_files::harm));
+        if (!keep_earlier(inner, *harm)) return false;
+        const std::optional<RunResult> result = result_of(harm->scenario);
+        if (!result || result->findings.empty()) return false;
+        if (!save(inner, harm->scenario, *result) || !save_shrunk(inner, *harm, "")) return false;
+        note =
+            printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence));
+        const std::string saved = fmt::format("{}/{}", failure_files::harm, failure_files::shrunk);
+        section = harm_section(note, print(scenario_of(draft_of(harm->scenario))),
+                               command_for(saved, result->seed));
+    }
+    return save_shrunk(folder, shrunk, section) &&
+           write(folder.file(failure_files::harm_note), note + "\n");
+}
+
+// Somebody may have edited the shrunk scenario, so one that differs stays under another name.
+// Returns false if it could not be kept.
+bool FolderWriter::keep_earlier(const FailureFolder& folder, const Shrunk& shrunk) {
+    const char* const earlier = failure_files::shrunk;
+    if (!folder.has(earlier) || folder.text_of(earlier) == text_of(shrunk)) return true;
+    for (int number = 1;; ++number)
+        if (const std::string name = fmt::format("earlier-{}.scenario", number); !folder.has(name))
+            return keep(folder.file(earlier), folder.file(name));
+}
+
+bool FolderWriter::save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,
+                               const std::string& harm) {
+    const std::string text = text_of(shrunk);
+    const Scenario saved = parse(text, folder.file(failure_files::shrunk)).value();
+    const std::optional<RunResult> result = result_of(saved);
+    if (!result || result->findings.empty()) return false;
+    RecordedRun run{saved, *result};
+    // The scenario comes last, because it says that the folder is complete.
+    return tell(folder, run, {failure_files::shrunk, text, harm}) && write(saved.source.file, text);
+}
+
+bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, ReportContext context) {
+    using namespace failure_files;
+    context.is_shrunk = context.scenario_file == shrunk;
+    const std::string command = command_for(run.scenario.source.file, run.result.seed);
+    if (!write(folder.file(reproduce), command + "\n")) return false;
+    // An undecided run may have a hundred million events.
+    const Bytes binary = run.result.verdict == Verdict::undecided ? Bytes() : record(run);
+    if (!binary.empty()) {
+        if (auto judged = judge(run.trace, folder.path(), ExplainMode::with_explanation))
+            run.explanation = std::move(judged.value().explanation);
+        const std::string html = page_of(binary, run.result, command);
+        if (!write(folder.file(context.is_shrunk ? shrunk_trace : trace), as_text(binary)) ||
+            (!html.empty() && !write(folder.file(page), html)))
+            return false;
+    }
+    context.command = command_for(context.scenario_file, run.result.seed);
+    context.options = option_words(finder_.options) + flag_words(finder_);
+    if (finder_.needs_test) context.scenario_file.clear();
+    return write(folder.file(report), failure_report(run, context));
+}
+
+}  // namespace whitewater::scenarios

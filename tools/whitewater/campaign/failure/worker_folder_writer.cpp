@@ -1,0 +1,100 @@
+// Shrinks a failure and searches for its harm, each for a limited time.
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+
+#include <chrono>
+
+#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Shrunk;
+
+namespace {
+
+// Most failures take a few seconds. A hang takes ten for each run that has it.
+constexpr std::chrono::seconds time_to_shrink(60);
+constexpr std::chrono::seconds time_for_harm(30);  // to find it, and again to shrink it
+
+// Returns options whose runs count as interrupted after this time.
+SimulationOptions limited_to(std::chrono::seconds time, SimulationOptions options) {
+    options.is_interrupted = [by_user = options.is_interrupted,
+                              deadline = std::chrono::steady_clock::now() + time] {
+        return by_user() || std::chrono::steady_clock::now() > deadline;
+    };
+    return options;
+}
+
+// The text of a saved scenario already has the settings.
+scenarios::Finder finder_of(const SimulationOptions& options) {
+    scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
+    std::erase_if(saved.settings, [](const std::string& s) { return !s.starts_with("inert="); });
+    if (options.guest == nullptr) return {saved};
+    return {saved, options.raft(), options.guest->source(), options.terms.flags()};
+}
+
+}  // namespace
+
+WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
+    : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
+
+std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
+                                                 const Scenario& scenario) {
+    std::string line = "shrinking";
+    PoolExecutor executor(limited_to(time_to_shrink, options_), [&] { progress_.show(line); });
+    scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
+        line =
+            fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
+    });
+    std::optional<Shrunk> shrunk = shrinker.shrink(scenario);
+    if (!shrunk || options_.is_interrupted() || !add(folder, *shrunk)) return std::nullopt;
+    return shrunk;
+}
+
+bool WorkerFolderWriter::add_with_harm(const FailureFolder& folder, const Scenario& found,
+                                       const Shrunk& shrunk) {
+    scenarios::HarmQuestion question{hazard_word(shrunk.finding), {shrunk.scenario, found}};
+    if (options_.guest) question.missing = options_.guest->raft().unsupported_features();
+    SimulationOptions knowing = options_;
+    knowing.known.insert(question.word);
+    std::string line = "looking for the harm that it leads to";
+    PoolExecutor searcher(limited_to(time_for_harm, knowing), [&] { progress_.show(line); });
+    scenarios::HarmAnswer answer = search_harm(question, searcher);
+    if (answer.harm) {
+        line = "shrinking " + answer.harm->finding.id;
+        PoolExecutor shrinker(limited_to(time_for_harm, knowing), [&] { progress_.show(line); });
+        answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
+    }
+    return !options_.is_interrupted() && add(folder, shrunk, answer);
+}
+
+bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
+    return write_file(file, content);
+}
+
+std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
+    RunResult result = result_alone(scenario, options_);
+    return was_interrupted(result) ? std::nullopt : std::optional(std::move(result));
+}
+
+Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
+    return record_with_calls(run, run_options(options_));
+}
+
+std::string WorkerFolderWriter::page_of(const Bytes& trace, const RunResult& result,
+                                        const std::string& command) {
+    return page_of_run(trace, result, command);
+}
+
+bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
+    const Result<Bytes> bytes = read_file(earlier);
+    if (!bytes) print_unwritten(to_text(bytes.errors().front()));
+    if (!bytes || !write_file(copy, as_text(bytes.value()))) return false;
+    print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
+    return true;
+}
+
+}  // namespace whitewater::tools

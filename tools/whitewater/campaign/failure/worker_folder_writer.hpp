@@ -1,0 +1,44 @@
+// Gives the writer of a failure's folder its runs. They happen in workers, so that a Raft may
+// crash.
+#pragma once
+
+#include "scenarios/failure/folder_writer.hpp"
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/support/progress.hpp"
+
+namespace whitewater::tools {
+
+class WorkerFolderWriter final : public scenarios::FolderWriter {
+  public:
+    // Both must outlive this object.
+    WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
+
+    // Shrinks the failure for at most a minute, adds the result, and returns it. Returns nullopt
+    // if that fails, and after Ctrl-C.
+    std::optional<scenarios::Shrunk> shrink(const FailureFolder& folder,
+                                            const scenarios::Scenario& scenario);
+    // Adds the shrunk run of a broken rule, but first searches its futures for half a minute.
+    // `found` is the failure before it was shrunk. After Ctrl-C, it changes nothing.
+    bool add_with_harm(const FailureFolder& folder, const scenarios::Scenario& found,
+                       const scenarios::Shrunk& shrunk);
+
+    bool write(const std::string& file, std::string_view content) override;
+
+  private:
+    std::optional<scenarios::RunResult> result_of(const scenarios::Scenario& scenario) override;
+    Bytes record(scenarios::RecordedRun& run) override;
+    std::string page_of(const Bytes& trace, const scenarios::RunResult& result,
+                        const std::string& command) override;
+    bool keep(const std::string& earlier, const std::string& copy) override;
+
+    const SimulationOptions& options_;
+    ProgressLine& progress_;
+};
+
+// Returns whether a failure with this verdict has a shorter form.
+inline bool can_shrink(scenarios::Verdict verdict) {
+    using enum scenarios::Verdict;
+    return verdict != undecided && verdict != nondeterministic;
+}
+
+}  // namespace whitewater::tools
