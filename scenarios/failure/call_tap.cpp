@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <memory>
 #include <utility>
 
-#include "scenarios/failure/guest_tap.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -55,16 +55,13 @@ CallTap::CallTap(RunOptions& options, Listener listener)
       next_(options.recording == nullptr ? collector_ : *options.recording) {
     options.recording = this;
     if (options.guest != nullptr) {
-        guest_ = std::make_unique<GuestTap>(options.guest->adapter(), *this);
-        options.consensus = guest_->factory();
+        options.consensus = tapped_guest(*options.guest, *this);
         return;
     }
     options.consensus = [this, real = options.consensus](const raft::Settings& settings) {
         return std::make_unique<TappedConsensus>(real(settings), settings.self, *this);
     };
 }
-
-CallTap::~CallTap() = default;
 
 void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
     // An audited scenario first runs without a trace. Any other call follows an event.

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <string>
 
 #include "scenarios/runner/run.hpp"
@@ -29,8 +28,6 @@ struct CallPart {
     std::string words;  // of a message, in the library's own words
 };
 
-class GuestTap;
-
 class CallTap final : public sim::Sink {
   public:
     // Gets each call just before it is made, and each action at once. So it knows the last call of
@@ -41,7 +38,6 @@ class CallTap final : public sim::Sink {
     // `options.recording`, or else to `options.trace`. REQUIRES: `options.trace` is set, and no
     // other tap exists.
     CallTap(RunOptions& options, Listener listener);
-    ~CallTap() override;
     CallTap(const CallTap&) = delete;
 
     void tell(CallPart::Kind kind, NodeId node, std::string text, std::string words = {}) const;
@@ -56,7 +52,10 @@ class CallTap final : public sim::Sink {
     sim::Collector collector_;
     sim::Sink& next_;
     sim::Seq last_ = 0;
-    std::unique_ptr<GuestTap> guest_;  // null: the Raft is ours
 };
+
+// Returns a factory for servers of the guest that tell `tap` about each call and each action. Both
+// must outlive the factory, and the factory must outlive its servers.
+kv::ConsensusFactory tapped_guest(const GuestRaft& guest, const CallTap& tap);
 
 }  // namespace whitewater::scenarios

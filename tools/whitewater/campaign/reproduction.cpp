@@ -41,4 +41,14 @@ std::string command_to_repeat(const Plan& plan, const RunId& run) {
                        option_words(plan.options), words_of_raft(plan));
 }
 
+std::string next_step(std::string_view purpose, const std::string& command) {
+    return fmt::format("next, {}\n  {}\n", purpose, printable(command));
+}
+
+// The command may end with a comment, so the option follows its first two words.
+std::string next_step_to_explain(std::string command) {
+    command.insert(command.find(' ', command.find(' ') + 1), " --explain");
+    return next_step("read how it happened", command);
+}
+
 }  // namespace whitewater::tools

@@ -1,4 +1,4 @@
-// The command that repeats a run.
+// The command that repeats a run, and the lines that suggest one.
 #pragma once
 
 #include <string>
@@ -16,5 +16,11 @@ std::string command_to_repeat(const Plan& plan, const RunId& run);
 
 // Returns the command that repeats the run in a trace, which holds its scenario and its settings.
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace);
+
+// Returns the lines that suggest a command. `purpose` is an imperative.
+std::string next_step(std::string_view purpose, const std::string& command);
+
+// Suggests to repeat a command of ours with --explain.
+std::string next_step_to_explain(std::string command);
 
 }  // namespace whitewater::tools

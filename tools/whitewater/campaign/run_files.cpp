@@ -6,7 +6,9 @@
 #include <filesystem>
 #include <utility>
 
+#include "scenarios/runner/report.hpp"
 #include "sim/trace/json.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
@@ -43,6 +45,14 @@ std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles
 
 }  // namespace
 
+// Ctrl-C doesn't stop this run: its result is known, so finish recording it.
+const Bytes& RunFiles::binary(scenarios::RunId run) {
+    if (!kept_ || kept_->first != run)
+        keep(run, trace_of(options_.scenarios, run_options(options_),
+                           {run.scenario, run.seed, nullptr}));
+    return kept_->second;
+}
+
 bool RunFiles::should_write(Rank rank) const {
     return are_wanted() && (!written_.has_value() || *written_ < rank);
 }
@@ -52,25 +62,25 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     written_ = rank;
     const std::string run = run_text(options_.scenarios[scenario], result, rank);
     write_standard_error(options_.trace_file, result.standard_error);
-    const Bytes& binary = recordings_.binary(scenario, result.seed);
-    if (binary.empty()) {
+    const Bytes& trace = binary({result.seed, scenario});
+    if (trace.empty()) {
         print_err("cannot record seed {}, because its first event ended the process\n",
                   result.seed);
         return;
     }
     if (!options_.trace_file.empty())
-        write_trace(binary, fmt::format("{}{} events", run, result.figures.records));
+        write_trace(trace, fmt::format("{}{} events", run, result.figures.records));
     if (!options_.html_file.empty())
-        tools::write(options_.html_file, page_of_run(binary, result, reproduction),
+        tools::write(options_.html_file, page_of_run(trace, result, reproduction),
                      run + "open it in a browser");
 }
 
-void RunFiles::write_trace(const Bytes& binary, const std::string& remark) const {
+void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
     const std::string& file = options_.trace_file;
-    if (!file.ends_with(".jsonl")) return tools::write(file, as_text(ByteView(binary)), remark);
+    if (!file.ends_with(".jsonl")) return tools::write(file, as_text(trace), remark);
     // The text repeats each value that was read, so it may be far larger than the trace.
     FileWriter writer(file);
-    sim::write_jsonl(trace_in(binary), [&writer](std::string_view text) { writer.write(text); });
+    sim::write_jsonl(trace_in(trace), [&writer](std::string_view text) { writer.write(text); });
     if (const std::string problem = writer.commit(); !problem.empty())
         return print_unwritten(problem);
     print_err("wrote {} ({})\n", file, remark);
@@ -95,6 +105,15 @@ kv::Explanation explanation_of(const sim::Trace& trace) {
     if (!judged) return {};
     report_refuted_steps(judged.value().explanation);
     return std::move(judged.value().explanation);
+}
+
+void print_failure(const Scenario& scenario, const RunResult& result, const std::string& command,
+                   const sim::Trace* trace) {
+    const kv::Explanation explanation =
+        trace != nullptr ? explanation_of(*trace) : kv::Explanation();
+    print_wrapped(failure_lines(scenario, result, explanation));
+    if (trace != nullptr) print_lines(to_text(explanation, *trace, title_of_explanation(true)));
+    print_wrapped("reproduce with\n  " + command + "\n");
 }
 
 }  // namespace whitewater::tools

@@ -1,4 +1,4 @@
-// Writes the files for --trace and --html, and decides which run they show.
+// Shows a run: writes the files for --trace and --html, explains it, and prints its failure.
 #pragma once
 
 #include <cstdint>
@@ -6,10 +6,8 @@
 #include <string>
 
 #include "kv/explanation/explanation.hpp"
-#include "scenarios/runner/run.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/runner/tally.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
-#include "tools/whitewater/campaign/workers/recordings.hpp"
 
 namespace whitewater::tools {
 
@@ -20,9 +18,18 @@ class RunFiles {
     // How a run competes for the files. A later rank replaces an earlier one.
     enum class Rank : std::uint8_t { the_only_one, shows_the_bug, failed };
 
-    // Both must outlive this object.
-    RunFiles(const RunCommandOptions& options, Recordings& recordings)
-        : options_(options), recordings_(recordings) {}
+    // `options` must outlive this object.
+    explicit RunFiles(const RunCommandOptions& options) : options_(options) {}
+
+    // Returns the binary trace of a run of options.scenarios. It is empty if the run cannot be
+    // recorded, because its first event ended the process.
+    //
+    // Recording every run would be slow, so a run that somebody wants to see is repeated, which
+    // gives the same result. The last trace is kept, because the files and the explanation often
+    // show the same run.
+    const Bytes& binary(scenarios::RunId run);
+    // Keeps the trace of a run that was already recorded.
+    void keep(scenarios::RunId run, Bytes trace) { kept_ = {run, std::move(trace)}; }
 
     bool are_wanted() const { return !options_.trace_file.empty() || !options_.html_file.empty(); }
     // Returns true if a run of this rank should replace what was written so far.
@@ -34,10 +41,10 @@ class RunFiles {
     std::string unwritten() const;
 
   private:
-    void write_trace(const Bytes& binary, const std::string& remark) const;
+    void write_trace(const Bytes& trace, const std::string& remark) const;
 
     const RunCommandOptions& options_;
-    Recordings& recordings_;
+    std::optional<std::pair<scenarios::RunId, Bytes>> kept_;
     std::optional<Rank> written_;
 };
 
@@ -47,5 +54,10 @@ std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);
+
+// Prints the failure, how it happened, and the command that repeats it. Each finding appears once.
+// If `trace` is null, there is no explanation.
+void print_failure(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
+                   const std::string& command, const sim::Trace* trace);
 
 }  // namespace whitewater::tools

@@ -7,7 +7,6 @@
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/failure_text.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
@@ -110,7 +109,7 @@ class Runner {
         const RunResult& result = answer.result;
         const bool is_interrupted = result.verdict == Verdict::interrupted;
         const bool is_recorded = !answer.trace.empty();
-        if (is_recorded) recordings_.add(current_, result.seed, std::move(answer.trace));
+        if (is_recorded) files_.keep({result.seed, current_}, std::move(answer.trace));
         if (!is_many() && (is_recorded || !is_interrupted))
             write_files(result, RunFiles::Rank::the_only_one);
         if (options_.json) print_json(result);
@@ -193,7 +192,7 @@ class Runner {
 
     std::optional<sim::Trace> trace_to_explain(std::uint64_t seed) {
         if (!options_.explain) return std::nullopt;
-        const Bytes& binary = recordings_.binary(current_, seed);
+        const Bytes& binary = files_.binary({seed, current_});
         return binary.empty() ? std::nullopt : std::optional(trace_in(binary));
     }
 
@@ -210,8 +209,8 @@ class Runner {
                                     (result.verdict != Verdict::passed || !is_many());
         kv::Explanation explanation;
         if (should_explain)
-            if (const Bytes& binary = recordings_.binary(current_, result.seed); !binary.empty())
-                explanation = explanation_of(trace_in(binary));
+            if (const auto trace = trace_to_explain(result.seed))
+                explanation = explanation_of(*trace);
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
@@ -279,8 +278,7 @@ class Runner {
     const RunCommandOptions& options_;
     const Plan plan_ = plan_of(options_, options_.scenarios);
     Summary summary_{plan_};
-    Recordings recordings_{options_};
-    RunFiles files_{options_, recordings_};
+    RunFiles files_{options_};
     std::set<std::string> folders_;  // of failures
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario

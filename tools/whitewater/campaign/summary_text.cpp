@@ -7,7 +7,7 @@
 
 #include "scenarios/runner/judge/substance.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/failure_text.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"

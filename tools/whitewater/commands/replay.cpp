@@ -1,6 +1,5 @@
 // whitewater replay: repeats a saved failure with today's code, and says whether it is still there.
 #include "tools/whitewater/campaign/failure/replay.hpp"
-#include "tools/whitewater/campaign/failure/debug.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -1,6 +1,4 @@
 // Finds the call with a first run in a worker, because only later events show which one it is.
-#include "tools/whitewater/campaign/failure/debug.hpp"
-
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -10,6 +8,7 @@
 #include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/shrink/local_executor.hpp"
+#include "tools/whitewater/campaign/failure/replay.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"

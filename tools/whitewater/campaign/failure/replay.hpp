@@ -1,4 +1,4 @@
-// Repeats a saved failure with today's code, and says whether it is still there.
+// Repeats a saved failure with today's code, to see whether it is still there or to debug it.
 #pragma once
 
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
@@ -14,5 +14,10 @@ std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words
 // fails. The first one is the run as it was found. If there is no shrunk run, both failures are the
 // same. Prints the result and returns the exit code.
 int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options);
+
+// Runs the first of `options.scenarios`, and stops just before the call to the Raft in which the
+// event happens. Without an event, that is the explanation's cause. Prints the result and returns
+// the exit code, unless the Raft ends the process.
+int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event);
 
 }  // namespace whitewater::tools

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "tools/whitewater/campaign/workers/recordings.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {

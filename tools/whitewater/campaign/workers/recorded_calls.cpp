@@ -5,7 +5,6 @@
 
 #include "sim/base/check.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/campaign/workers/recordings.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"
 
@@ -18,12 +17,7 @@ namespace {
 void append_call_part(int file, const CallPart& part) {
     Bytes bytes;
     Writer to(bytes);
-    to.u8(static_cast<std::uint8_t>(part.kind));
-    to.u32(part.node.value);
-    to.u64(part.after);
-    to.u64(static_cast<std::uint64_t>(part.time.us));
-    to.blob(as_bytes(part.text));
-    to.blob(as_bytes(part.words));
+    write_call(part, to);
     const ssize_t written = ::write(file, bytes.data(), bytes.size());
     CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
 }
@@ -34,13 +28,7 @@ std::vector<CallPart> call_parts_in(int file) {
         std::max<ssize_t>(::pread(file, bytes.data(), bytes.size(), 0), 0)));
     std::vector<CallPart> parts;
     for (Reader from(bytes); from.ok() && !from.at_end();) {
-        CallPart part;
-        part.kind = static_cast<CallPart::Kind>(from.u8());
-        part.node = {from.u32()};
-        part.after = from.u64();
-        part.time = Time{static_cast<std::int64_t>(from.u64())};
-        part.text = as_text(from.blob());
-        part.words = as_text(from.blob());
+        CallPart part = read_call(from);
         if (from.ok()) parts.push_back(std::move(part));
     }
     return parts;

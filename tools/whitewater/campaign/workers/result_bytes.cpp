@@ -1,4 +1,4 @@
-// Lists the fields of a result once, for writing and for reading.
+// Lists the fields of a result and of a call once, for writing and for reading.
 #include <algorithm>
 #include <tuple>
 #include <type_traits>
@@ -34,6 +34,10 @@ auto fields_of(scenarios::RunResult& of) {
     return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
                     of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
                     of.excused, of.stacks);
+}
+
+auto fields_of(scenarios::CallPart& of) {
+    return std::tie(of.kind, of.node, of.after, of.time, of.text, of.words);
 }
 
 // A worker is the same program, so plain values can travel as they are in memory.
@@ -89,6 +93,14 @@ scenarios::RunResult read_result(Reader& from) {
     auto result = read_value<scenarios::RunResult>(from);
     CHECK(from.ok(), "a worker sent an incomplete result");
     return result;
+}
+
+void write_call(const scenarios::CallPart& part, Writer& to) {
+    write_value(part, to);
+}
+
+scenarios::CallPart read_call(Reader& from) {
+    return read_value<scenarios::CallPart>(from);
 }
 
 }  // namespace whitewater::tools

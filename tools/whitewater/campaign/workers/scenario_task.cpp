@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "scenarios/runner/findings.hpp"
+#include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
 
 namespace whitewater::tools {
@@ -15,15 +16,12 @@ using scenarios::Scenario;
 
 namespace {
 
-// Returns the result of a run that an exception ended.
-RunResult result_of(const std::exception& failure, std::uint64_t seed) {
-    scenarios::Finding finding = scenarios::finding_of(failure);
-    finding.at = activity().now;
-    finding.event = activity().event;
+// Returns the result of a run that an exception or the death of its worker ended.
+RunResult result_with(const scenarios::Finding& finding, std::uint64_t seed) {
     RunResult result;
     result.seed = seed;
     result.verdict = finding.verdict;
-    result.findings.push_back(finding);
+    result.findings = {finding};
     return result;
 }
 
@@ -32,7 +30,9 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
     try {
         return task.is_twice ? run_twice(scenario, options) : run(scenario, options);
     } catch (const std::exception& failure) {
-        RunResult result = result_of(failure, options.seed);
+        RunResult result = result_with(scenarios::finding_of(failure), options.seed);
+        result.findings.front().at = activity().now;
+        result.findings.front().event = activity().event;
         if (options.recording != nullptr) scenarios::set_findings(*options.trace, result.findings);
         return result;
     }
@@ -103,10 +103,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         return answer;
     }
     const Activity& activity = outcome.death->activity;
-    RunResult& result = answer.result;
-    result.seed = outcome.seed;
-    result.findings.push_back(finding_for(*outcome.death));
-    result.verdict = result.findings.front().verdict;
+    RunResult& result = answer.result = result_with(finding_for(*outcome.death), outcome.seed);
     result.standard_error = outcome.death->output;
     result.figures.ended = activity.now;
     result.figures.steps = activity.steps;
@@ -136,6 +133,12 @@ Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
     return outcome_alone(partial_recording(scenarios, options, *outcome.death),
                          {outcome.scenario, outcome.seed, nullptr})
         .answer;
+}
+
+sim::Trace trace_in(const Bytes& binary) {
+    Result<sim::Trace> trace = sim::from_binary(binary, "the recorded run");
+    CHECK(bool(trace), "cannot read a trace that was just recorded");
+    return std::move(trace.value());
 }
 
 }  // namespace whitewater::tools

@@ -1,5 +1,7 @@
-// Compares a run in the middle of a batch with the same run alone.
+// Repeats a run alone, to see what came before its death, or whether earlier runs changed it.
 #include <fmt/format.h>
+
+#include <utility>
 
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
@@ -27,6 +29,22 @@ std::string outcome_of(const RunResult& result) {
 }
 
 }  // namespace
+
+void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions options,
+                 const Assignment& assignment, RunResult& result) {
+    const std::uint64_t steps = result.figures.steps;
+    if (result.verdict != Verdict::safety || steps == 0) return;
+    const bool knows_any = !options.known.empty();
+    options.abort = {steps, result.findings.front()};
+    const Outcome again = outcome_alone(task_of({scenario}, {std::move(options)}),
+                                        {0, assignment.seed, assignment.should_stop});
+    RunResult whole = answer_of(again).result;
+    if (again.death || whole.figures.steps != steps) return;  // the run doesn't repeat
+    if (!knows_any && whole.findings.size() <= 1) return;
+    whole.raft = result.raft;
+    whole.standard_error = result.standard_error;
+    result = std::move(whole);
+}
 
 void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
              const Assignment& assignment, RunResult& result) {
