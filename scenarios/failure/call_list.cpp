@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 #include <tuple>
-#include <utility>
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"

@@ -1,5 +1,4 @@
 // Chooses the events of the diagram, the most telling ones first.
-#include <algorithm>
 #include <map>
 
 #include "kv/trace_schema.hpp"

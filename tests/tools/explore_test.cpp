@@ -2,7 +2,7 @@
 #include <filesystem>
 
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/campaign/saved/folder.hpp"
+#include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/campaign/saved/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"

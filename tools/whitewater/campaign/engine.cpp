@@ -32,27 +32,21 @@ void blame_exit_on_interrupt(scenarios::RunResult& result) {
 }
 
 // Prints a line about a run, in place of the progress line.
-void remark(const Campaign& campaign, const Outcome& outcome, const std::string& text) {
-    const RunId run = campaign.run_of(outcome);
+void remark(const Campaign& campaign, const RunId& run, const std::string& text) {
     if (ProgressLine::is_visible()) print_err_bytes("\r\033[K");
     print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
 void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
-    Outcome running;
-    running.scenario = slow.scenario;
-    running.seed = slow.seed;
-    remark(campaign, running,
+    remark(campaign, campaign.run_of({slow.seed, slow.scenario}),
            fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
                        slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
 }
 
 // People debug a shared object by printing from it. A program's log is only kept for failures.
-void pass_on_output(const Campaign& campaign, const Outcome& outcome, const Guest* guest) {
+void pass_on_output(const Outcome& outcome, const Guest* guest) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
-    if (outcome.has_slept && !outcome.death)
-        remark(campaign, outcome, "slept for seconds, but not when it was repeated");
 }
 
 }  // namespace
@@ -71,8 +65,10 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         if (is_lost(*outcome))
             outcome = outcome_alone(campaign.task,
                                     {outcome->scenario, outcome->seed, options.is_interrupted});
-        pass_on_output(campaign, *outcome, options.guest.get());
-        const RunId run = campaign.run_of(*outcome);
+        const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
+        pass_on_output(*outcome, options.guest.get());
+        if (outcome->has_slept && !outcome->death)
+            remark(campaign, run, "slept for seconds, but not when it was repeated");
         ScenarioAnswer answer = answer_of(*outcome);
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;

@@ -15,10 +15,11 @@ enum class Next : std::uint8_t { run, scenario, nothing };
 struct Campaign {
     std::vector<SeedRange> work;
     Task task;  // answers like task_of()
-    std::function<RunId(const Outcome&)> run_of;
     std::function<scenarios::Scenario(const RunId&)> scenario_of;
     std::function<Next(const RunId&, ScenarioAnswer)> take;  // also a run that was interrupted
     std::function<void(const Activity&)> show_progress;
+    // Returns the run for a seed and a scenario of `work`, in case that counts something else.
+    std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
 };
 
 // Passes on each run in the order of the work, without its known findings. A run whose worker was

@@ -60,10 +60,10 @@ struct Explorer {
         carry_out(
             {{{0, progress.runs, plan.size() - 1}},
              runs.task(),
-             [this](const Outcome& outcome) { return plan.at(outcome.seed); },
              [this](const RunId& run) { return runs.scenario(run); },
              [this](const RunId& run, const ScenarioAnswer& answer) { return take(run, answer); },
-             [this](const Activity&) { show_progress(); }},
+             [this](const Activity&) { show_progress(); },
+             [this](RunId position) { return plan.at(position.seed); }},
             options, summary);
         line.clear();
     }

@@ -17,8 +17,4 @@ struct ExploreOptions : SimulationOptions {
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options);
 
-// Prints one report for the shards of a search, and returns the exit code. Also writes their
-// page, by default to whitewater-out/index.html. REQUIRES: there is at least one folder.
-int merge_shards(const Words& folders, const std::string& junit_file, const std::string& html_file);
-
 }  // namespace whitewater::tools

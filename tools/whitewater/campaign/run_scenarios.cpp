@@ -59,11 +59,7 @@ class Runner {
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
-        return {work,
-                task_of(options_.scenarios, task),
-                [](const Outcome& outcome) {
-                    return RunId{outcome.seed, outcome.scenario};
-                },
+        return {work, task_of(options_.scenarios, task),
                 [this](const RunId&) { return scenario(); },
                 [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
                 [this](const Activity& activity) {

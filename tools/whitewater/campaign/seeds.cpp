@@ -1,29 +1,16 @@
-// Parses seeds and inert faults.
+// Reads --seed and --seeds.
 #include "tools/whitewater/campaign/seeds.hpp"
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <charconv>
-
-#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
 namespace po = boost::program_options;
-
-namespace {
-
-std::optional<std::uint64_t> number(std::string_view text) {
-    std::uint64_t value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return value;
-}
-
-}  // namespace
+using scenarios::read_count;
 
 void add_seed_options(po::options_description& options) {
     const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
@@ -41,7 +28,8 @@ std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Dia
     const std::string name = is_range ? "seeds" : "seed";
     const Result<Seeds> seeds = parse_seeds("--" + name, given[name].as<std::string>());
     // People take the number for a count.
-    if (seeds && is_range && seeds.value().last > 1 && number(given[name].as<std::string>()))
+    if (seeds && is_range && seeds.value().last > 1 &&
+        read_count(given[name].as<std::string>()).value)
         print_err("--seeds {0} runs only seed {0}; for {0} seeds, write --seeds 1..{0}\n",
                   seeds.value().last);
     if (seeds) return seeds.value();
@@ -56,9 +44,8 @@ Seeds own_seeds(const scenarios::Scenario& scenario) {
 
 Result<Seeds> parse_seeds(const std::string& option, const std::string& text) {
     const std::size_t dots = text.find("..");
-    const auto first = number(std::string_view(text).substr(0, dots));
-    const auto last =
-        dots == std::string::npos ? first : number(std::string_view(text).substr(dots + 2));
+    const auto first = read_count(text.substr(0, dots)).value;
+    const auto last = dots == std::string::npos ? first : read_count(text.substr(dots + 2)).value;
     if (!first.has_value() || !last.has_value())
         return about(option, fmt::format("'{}' is not a seed; write 7 or 1..1000", text));
     if (*first > *last)
@@ -69,23 +56,6 @@ Result<Seeds> parse_seeds(const std::string& option, const std::string& text) {
 std::string to_text(const Seeds& seeds) {
     if (seeds.first == seeds.last) return fmt::format("seed {}", seeds.first);
     return fmt::format("seeds {}..{}", seeds.first, seeds.last);
-}
-
-std::optional<Diagnostic> extract_inert_faults(Words& settings,
-                                               std::set<scenarios::FaultKind>& inert) {
-    constexpr std::string_view prefix = "inert=";
-    std::optional<Diagnostic> wrong;
-    const auto takes = [&](const std::string& setting) {
-        if (setting.rfind(prefix, 0) != 0) return false;
-        const std::string name = setting.substr(prefix.size());
-        if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
-            inert.insert(*kind);
-        else
-            wrong = about("--set", fmt::format("there is no fault called '{}'", name));
-        return true;
-    };
-    settings.erase(std::remove_if(settings.begin(), settings.end(), takes), settings.end());
-    return wrong;
 }
 
 }  // namespace whitewater::tools

@@ -1,16 +1,14 @@
-// Parses the seeds for a run and the faults that --set turns off.
+// Parses the seeds for a run.
 #pragma once
 
 #include <boost/program_options.hpp>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -33,9 +31,5 @@ Seeds own_seeds(const scenarios::Scenario& scenario);
 Result<Seeds> parse_seeds(const std::string& option, const std::string& text);
 // Returns "seed 7" or "seeds 1..1000".
 std::string to_text(const Seeds& seeds);
-
-// Moves every "inert=FAULT" from the settings to `inert`. Returns an error if a fault is unknown.
-std::optional<Diagnostic> extract_inert_faults(Words& settings,
-                                               std::set<scenarios::FaultKind>& inert);
 
 }  // namespace whitewater::tools

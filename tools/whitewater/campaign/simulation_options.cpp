@@ -3,9 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
-#include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
@@ -81,9 +83,19 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
 }  // namespace
 
 std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
-    settings.insert(settings.end(), more.begin(), more.end());
-    setup = settings;
-    return extract_inert_faults(setup, inert);
+    constexpr std::string_view prefix = "inert=";
+    std::optional<Diagnostic> wrong;
+    for (const std::string& setting : more) {
+        settings.push_back(setting);
+        const std::string name = setting.substr(std::min(prefix.size(), setting.size()));
+        if (!setting.starts_with(prefix))
+            setup.push_back(setting);
+        else if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
+            inert.insert(*kind);
+        else
+            wrong = about("--set", fmt::format("there is no fault called '{}'", name));
+    }
+    return wrong;
 }
 
 void add_simulation_options(po::options_description& options) {

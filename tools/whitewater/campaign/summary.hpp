@@ -3,11 +3,10 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/campaign/saved/folder.hpp"
+#include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/junit.hpp"
 
 namespace whitewater::tools {

@@ -1,6 +1,6 @@
 // whitewater diff: compares two traces.
-#include <fmt/format.h>
 
+#include "tools/whitewater/traces/diff/diff.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -8,7 +8,6 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/diff/diff.hpp"
 #include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,4 @@
 // whitewater format: prints scenario files in canonical form.
-#include <fmt/format.h>
 
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"

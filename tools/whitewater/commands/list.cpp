@@ -1,5 +1,4 @@
 // whitewater list: prints the names of scenarios and what they are about.
-#include <fmt/format.h>
 
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -9,7 +9,6 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -29,25 +28,19 @@ namespace po = boost::program_options;
 
 namespace {
 
-enum class OutputFormat : std::uint8_t { jsonl, binary, shiviz, perfetto, history, mermaid };
-
 void print_printable(std::string_view text) {
     print_bytes(printable_lines(text));
 }
 
 struct FormatRow {
     std::string_view name;
-    OutputFormat format;
     bool takes_filter;                // the others always contain the whole run
     void (*print)(std::string_view);  // to standard output, so that a terminal can show it safely
 };
 constexpr std::array formats = {
-    FormatRow{"jsonl", OutputFormat::jsonl, false, print_json_lines},
-    FormatRow{"binary", OutputFormat::binary, false, print_bytes},
-    FormatRow{"shiviz", OutputFormat::shiviz, true, print_printable},
-    FormatRow{"perfetto", OutputFormat::perfetto, true, print_json_lines},
-    FormatRow{"history", OutputFormat::history, false, print_json_lines},
-    FormatRow{"mermaid", OutputFormat::mermaid, true, print_printable},
+    FormatRow{"jsonl", false, print_json_lines},   FormatRow{"binary", false, print_bytes},
+    FormatRow{"shiviz", true, print_printable},    FormatRow{"perfetto", true, print_json_lines},
+    FormatRow{"history", false, print_json_lines}, FormatRow{"mermaid", true, print_printable},
 };
 
 struct TraceCommandOptions {
@@ -117,36 +110,28 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
 std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
                                        const TextOut& out, std::string& remark) {
     EventFilter filter = options.filter;
-    switch (options.format.format) {
-        case OutputFormat::jsonl:
-            sim::write_jsonl(trace, out);
-            break;
-        case OutputFormat::binary:
-            out(as_text(sim::to_binary(trace)));
-            break;
-        case OutputFormat::shiviz:
-            filter.with_arrivals = true;
-            write_shiviz(trace, filter, out);
-            remark = fmt::format(
-                "upload the file to ShiViz, or paste it with this regular expression:\n{}\n",
-                shiviz_expression);
-            break;
-        case OutputFormat::perfetto:
-            if (filter.detail == EventFilter::Detail::standard)
-                filter.detail = EventFilter::Detail::everything;
-            write_perfetto(trace, filter, out);
-            remark = "open it at https://ui.perfetto.dev or chrome://tracing\n";
-            break;
-        case OutputFormat::history:
-            return write_history(trace, options.file, out);
-        case OutputFormat::mermaid:
-            filter.with_arrivals = true;
-            if (const std::size_t left = write_mermaid(trace, filter, options.size, out); left > 0)
-                remark = fmt::format(
-                    "left out {} events to keep the diagram small; select events with --from, "
-                    "--until, --node, --kind, or --why, or raise --limit\n",
-                    left);
-            break;
+    const std::string_view format = options.format.name;
+    filter.with_arrivals = true;
+    if (format == "history") return write_history(trace, options.file, out);
+    if (format == "jsonl") {
+        sim::write_jsonl(trace, out);
+    } else if (format == "binary") {
+        out(as_text(sim::to_binary(trace)));
+    } else if (format == "shiviz") {
+        write_shiviz(trace, filter, out);
+        remark = fmt::format(
+            "upload the file to ShiViz, or paste it with this regular expression:\n{}\n",
+            shiviz_expression);
+    } else if (format == "perfetto") {
+        if (filter.detail == EventFilter::Detail::standard)
+            filter.detail = EventFilter::Detail::everything;
+        write_perfetto(trace, filter, out);
+        remark = "open it at https://ui.perfetto.dev or chrome://tracing\n";
+    } else if (const std::size_t left = write_mermaid(trace, filter, options.size, out); left > 0) {
+        remark = fmt::format(
+            "left out {} events to keep the diagram small; select events with --from, "
+            "--until, --node, --kind, or --why, or raise --limit\n",
+            left);
     }
     return std::nullopt;
 }
@@ -197,8 +182,7 @@ int trace_command(const Words& words) {
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
     if (!errors.empty()) return report_errors(errors);
-    if (options.format.format == OutputFormat::binary && options.output.empty() &&
-        isatty(STDOUT_FILENO) != 0)
+    if (options.format.name == "binary" && options.output.empty() && isatty(STDOUT_FILENO) != 0)
         return report_errors(
             {about("--output", "a terminal cannot show a binary trace; name a file")});
     return write_one(options);

@@ -1,5 +1,4 @@
 // whitewater view: writes the page that replays a trace, or one without a trace.
-#include <fmt/format.h>
 
 #include <filesystem>
 #include <system_error>

@@ -1,6 +1,9 @@
-// Names the decisions of a run, and counts those that another run also has.
-#include "tools/whitewater/campaign/failure/drift.hpp"
-
+// Measures how far a repeated run has drifted from the recorded one, after the code has changed.
+//
+// The simulator decides when faults begin, what clients ask for, and whether each message arrives.
+// It draws each decision from its meaning, such as "the second append_entries of term 3 from n1 to
+// n2 at index 7", and not from its position in the run. So most decisions survive a change that
+// adds or moves events. They are compared by meaning here, too.
 #include <fmt/format.h>
 
 #include <map>
@@ -9,6 +12,7 @@
 #include "raft/consensus.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/fault.hpp"
+#include "tools/whitewater/campaign/failure/replay.hpp"
 
 namespace whitewater::tools {
 
@@ -16,6 +20,18 @@ namespace {
 
 using sim::Kind;
 using sim::Record;
+
+// How many recorded decisions of one sort the repeated run also has.
+struct Matches {
+    std::uint64_t matched = 0;
+    std::uint64_t recorded = 0;
+};
+struct Drift {
+    Matches all;
+    Matches faults;
+    Matches operations;
+    Matches messages;
+};
 
 std::string fate_of_message(const Record& event) {
     const bool arrives = event.kind == Kind::deliver;
@@ -34,7 +50,7 @@ void for_each_decision(const sim::Trace& trace, Visit visit) {
     for (const Record& event : trace.records) {
         if (event.kind == Kind::fault_on)
             visit(event, &Drift::faults, sim::fault_as_step(trace, event.seq));
-        else if (event.kind == static_cast<Kind>(kv::TraceKind::invoke))
+        else if (has_kind(event, kv::TraceKind::invoke))
             visit(event, &Drift::operations,
                   fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq)));
         else if (event.kind == Kind::deliver || event.kind == Kind::drop)
@@ -42,38 +58,30 @@ void for_each_decision(const sim::Trace& trace, Visit visit) {
     }
 }
 
-std::string fraction(const Drift::Count& count) {
+std::string fraction(const Matches& count) {
     return fmt::format("{} of {}", count.matched, count.recorded);
 }
 
 }  // namespace
 
-Drift drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated) {
+std::string drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated) {
     std::map<std::string, std::int64_t> unmatched;
     for_each_decision(repeated,
                       [&](const Record&, auto, const std::string& what) { ++unmatched[what]; });
     Drift drift;
-    for_each_decision(recorded, [&](const Record& event, auto count, const std::string& what) {
+    std::string missing;
+    for_each_decision(recorded, [&](const Record& event, auto sort, const std::string& what) {
         if (event.seq > last) return;
-        ++(drift.*count).recorded;
-        if (unmatched[what]-- > 0)
-            ++(drift.*count).matched;
-        else if (drift.first_missing.empty())
-            drift.first_missing = fmt::format("{}, at {}", what, to_text(event.time));
+        const bool is_matched = unmatched[what]-- > 0;
+        for (Matches* count : {&drift.all, &(drift.*sort)})
+            *count = {count->matched + (is_matched ? 1 : 0), count->recorded + 1};
+        if (!is_matched && missing.empty())
+            missing = fmt::format("  the first that is missing: {}, at {}\n", printable(what),
+                                  to_text(event.time));
     });
-    return drift;
-}
-
-std::string to_text(const Drift& drift) {
-    Drift::Count all;
-    for (const Drift::Count& count : {drift.faults, drift.operations, drift.messages})
-        all = {all.matched + count.matched, all.recorded + count.recorded};
-    std::string text = fmt::format(
-        "decisions: {} matched ({} faults, {} operations, {} messages)\n", fraction(all),
-        fraction(drift.faults), fraction(drift.operations), fraction(drift.messages));
-    if (!drift.first_missing.empty())
-        text += fmt::format("  the first that is missing: {}\n", printable(drift.first_missing));
-    return text;
+    return fmt::format("decisions: {} matched ({} faults, {} operations, {} messages)\n{}",
+                       fraction(drift.all), fraction(drift.faults), fraction(drift.operations),
+                       fraction(drift.messages), missing);
 }
 
 }  // namespace whitewater::tools

@@ -7,7 +7,6 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
-#include "tools/whitewater/campaign/failure/drift.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
@@ -116,8 +115,7 @@ class Replay {
         if (!recorded) return recorded.errors();
         const sim::Seq event = saved.saved.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
-        print_wrapped(
-            tools::to_text(drift_between(recorded.value(), last, executor_.record(scenario))));
+        print_wrapped(drift_between(recorded.value(), last, executor_.record(scenario)));
         return {};
     }
 

@@ -20,4 +20,8 @@ int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommand
 // the exit code, unless the Raft ends the process.
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event);
 
+// Looks in `repeated` for each decision that `recorded` has up to the event `last`. Returns one or
+// two lines: "decisions: 41 of 43 matched (...)".
+std::string drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated);
+
 }  // namespace whitewater::tools

@@ -37,11 +37,8 @@ std::string raft_of_folder(const std::filesystem::path& file) {
 }  // namespace
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
-    const std::string name = folder.file(failure_files::verdict);
-    const Result<Bytes> bytes = read_file(name);
-    if (!bytes) return bytes.errors();
     SavedVerdict saved;
-    auto errors = read_json(as_text(bytes.value()), {name, 1, 1}, [&](const Json& json) {
+    auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
         const Json& finding = json.at("findings").at(0);
         finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
         saved.event = count_in(finding.at("event"));

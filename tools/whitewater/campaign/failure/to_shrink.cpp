@@ -13,7 +13,7 @@
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
-#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

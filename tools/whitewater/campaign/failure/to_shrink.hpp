@@ -1,4 +1,4 @@
-// Finds the run that `whitewater shrink` and `whitewater replay` start from, and shrinks it.
+// Finds the run that `whitewater shrink` and `whitewater replay` start from.
 #pragma once
 
 #include <optional>
@@ -41,10 +41,5 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
 // Returns the scenario with the first seed that fails, or prints why there is nothing to shrink.
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,
                                                  scenarios::Executor& executor);
-
-// Writes the shortest scenario to `output`, or prints it if that is empty. Then a folder gets
-// it, too. Returns the exit code.
-int shrink_failure(const FailureFile& file, const SimulationOptions& options,
-                   const std::string& output);
 
 }  // namespace whitewater::tools

@@ -1,7 +1,6 @@
 // Reads the stories from the folders of failures, and writes the page.
 #include "tools/whitewater/campaign/page/page_file.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 

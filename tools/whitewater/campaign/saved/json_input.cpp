@@ -2,6 +2,9 @@
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 
 #include <algorithm>
+#include <stdexcept>
+
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -55,14 +58,16 @@ VerdictOptions verdict_options_in(const Json& json) {
     return options;
 }
 
-void write_terms(Guest::Terms terms, Json& json) {
-    if (terms != Guest::Terms()) json["raft_flags"] = terms.flags();
-}
-
 Guest::Terms terms_in(const Json& json) {
     Guest::Terms terms;
     terms.add(json.value("raft_flags", Words()));
     return terms;
+}
+
+std::vector<Diagnostic> read_json_file(const std::string& name,
+                                       const std::function<void(const Json&)>& read) {
+    const Result<Bytes> bytes = read_file(name);
+    return bytes ? read_json(as_text(bytes.value()), {name, 1, 1}, read) : bytes.errors();
 }
 
 }  // namespace whitewater::tools

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 
@@ -24,14 +23,17 @@ using scenarios::json_of;
 std::vector<Diagnostic> read_json(std::string_view text, Place place,
                                   const std::function<void(const Json&)>& read);
 
+// Does the same with the content of a file.
+std::vector<Diagnostic> read_json_file(const std::string& name,
+                                       const std::function<void(const Json&)>& read);
+
 // Returns the value, or throws if it isn't a whole number from 0 on.
 std::uint64_t count_in(const Json& json);
 
 // Reads what json_of() wrote.
 VerdictOptions verdict_options_in(const Json& json);
 
-// Write and read the field "raft_flags". It is missing if there are none, and in older files.
-void write_terms(Guest::Terms terms, Json& json);
+// Reads the field "raft_flags". It is missing if there are none, and in older files.
 Guest::Terms terms_in(const Json& json);
 
 }  // namespace whitewater::tools

@@ -1,6 +1,8 @@
 // Writes and reads each field. A record leaves out the fields that are empty.
 #include "tools/whitewater/campaign/saved/records.hpp"
 
+#include <stdexcept>
+
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 
@@ -115,7 +117,7 @@ std::string to_json(const Plan& plan) {
     json["raft_title"] = plan.raft_title;
     json["raft_name"] = plan.raft_name;
     json["raft_option"] = plan.raft_option;
-    write_terms(plan.terms, json);
+    if (plan.terms != Guest::Terms()) json["raft_flags"] = plan.terms.flags();
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -129,9 +131,9 @@ std::string to_json(const Plan& plan) {
     return json_line(json);
 }
 
-Result<Plan> parse_plan(std::string_view text, const Place& place) {
+Result<Plan> plan_in_file(const std::string& name) {
     Plan plan;
-    auto errors = read_json(text, place, [&plan](const Json& json) {
+    auto errors = read_json_file(name, [&plan](const Json& json) {
         json.at("version").get_to(plan.version);
         plan.sources = json.value("sources", "");
         json.at("raft").get_to(plan.raft);
@@ -224,9 +226,8 @@ std::string to_json(const std::vector<Duration>& times) {
     return json_line(json);
 }
 
-std::vector<Diagnostic> add_times(std::string_view text, const Place& place,
-                                  std::vector<Duration>& times) {
-    return read_json(text, place, [&times](const Json& json) {
+std::vector<Diagnostic> add_times(const std::string& name, std::vector<Duration>& times) {
+    return read_json_file(name, [&times](const Json& json) {
         for (std::size_t i = 0; i < times.size(); ++i)
             times[i] = times[i] + duration_in(json.at("real_us").at(i));
     });

@@ -15,9 +15,8 @@ std::string to_json(const RunRecord& record);
 std::string to_json(const std::vector<Duration>& times);
 
 // Read what these wrote. They accept any bytes. `place` is where the text begins.
-Result<Plan> parse_plan(std::string_view text, const Place& place);
+Result<Plan> plan_in_file(const std::string& name);
 Result<RunRecord> parse_record(std::string_view text, const Place& place);
-std::vector<Diagnostic> add_times(std::string_view text, const Place& place,
-                                  std::vector<Duration>& times);
+std::vector<Diagnostic> add_times(const std::string& name, std::vector<Duration>& times);
 
 }  // namespace whitewater::tools

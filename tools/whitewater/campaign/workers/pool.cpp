@@ -5,7 +5,6 @@
 #include <sched.h>
 
 #include <algorithm>
-#include <system_error>
 #include <utility>
 
 namespace whitewater::tools {

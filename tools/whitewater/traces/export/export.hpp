@@ -1,7 +1,6 @@
 // Converts traces to formats that other programs read.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>

@@ -45,10 +45,10 @@ class CampaignFolder {
     std::string page_file() const { return file("index.html"); }
     // Returns the files that no other output may replace.
     Words own_files() const;
-    FailureFolder failure(const std::string& id) const;
+    FailureFolder failure(const std::string& id) const { return scenarios::failure_in(path_, id); }
 
-    bool has_plan() const;
-    bool has_results() const;
+    bool has_plan() const { return has(plan_name); }
+    bool has_results() const { return has(log_name); }
     Result<Plan> read_plan() const;
     // Takes from the saved plan whatever `plan` leaves out. Returns an error if the rest differs.
     std::vector<Diagnostic> complete(Plan& plan) const;
@@ -66,6 +66,11 @@ class CampaignFolder {
     bool append(const RunRecord& record);
 
   private:
+    static constexpr const char* plan_name = "campaign.json";
+    static constexpr const char* log_name = "results.jsonl";
+    static constexpr const char* times_name = "times.json";
+
+    bool has(const char* name) const;
     std::string file(const char* name) const;
     bool report_unwritten_log() const;
 

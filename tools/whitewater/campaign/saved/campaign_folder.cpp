@@ -1,5 +1,5 @@
 // Reads and extends the files of a campaign.
-#include "tools/whitewater/campaign/saved/folder.hpp"
+#include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -17,14 +17,6 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
-
-namespace {
-
-constexpr const char* plan_name = "campaign.json";
-constexpr const char* log_name = "results.jsonl";
-constexpr const char* times_name = "times.json";
-
-}  // namespace
 
 void ShardProgress::add(const RunRecord& record, const Plan& plan) {
     ++runs;
@@ -60,26 +52,15 @@ Words CampaignFolder::own_files() const {
     return {file(plan_name), file(log_name), file(times_name), report_file()};
 }
 
-FailureFolder CampaignFolder::failure(const std::string& id) const {
-    return scenarios::failure_in(path_, id);
-}
-
-bool CampaignFolder::has_plan() const {
+bool CampaignFolder::has(const char* name) const {
     std::error_code none;
-    return fs::exists(file(plan_name), none);
-}
-
-bool CampaignFolder::has_results() const {
-    std::error_code none;
-    return fs::exists(file(log_name), none);
+    return fs::exists(file(name), none);
 }
 
 Result<Plan> CampaignFolder::read_plan() const {
     if (!has_plan())
         return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name));
-    const Result<Bytes> bytes = read_file(file(plan_name));
-    if (!bytes) return bytes.errors();
-    return parse_plan(as_text(bytes.value()), {file(plan_name), 1, 1});
+    return plan_in_file(file(plan_name));
 }
 
 std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
@@ -104,10 +85,7 @@ std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
 }
 
 std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& times) const {
-    if (std::error_code none; !fs::exists(file(times_name), none)) return {};
-    const Result<Bytes> bytes = read_file(file(times_name));
-    if (!bytes) return bytes.errors();
-    return add_times(as_text(bytes.value()), {file(times_name), 1, 1}, times);
+    return has(times_name) ? add_times(file(times_name), times) : std::vector<Diagnostic>();
 }
 
 void CampaignFolder::write_times(const std::vector<Duration>& times) const {
