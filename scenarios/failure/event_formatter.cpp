@@ -10,6 +10,7 @@
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/words.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"
@@ -199,11 +200,8 @@ std::vector<std::string> EventFormatter::remarks(const Record& record) const {
         return {};
     if (record.kind == sim::Kind::send && is_unknown_message(record)) return {};
     std::vector<std::string> lines;
-    for (std::string_view rest = trace_.text_of(record.seq); !rest.empty();) {
-        const std::string_view line = rest.substr(0, rest.find('\n'));
+    for (const std::string_view line : lines_of(trace_.text_of(record.seq)))
         lines.push_back(printable(line));
-        rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-    }
     return lines;
 }
 

@@ -56,16 +56,22 @@ void judge(const sim::Trace& trace) {
     }
 }
 
+std::string shown(const sim::Trace& trace, const tools::ShowOptions& options) {
+    std::string text;
+    tools::write_events(trace, options, [&](std::string_view piece) { text += piece; });
+    return text;
+}
+
 void show(const sim::Trace& trace) {
     tools::ShowOptions options;
     for (const auto detail :
          {tools::ShowOptions::Detail::summary, tools::ShowOptions::Detail::everything}) {
         options.detail = detail;
-        CHECK(!tools::show(trace, options).empty());
+        CHECK(!shown(trace, options).empty());
     }
     if (trace.records.empty()) return;
     options.why = trace.records.back().seq;
-    CHECK(!tools::show(trace, options).empty());
+    CHECK(!shown(trace, options).empty());
 }
 
 void check_exports(const sim::Trace& trace) {

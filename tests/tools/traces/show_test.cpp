@@ -18,6 +18,12 @@ namespace {
 
 using Detail = ShowOptions::Detail;
 
+std::string show(const sim::Trace& trace, const ShowOptions& options) {
+    std::string text;
+    write_events(trace, options, [&](std::string_view piece) { text += piece; });
+    return text;
+}
+
 // Three nodes. n1 is elected, replicates one put, sends a heartbeat, loses messages, and crashes.
 Trace short_run() {
     TraceBuilder run;

@@ -71,15 +71,16 @@ class RepeatedMessages {
 
 // Selects a chain of causes, and what each cause did before it led to the next one. For example, a
 // node's vote explains its reply, although the trace doesn't name the vote as the reply's cause.
-std::vector<bool> causes_with_side_effects(const Trace& trace, const std::vector<Seq>& chain,
+std::vector<bool> causes_with_side_effects(const Trace& trace, Seq last,
                                            const EventFormatter& formatter) {
     std::vector<bool> selected(trace.records.size(), false);
-    for (const Seq seq : chain) selected[seq - 1] = true;
-    for (const Record& record : trace.records) {
-        const auto cause = std::lower_bound(chain.begin(), chain.end(), record.cause);
-        if (cause == chain.end() || *cause != record.cause) continue;
-        if (std::next(cause) == chain.end() || record.seq > *std::next(cause)) continue;
-        if (formatter.is_notable(record)) selected[record.seq - 1] = true;
+    for (Seq seq = last; seq != 0; seq = trace.records[seq - 1].cause) {
+        selected[seq - 1] = true;
+        const Seq cause = trace.records[seq - 1].cause;
+        for (Seq other = cause + 1; cause != 0 && other < seq; ++other) {
+            const Record& record = trace.records[other - 1];
+            if (record.cause == cause && formatter.is_notable(record)) selected[other - 1] = true;
+        }
     }
     return selected;
 }
@@ -128,9 +129,8 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
         if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
             kinds[static_cast<std::size_t>(row.kind)] = true;
-    std::vector<bool> result =
-        filter.why ? causes_with_side_effects(trace, causes_of(trace, *filter.why), formatter)
-                   : std::vector<bool>(trace.records.size(), true);
+    std::vector<bool> result = filter.why ? causes_with_side_effects(trace, *filter.why, formatter)
+                                          : std::vector<bool>(trace.records.size(), true);
     RepeatedMessages messages(trace);
     for (const Record& record : trace.records) {
         const bool has_detail =
@@ -164,13 +164,6 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
         if (std::find(names.begin(), names.end(), kind) == names.end())
             errors.push_back(about(file, unknown_kind(kind, names)));
     return errors;
-}
-
-std::vector<Seq> causes_of(const Trace& trace, Seq seq) {
-    std::vector<Seq> chain;
-    for (; seq != 0; seq = trace.records[seq - 1].cause) chain.push_back(seq);
-    std::reverse(chain.begin(), chain.end());
-    return chain;
 }
 
 }  // namespace whitewater::tools

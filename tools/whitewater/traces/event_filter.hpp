@@ -48,7 +48,4 @@ std::vector<bool> selected_events(const sim::Trace& trace, const EventFilter& fi
 std::vector<Diagnostic> filter_errors(const sim::Trace& trace, const EventFilter& filter,
                                       const std::string& file);
 
-// Returns the chain of causes that led to `seq`, the first cause first and `seq` last.
-std::vector<sim::Seq> causes_of(const sim::Trace& trace, sim::Seq seq);
-
 }  // namespace whitewater::tools

@@ -60,10 +60,6 @@ struct DiffOptions {
 std::string format_comparison(const sim::Trace& a, const sim::Trace& b,
                               const Comparison& comparison, const DiffOptions& options);
 
-// Returns lines for both runs and for differences in version, seed, and scenario.
-std::vector<std::string> head_lines(const sim::Trace& a, const sim::Trace& b,
-                                    const DiffOptions& options);
-
 // A run with the words for its events.
 struct ComparedRun {
     const sim::Trace& trace;

@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -34,7 +36,7 @@ class ComparisonFormatter {
         : a_{a}, b_{b}, comparison_(comparison), options_(options) {}
 
     std::string text() {
-        for (const std::string& each : head_lines(a_.trace, b_.trace, options_)) line(each);
+        head(a_.trace, b_.trace);
         line("");
         if (comparison_.differences.empty()) {
             same();
@@ -60,6 +62,43 @@ class ComparisonFormatter {
         if (options_.width > 0) cut = std::string(first_characters(cut, options_.width));
         if (options_.wrap >= table_indent + 20) cut = wrapped(cut, options_.wrap, indent);
         out_ += cut + '\n';
+    }
+
+    // Names both runs, and their differences in version, seed, and scenario.
+    void head(const Trace& a, const Trace& b) {
+        head_of_run("A  " + printable(options_.name_a), a);
+        head_of_run("B  " + printable(options_.name_b), b);
+        if (a.version != b.version) line("the versions differ");
+        if (a.seed != b.seed) line("the seeds differ, so all random choices differ, too");
+        if (a.scenario == b.scenario) return;
+        line("the scenarios differ:");
+        own_lines('-', a.scenario, b.scenario);
+        own_lines('+', b.scenario, a.scenario);
+    }
+
+    void head_of_run(const std::string& name, const Trace& trace) {
+        line(name);
+        line(fmt::format("   {} seed {}{}", printable(trace.scenario_file), trace.seed,
+                         trace.verdict.empty() ? "" : ": " + printable(trace.verdict)));
+        line(fmt::format("   {}, fingerprint {:016x}, whitewater {}",
+                         counted(trace.records.size(), "event"), trace.fingerprint,
+                         printable(trace.version)));
+    }
+
+    // Lists the lines of `text` that `other` lacks. Ignores their order, because moving a step
+    // changes the events anyway.
+    void own_lines(char sign, std::string_view text, std::string_view other) {
+        constexpr std::size_t most = 8;
+        const std::vector<std::string_view> others = scenarios::lines_of(other);
+        std::multiset<std::string_view> known(others.begin(), others.end());
+        std::size_t own = 0;
+        std::size_t number = 0;
+        for (const std::string_view each : scenarios::lines_of(text)) {
+            ++number;
+            if (known.extract(each).empty() && ++own <= most)
+                line(fmt::format("  {} {:>3}: {}", sign, number, printable(each)));
+        }
+        if (own > most) line(fmt::format("  {} and {} more lines", sign, own - most));
     }
 
     void same() {

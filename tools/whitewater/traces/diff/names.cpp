@@ -34,66 +34,59 @@ enum Part : std::uint32_t {
     details_part = 512,
 };
 
+// What identifies an event of each of these kinds.
 struct Identity {
-    std::string_view kind;
-    std::string_view alias;   // shared by kinds that are different outcomes of the same action
-    std::uint32_t by = 0;     // the fields that identify the event
-    std::uint32_t noise = 0;  // fields that only count, and so are ignored
+    std::array<std::string_view, 7> kinds;
+    std::uint32_t by = 0;      // the fields that identify the event
+    std::uint32_t noise = 0;   // fields that only count, and so are ignored
+    std::string_view alias{};  // shared by kinds that are different outcomes of the same action
 };
 
 constexpr std::array identities = {
-    Identity{"timer_fired", "", node_part | cause_part},
-    Identity{"send", "", node_part | peer_part | label_part | term_part | op_part | a_part},
-    Identity{"disk_write", "", node_part | label_part | a_part},
-    Identity{"sync_begun", "", node_part | label_part | cause_part, b_part},
-    Identity{"sync_done", "sync_end", node_part | label_part | cause_part, b_part},
-    Identity{"sync_failed", "sync_end", node_part | label_part | cause_part, b_part},
-    Identity{"disk_lost", "", node_part | label_part | cause_part},
-    Identity{"boot", "", node_part | a_part},
-    Identity{"crash", "", node_part},
-    Identity{"pause", "", node_part},
-    Identity{"resume", "", node_part},
-    Identity{"clock_changed", "", node_part},
-    Identity{"fault_on", "", label_part | details_part, a_part | text_part},
-    Identity{"fault_off", "", label_part | details_part, a_part | text_part},
-    Identity{"step", "", text_part, a_part},
-    Identity{"recovered", "", node_part},
-    Identity{"role", "", node_part | label_part | term_part},
-    Identity{"term", "", node_part | term_part},
-    Identity{"vote", "", node_part | term_part},
-    Identity{"vote_received", "", node_part | peer_part | term_part},
-    Identity{"append", "", node_part | term_part | a_part},
-    Identity{"truncate", "", node_part | a_part},
-    Identity{"commit", "", node_part | a_part},
-    Identity{"apply", "", node_part | a_part},
-    Identity{"snapshot_taken", "", node_part | a_part},
-    Identity{"snapshot_loaded", "", node_part | a_part},
-    Identity{"restored", "", node_part | a_part},
-    Identity{"configured", "", node_part | details_part, text_part},
-    Identity{"members", "", details_part, text_part},
-    Identity{"requested", "", label_part | details_part, text_part},
-    Identity{"transferring", "", node_part | peer_part | term_part},
-    Identity{"leased", "", node_part | cause_part},
-    Identity{"overloaded", "", node_part | cause_part},
-    Identity{"stall", "", node_part | cause_part},
-    Identity{"replaced", "", node_part},
-    Identity{"match", "", node_part | peer_part | term_part | a_part},
-    Identity{"persisting", "", node_part | term_part | a_part, b_part},
-    Identity{"persisted", "", node_part | cause_part, b_part},
-    Identity{"vote_sent", "", node_part | peer_part | term_part},
-    Identity{"ack_sent", "", node_part | peer_part | term_part | a_part},
-    Identity{"read_confirmed", "", node_part | term_part | a_part},
-    Identity{"ignored", "", node_part | peer_part | label_part | cause_part},
-    Identity{"unreported", "", node_part | label_part},
-    Identity{"invoke", "", op_part},
-    Identity{"result", "", op_part},
-    Identity{"read_served", "", op_part},
-    Identity{"proposed", "", op_part},
-    Identity{"converged", "", 0},
-    Identity{"violation", "", label_part, text_part | a_part},
+    Identity{{"timer_fired", "leased", "overloaded", "stall"}, node_part | cause_part},
+    Identity{{"send"}, node_part | peer_part | label_part | term_part | op_part | a_part},
+    Identity{{"disk_write"}, node_part | label_part | a_part},
+    Identity{{"sync_begun"}, node_part | label_part | cause_part, b_part},
+    Identity{{"sync_done", "sync_failed"}, node_part | label_part | cause_part, b_part, "sync_end"},
+    Identity{{"disk_lost"}, node_part | label_part | cause_part},
+    Identity{
+        {"boot", "truncate", "commit", "apply", "snapshot_taken", "snapshot_loaded", "restored"},
+        node_part | a_part},
+    Identity{{"crash", "pause", "resume", "clock_changed", "recovered", "replaced"}, node_part},
+    Identity{{"fault_on", "fault_off"}, label_part | details_part, a_part | text_part},
+    Identity{{"step"}, text_part, a_part},
+    Identity{{"role"}, node_part | label_part | term_part},
+    Identity{{"term", "vote"}, node_part | term_part},
+    Identity{{"vote_received", "transferring", "vote_sent"}, node_part | peer_part | term_part},
+    Identity{{"append", "read_confirmed"}, node_part | term_part | a_part},
+    Identity{{"configured"}, node_part | details_part, text_part},
+    Identity{{"members"}, details_part, text_part},
+    Identity{{"requested"}, label_part | details_part, text_part},
+    Identity{{"match", "ack_sent"}, node_part | peer_part | term_part | a_part},
+    Identity{{"persisting"}, node_part | term_part | a_part, b_part},
+    Identity{{"persisted"}, node_part | cause_part, b_part},
+    Identity{{"ignored"}, node_part | peer_part | label_part | cause_part},
+    Identity{{"unreported"}, node_part | label_part},
+    Identity{{"invoke", "result", "read_served", "proposed"}, op_part},
+    Identity{{"converged"}, 0},
+    Identity{{"violation"}, label_part, text_part | a_part},
 };
-constexpr Identity any_other{"", "",
+constexpr Identity any_other{{},
                              node_part | peer_part | label_part | op_part | a_part | cause_part};
+
+// A kind of one trace.
+struct KindIdentity {
+    const Identity* identity = &any_other;
+    std::uint64_t hash = 0;  // of the kind's name, or of its alias
+};
+
+KindIdentity identity_of_kind(std::string_view kind, std::size_t number) {
+    if (kind.empty()) return {&any_other, number};
+    for (const Identity& each : identities)
+        if (std::find(each.kinds.begin(), each.kinds.end(), kind) != each.kinds.end())
+            return {&each, hash_text(each.alias.empty() ? kind : each.alias)};
+    return {&any_other, hash_text(kind)};
+}
 
 // Numbers the events that would otherwise have the same name.
 class Counts {
@@ -122,7 +115,7 @@ class EventNamer {
           rows_(256),
           counts_(trace.records.size()) {
         for (std::size_t kind = 0; kind < rows_.size(); ++kind)
-            rows_[kind] = row_of(names_.kinds().word(kind), kind);
+            rows_[kind] = identity_of_kind(names_.kinds().word(kind), kind);
     }
 
     EventNames name_all() {
@@ -139,20 +132,6 @@ class EventNamer {
     }
 
   private:
-    struct Row {
-        Identity identity;
-        std::uint64_t hash = 0;  // of the kind's name, or of its alias
-    };
-    static Row row_of(std::string_view kind, std::size_t number) {
-        const auto found =
-            std::find_if(identities.begin(), identities.end(),
-                         [&](const Identity& identity) { return identity.kind == kind; });
-        Row row{found == identities.end() ? any_other : *found, number};
-        if (!kind.empty())
-            row.hash = hash_text(row.identity.alias.empty() ? kind : row.identity.alias);
-        return row;
-    }
-
     // A delivery or loss is named after its message and the copy.
     std::uint64_t name_of_event(const Record& record, std::string_view text) {
         if (ends_earlier_message(record)) {
@@ -160,13 +139,13 @@ class EventNamer {
             const std::uint64_t copy = record.kind == Kind::deliver ? record.b : ended;
             return combine(combine(hash_text("end"), result_.names[record.msg - 1]), copy);
         }
-        const Row& row = rows_[static_cast<std::size_t>(record.kind)];
-        return fold(row.hash, record, text, row.identity.by);
+        const KindIdentity& row = rows_[static_cast<std::size_t>(record.kind)];
+        return fold(row.hash, record, text, row.identity->by);
     }
 
     std::uint64_t content_of(const Record& record, std::string_view text) {
-        const Row& row = rows_[static_cast<std::size_t>(record.kind)];
-        std::uint32_t parts = ~(row.identity.by | row.identity.noise | cause_part);
+        const KindIdentity& row = rows_[static_cast<std::size_t>(record.kind)];
+        std::uint32_t parts = ~(row.identity->by | row.identity->noise | cause_part);
         if (ends_earlier_message(record)) parts = ~std::uint32_t{cause_part};
         if (record.kind == Kind::deliver && ends_earlier_message(record))
             parts &= ~std::uint32_t{b_part};
@@ -222,7 +201,7 @@ class EventNamer {
     const Trace& trace_;
     const OperationAliases& aliases_;
     Names names_;
-    std::vector<Row> rows_;  // by kind
+    std::vector<KindIdentity> rows_;  // by kind
     Counts counts_;
     std::vector<std::uint32_t> ends_;  // by message: the number of deliveries and losses so far
     std::size_t fact_ = 0;

@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "scenarios/language/parse/suggest.hpp"
+
 namespace whitewater::tools {
 
 namespace {
@@ -55,17 +57,9 @@ class Spelling {
 
     // Returns true if at most one letter is added, missing, wrong, or swapped with the next.
     bool is_typo_of(std::string_view word) const {
-        std::string_view own = letters_;
-        while (!own.empty() && !word.empty() && own.front() == word.front()) {
-            own.remove_prefix(1);
-            word.remove_prefix(1);
-        }
-        while (!own.empty() && !word.empty() && own.back() == word.back()) {
-            own.remove_suffix(1);
-            word.remove_suffix(1);
-        }
-        if (own.size() == 2 && word.size() == 2) return own[0] == word[1] && own[1] == word[0];
-        return own.size() <= 1 && word.size() <= 1;
+        const bool is_as_long =
+            letters_.size() <= word.size() + 1 && word.size() <= letters_.size() + 1;
+        return is_as_long && scenarios::edit_distance(letters_, word) <= 1;
     }
 
   private:

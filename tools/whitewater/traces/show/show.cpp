@@ -212,10 +212,4 @@ void write_events(const Trace& trace, const ShowOptions& options, const sim::Tex
     Show(trace, options, out).write();
 }
 
-std::string show(const Trace& trace, const ShowOptions& options) {
-    std::string text;
-    write_events(trace, options, [&](std::string_view piece) { text += piece; });
-    return text;
-}
-
 }  // namespace whitewater::tools

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 
 #include "sim/trace.hpp"
 #include "sim/trace/json.hpp"
@@ -27,8 +26,5 @@ struct ShowOptions : EventFilter {
 // has each change of state and the reasons for lost messages.
 // REQUIRES: filter_errors() returned nothing.
 void write_events(const sim::Trace& trace, const ShowOptions& options, const sim::TextOut& out);
-
-// Returns the text that write_events() writes.
-std::string show(const sim::Trace& trace, const ShowOptions& options);
 
 }  // namespace whitewater::tools
