@@ -1,10 +1,12 @@
 // The frames of the pipe protocol (tools/docs/adapters.md): a letter, numbers, and byte strings.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
-#include <optional>
-#include <string_view>
+#include <string>
+#include <vector>
 
+#include "raft/guest/whitewater.h"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {
@@ -17,10 +19,16 @@ inline constexpr std::uint64_t pipe_version = 1;
 class FrameWriter {
   public:
     // Begins a frame. end() must follow.
-    void begin(char letter);
+    void begin(char letter) {
+        begin_ = size_;
+        extend(5)[4] = static_cast<std::uint8_t>(letter);
+    }
     void number(std::uint64_t value) { store_le(value, extend(8)); }
-    void bytes(const void* data, std::size_t size);
-    void end();
+    void bytes(ww_bytes value) {
+        number(value.size);
+        std::copy_n(static_cast<const std::uint8_t*>(value.data), value.size, extend(value.size));
+    }
+    void end() { store_le(static_cast<std::uint32_t>(size_ - begin_ - 4), room_.data() + begin_); }
 
     ByteView frames() const { return {room_.data(), size_}; }
     void clear() { size_ = 0; }
@@ -53,15 +61,38 @@ class FrameReader {
         return value;
     }
     std::uint32_t short_number() { return static_cast<std::uint32_t>(number()); }
-    ByteView bytes();  // valid as long as the frame
-    // Returns the number of items in a list, which each have at least one field.
-    std::uint64_t count();
+    // The bytes are valid as long as the frame.
+    ww_bytes bytes() {
+        const std::size_t size = count_of(1);
+        const ww_bytes result{rest_.data(), size};
+        rest_ = rest_.subspan(size);
+        return result;
+    }
+    std::string text() {
+        const ww_bytes read = bytes();
+        return {static_cast<const char*>(read.data), read.size};
+    }
+    // Replaces `items` by a list. `read` reads one item, which has at least one field.
+    template <class Item, class Read>
+    void list(std::vector<Item>& items, Read read) {
+        items.resize(count_of(8));
+        for (Item& item : items) item = read();
+    }
 
     bool is_at_end() const { return rest_.empty(); }
     // Returns false after a field was cut off.
     bool ok() const { return ok_; }
 
   private:
+    // Reads how many things follow, each of at least `size` bytes. Returns 0 if they can't be
+    // there.
+    std::size_t count_of(std::size_t size) {
+        const std::uint64_t count = number();
+        if (count <= rest_.size() / size) return static_cast<std::size_t>(count);
+        ok_ = false;
+        return 0;
+    }
+
     char letter_;
     ByteView rest_;
     bool ok_ = true;

@@ -1,6 +1,7 @@
 // The description of its Raft that a program gives in its hello.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <string>
 #include <vector>
@@ -13,7 +14,27 @@ namespace whitewater::tools {
 class Hello {
   public:
     // Reads the fields after the version of the protocol.
-    explicit Hello(FrameReader& frame);
+    explicit Hello(FrameReader& frame) {
+        raft_.struct_size = sizeof raft_;
+        raft_.name = keep(frame.text());
+        if (texts_.back().empty()) raft_.name = "unnamed";
+        raft_.version = keep(frame.text());
+        raft_.supports = frame.number();
+        raft_.needs = frame.number();
+        raft_.min_election_timeout_ms = frame.short_number();
+        has_first_entry_ = frame.number() != 0;
+        raft_.header_version = std::max(frame.short_number(), 1U);
+        raft_.obeys = frame.number();
+        raft_.min_heartbeat_interval_ms = frame.short_number();
+        frame.list(options_, [&] { return ww_option{keep(frame.text()), keep(frame.text())}; });
+        frame.list(quorums_, [&] {
+            return ww_quorum{frame.short_number(), frame.short_number(), frame.short_number()};
+        });
+        raft_.options = options_.data();
+        raft_.option_count = static_cast<std::uint32_t>(options_.size());
+        raft_.quorums = quorums_.data();
+        raft_.quorum_count = static_cast<std::uint32_t>(quorums_.size());
+    }
     Hello(const Hello&) = delete;
 
     // Returns an adapter without functions. Its pointers are valid as long as this object.
@@ -21,7 +42,7 @@ class Hello {
     bool has_first_entry() const { return has_first_entry_; }
 
   private:
-    const char* keep(ByteView text) { return texts_.emplace_back(as_text(text)).c_str(); }
+    const char* keep(const std::string& text) { return texts_.emplace_back(text).c_str(); }
 
     std::deque<std::string> texts_;
     std::vector<ww_option> options_;

@@ -26,7 +26,7 @@ void write_entry(const ww_entry& entry) {
     out.number(entry.term);
     out.number(entry.kind);
     out.number(entry.tag);
-    out.bytes(entry.data.data, entry.data.size);
+    out.bytes(entry.data);
 }
 
 void write_members(const ww_member* members, std::uint32_t count) {
@@ -44,12 +44,12 @@ void write_version_2(const ww_start& start) {
     out.number(start.chunk);
     out.number(start.key_count);
     for (const ww_key& key : std::span(start.keys, start.key_count)) {
-        out.bytes(key.key.data, key.key.size);
-        out.bytes(key.value.data, key.value.size);
+        out.bytes(key.key);
+        out.bytes(key.value);
     }
     out.number(start.option_count);
     for (const std::string_view value : std::span(start.options, start.option_count))
-        out.bytes(value.data(), value.size());
+        out.bytes({value.data(), value.size()});
     out.number(start.is_recorded);
 }
 
@@ -98,8 +98,8 @@ void* start(ww_harness* harness, const ww_start* from) {
     for (std::size_t i = 0; i < from->entry_count; ++i) write_entry(from->entries[i]);
     out.number(from->snapshot.index);
     out.number(from->snapshot.term);
-    out.bytes(from->snapshot.state.data, from->snapshot.state.size);
-    out.bytes(from->snapshot.metadata.data, from->snapshot.metadata.size);
+    out.bytes(from->snapshot.state);
+    out.bytes(from->snapshot.metadata);
     out.number(from->keep);
     out.number(from->lease_reads);
     out.number(from->drift_bound_ppm);
@@ -125,7 +125,7 @@ void step(void* to, const ww_event* event) {
         write_members(static_cast<const ww_member*>(event->data.data),
                       static_cast<std::uint32_t>(count));
     } else {
-        out.bytes(event->data.data, event->data.size);
+        out.bytes(event->data);
     }
     out.end();
     execute_answer(*running, server);
@@ -149,7 +149,7 @@ const char* stacks(void* of) {
     running->out().begin('W');
     running->out().number(static_cast<PipeServer*>(of)->number);
     FrameReader frame = running->ask('W');
-    lines = as_text(frame.bytes());
+    lines = frame.text();
     running->expect_end(frame);
     return lines.c_str();
 }

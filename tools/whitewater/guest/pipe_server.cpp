@@ -7,21 +7,12 @@
 
 namespace whitewater::tools {
 
-namespace {
-
-ww_bytes as_c(ByteView bytes) {
-    return {bytes.data(), bytes.size()};
-}
-
-}  // namespace
-
 ww_entry read_entry(FrameReader& frame) {
-    ww_entry entry{};
-    entry.term = frame.number();
-    entry.kind = frame.short_number();
-    entry.tag = frame.short_number();
-    entry.data = as_c(frame.bytes());
-    return entry;
+    // Braces evaluate their items in order.
+    return {.term = frame.number(),
+            .kind = frame.short_number(),
+            .tag = frame.short_number(),
+            .data = frame.bytes()};
 }
 
 namespace {
@@ -34,16 +25,13 @@ void save(Program& program, FrameReader& frame, ww_harness& harness) {
     save.id = frame.number();
     save.first_index = frame.number();
     std::vector<ww_entry> entries;
-    for (std::uint64_t left = frame.count(); left > 0; --left) entries.push_back(read_entry(frame));
+    frame.list(entries, [&] { return read_entry(frame); });
     save.snapshot.index = frame.number();
     save.snapshot.term = frame.number();
-    save.snapshot.state = as_c(frame.bytes());
-    save.snapshot.metadata = as_c(frame.bytes());
+    save.snapshot.state = frame.bytes();
+    save.snapshot.metadata = frame.bytes();
     std::vector<ww_key> keys;
-    for (std::uint64_t left = frame.count(); left > 0; --left) {
-        const ww_bytes key = as_c(frame.bytes());
-        keys.push_back({key, as_c(frame.bytes())});
-    }
+    frame.list(keys, [&] { return ww_key{frame.bytes(), frame.bytes()}; });
     save.keeps_log = frame.short_number();
     save.compact_index = frame.number();
     program.expect_end(frame);
@@ -60,11 +48,11 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.to = frame.short_number();
     message.kind = frame.short_number();
     message.accepted = frame.short_number();
-    message.data = as_c(frame.bytes());
+    message.data = frame.bytes();
     message.term = frame.number();
     message.index = frame.number();
     message.after_save = frame.number();
-    const std::string text(as_text(frame.bytes()));
+    const std::string text = frame.text();
     if (!text.empty()) message.text = text.c_str();
     message.last_term = frame.number();
     message.prev_index = frame.number();
@@ -83,7 +71,7 @@ void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness
     program.expect_end(frame);
     const ww_bytes state = harness.state(&harness, index);
     program.out().begin('Q');
-    program.out().bytes(state.data, state.size);
+    program.out().bytes(state);
     program.out().end();
     program.send();
 }
@@ -96,17 +84,11 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     status.commit_index = frame.number();
     status.applied_index = frame.number();
     status.next_tick_us = frame.number();
-    server.match_index.clear();
-    for (std::uint64_t left = frame.count(); left > 0; --left)
-        server.match_index.push_back(frame.number());
-    server.votes_received.clear();
-    for (std::uint64_t left = frame.count(); left > 0; --left)
-        server.votes_received.push_back(frame.number() != 0 ? 1 : 0);
-    server.members.clear();
-    for (std::uint64_t left = frame.count(); left > 0; --left) {
-        const std::uint32_t id = frame.short_number();
-        server.members.push_back({id, frame.short_number()});
-    }
+    frame.list(server.match_index, [&] { return frame.number(); });
+    frame.list(server.votes_received, [&] { return frame.number() != 0; });
+    frame.list(server.members, [&] {
+        return ww_member{frame.short_number(), frame.short_number()};
+    });
     status.lease_end_us = frame.number();
     status.members_index = frame.number();
     program.expect_end(frame);
@@ -131,7 +113,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 break;
             case 'A': {
                 const std::uint64_t index = frame.number();
-                harness.apply(&harness, index, as_c(frame.bytes()));
+                harness.apply(&harness, index, frame.bytes());
                 break;
             }
             case 'X': {
@@ -145,14 +127,14 @@ void execute_frames(Program& program, PipeServer& server) {
                 break;
             }
             case 'F':
-                harness.fail(&harness, std::string(as_text(frame.bytes())).c_str());
+                harness.fail(&harness, frame.text().c_str());
                 break;
             case 'T':
                 harness.take_snapshot(&harness, frame.number());
                 break;
             case 'L': {
                 const std::uint64_t index = frame.number();
-                harness.restore(&harness, index, as_c(frame.bytes()));
+                harness.restore(&harness, index, frame.bytes());
                 break;
             }
             case 'P':
@@ -163,14 +145,14 @@ void execute_frames(Program& program, PipeServer& server) {
                 answer_with_state(program, frame, harness);
                 break;
             case 'N':
-                harness.log(&harness, std::string(as_text(frame.bytes())).c_str());
+                harness.log(&harness, frame.text().c_str());
                 break;
             case 'G':
                 harness.leave(&harness);
                 break;
             case 'Z': {
                 const std::uint64_t duration_us = frame.number();
-                harness.stall(&harness, duration_us, std::string(as_text(frame.bytes())).c_str());
+                harness.stall(&harness, duration_us, frame.text().c_str());
                 break;
             }
             case 'D':
