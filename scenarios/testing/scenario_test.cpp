@@ -13,7 +13,6 @@
 
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/missing_features.hpp"

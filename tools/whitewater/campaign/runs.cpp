@@ -9,6 +9,7 @@
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "tools/whitewater/campaign/page/feature_meter.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -115,12 +116,7 @@ Task Runs::task() const {
         Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
         Writer writer(answer);  // these numbers take the place of a trace
         writer.u64(features.worked());
-        for (const scenarios::Count& count : meter.counts()) {
-            writer.u64(count.cost.needless);
-            writer.u64(count.cost.all);
-            writer.u32(count.server.value);
-            writer.u64(static_cast<std::uint64_t>(count.at.us));
-        }
+        write_value(meter.counts(), writer);
         return answer;
     };
 }
@@ -148,10 +144,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
                      [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
     if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
         return record;
-    while (reader.remaining() > 0)
-        record.counts.push_back({{reader.u64(), reader.u64()},
-                                 {reader.u32()},
-                                 {static_cast<std::int64_t>(reader.u64())}});
+    if (!reader.at_end()) record.counts = read_value<scenarios::Counts>(reader);
     return record;
 }
 

@@ -68,18 +68,20 @@ std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all) {
                        html_of(finding.first_run, longest_name));
 }
 
-std::string steps_of(const FailureStory& story) {
-    if (story.steps.empty()) return {};
+std::string steps_of(const kv::Explanation& explanation) {
+    if (explanation.sentences.empty()) return {};
     std::string html;
-    for (const FailureStory::Step& step : story.steps) {
+    bool has_marked = !explanation.is_decision;
+    for (const kv::Sentence& step : explanation.sentences) {
         if (html.size() > share_of_steps) {
             html += "<li>The replay has the other steps.</li>";
             break;
         }
-        html +=
-            fmt::format("<li{}{}</li>\n",
-                        step.is_cause ? " class=\"cause\"><b>The first wrong decision:</b> " : ">",
-                        html_of(step.text));
+        const bool is_cause = !has_marked && step.events.front() == explanation.cause;
+        has_marked = has_marked || is_cause;
+        html += fmt::format("<li{}{}</li>\n",
+                            is_cause ? " class=\"cause\"><b>The first wrong decision:</b> " : ">",
+                            html_of(step.text));
     }
     return "<div><h3>How it happened</h3><ol>" + html + "</ol></div>";
 }
@@ -95,7 +97,7 @@ std::string html_of(const FailureStory& story) {
     if (!story.scenario.empty())
         html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",
                             markup_of(printable_lines(story.scenario), longest_scenario));
-    return html + steps_of(story) + "</div>\n";
+    return html + steps_of(story.explanation) + "</div>\n";
 }
 
 class FindingList {

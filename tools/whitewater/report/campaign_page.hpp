@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kv/explanation/explanation.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
@@ -50,16 +51,12 @@ struct CampaignPage {
 
 // The parts of a failure's folder that the page shows. Each may be missing.
 struct FailureStory {
-    struct Step {
-        std::string text;
-        bool is_cause = false;
-    };
     struct Link {
         std::string title;
         std::string path;  // relative to the page
     };
     std::string scenario;  // the shrunk one
-    std::vector<Step> steps;
+    kv::Explanation explanation;
     std::vector<Link> links;
     std::string harm{};  // a sentence about what a broken rule leads to
 };

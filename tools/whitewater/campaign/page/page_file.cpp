@@ -33,21 +33,13 @@ std::string text_in(const std::string& name) {
     return bytes ? std::string(as_text(bytes.value())) : "";
 }
 
-std::vector<FailureStory::Step> steps_in(const std::string& trace_file) {
+kv::Explanation explanation_in(const std::string& trace_file) {
     if (!is_small_file(trace_file)) return {};
     const Result<sim::Trace> trace = load_trace(trace_file);
     if (!trace) return {};
     const Result<Judgement> judged =
         judge(trace.value(), trace_file, ExplainMode::with_explanation);
-    if (!judged) return {};
-    const kv::Explanation& explanation = judged.value().explanation;
-    std::vector<FailureStory::Step> steps;
-    sim::Seq cause = explanation.is_decision ? explanation.cause : 0;
-    for (const kv::Sentence& sentence : explanation.sentences) {
-        steps.push_back({sentence.text, sentence.events.front() == cause});
-        if (steps.back().is_cause) cause = 0;
-    }
-    return steps;
+    return judged ? judged.value().explanation : kv::Explanation();
 }
 
 // A browser resolves links without looking at the disk, so this does, too.
@@ -66,7 +58,7 @@ const FailureStory& PageFile::story_in(const std::string& folder) {
     const FailureFolder failure(folder);
     story.scenario = without_first_comment(text_in(failure.file(failure_files::shrunk)));
     story.harm = failure.harm_note();
-    story.steps = steps_in(
+    story.explanation = explanation_in(
         failure.file(story.scenario.empty() ? failure_files::trace : failure_files::shrunk_trace));
     for (const FailureStory::Link& link :
          {FailureStory::Link{"Watch the replay", failure_files::page},

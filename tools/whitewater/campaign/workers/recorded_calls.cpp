@@ -5,6 +5,7 @@
 
 #include "sim/base/check.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"
 
@@ -17,7 +18,7 @@ namespace {
 void append_call_part(int file, const CallPart& part) {
     Bytes bytes;
     Writer to(bytes);
-    write_call(part, to);
+    write_value(part, to);
     const ssize_t written = ::write(file, bytes.data(), bytes.size());
     CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
 }
@@ -28,7 +29,7 @@ std::vector<CallPart> call_parts_in(int file) {
         std::max<ssize_t>(::pread(file, bytes.data(), bytes.size(), 0), 0)));
     std::vector<CallPart> parts;
     for (Reader from(bytes); from.ok() && !from.at_end();) {
-        CallPart part = read_call(from);
+        auto part = read_value<CallPart>(from);
         if (from.ok()) parts.push_back(std::move(part));
     }
     return parts;

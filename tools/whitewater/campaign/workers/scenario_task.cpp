@@ -7,6 +7,7 @@
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 
 namespace whitewater::tools {
 
@@ -83,7 +84,7 @@ Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
         const RunResult result = run_scenario(scenarios[assignment.scenario], options, task);
         Bytes answer;
         Writer writer(answer);
-        write_result(result, writer);
+        write_value(result, writer);
         if (task.is_recorded) {
             trace.version = WHITEWATER_VERSION;
             writer.raw(recording.has_value() ? recording->file(trace) : to_binary(trace));
@@ -96,7 +97,8 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     ScenarioAnswer answer;
     if (!outcome.death.has_value()) {
         Reader reader(outcome.answer);
-        answer.result = read_result(reader);
+        answer.result = read_value<RunResult>(reader);
+        CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());
         answer.trace.assign(trace.begin(), trace.end());

@@ -50,15 +50,6 @@ Bytes trace_of(const Outcome& outcome, const std::vector<scenarios::Scenario>& s
 // Reads a binary trace that was just recorded.
 sim::Trace trace_in(const Bytes& binary);
 
-void write_result(const scenarios::RunResult& result, Writer& to);
-
-// Reads what write_result() wrote in the same program. REQUIRES: nothing is missing.
-scenarios::RunResult read_result(Reader& from);
-
-// These do the same for a part of a call. If that is incomplete, `from` is no longer ok().
-void write_call(const scenarios::CallPart& part, Writer& to);
-scenarios::CallPart read_call(Reader& from);
-
 // The finding is called "crash", "assertion", "exit", "hang", "lost", or "interrupted". A run is
 // lost if somebody else killed the worker, because then nobody knows what the run would have shown.
 scenarios::Finding finding_for(const Death& death);

@@ -1,42 +1,42 @@
-// Lists the fields of a result and of a call once, for writing and for reading.
+// Passes values from a worker to the main process. Lists their fields once, for both directions.
+#pragma once
+
 #include <algorithm>
 #include <tuple>
 #include <type_traits>
 
-#include "sim/base/check.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "scenarios/failure/call_tap.hpp"
+#include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {
 
-namespace {
-
-auto fields_of(scenarios::Finding& of) {
+inline auto fields_of(scenarios::Finding& of) {
     return std::tie(of.verdict, of.name, of.sentence, of.signature, of.at, of.event, of.where,
                     of.id, of.servers, of.entries, of.events, of.operations, of.summary, of.gravity,
                     of.old_id);
 }
 
-auto fields_of(scenarios::ExcusedFinding& of) {
+inline auto fields_of(scenarios::ExcusedFinding& of) {
     return std::tie(of.finding, of.word, of.is_consequence);
 }
 
-auto fields_of(scenarios::Exemption& of) {
+inline auto fields_of(scenarios::Exemption& of) {
     return std::tie(of.id, of.what, of.reason, of.remedy, of.under);
 }
 
-auto fields_of(scenarios::RunFigures& of) {
+inline auto fields_of(scenarios::RunFigures& of) {
     return std::tie(of.ended, of.steps, of.records, of.elections, of.committed, of.operations,
                     of.answered, of.recovery, of.faults, of.linearizability, of.fault_counts,
                     of.checked, of.asked, of.worked, of.fairness);
 }
 
-auto fields_of(scenarios::RunResult& of) {
+inline auto fields_of(scenarios::RunResult& of) {
     return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
                     of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
                     of.excused, of.stacks);
 }
 
-auto fields_of(scenarios::CallPart& of) {
+inline auto fields_of(scenarios::CallPart& of) {
     return std::tie(of.kind, of.node, of.after, of.time, of.text, of.words);
 }
 
@@ -59,6 +59,7 @@ void write_value(Value value, Writer& to) {
     }
 }
 
+// Reads what write_value() wrote. If something is missing, `from` is no longer ok().
 template <class Value>
 Value read_value(Reader& from) {
     Value value{};
@@ -81,26 +82,6 @@ Value read_value(Reader& from) {
             fields_of(value));
     }
     return value;
-}
-
-}  // namespace
-
-void write_result(const scenarios::RunResult& result, Writer& to) {
-    write_value(result, to);
-}
-
-scenarios::RunResult read_result(Reader& from) {
-    auto result = read_value<scenarios::RunResult>(from);
-    CHECK(from.ok(), "a worker sent an incomplete result");
-    return result;
-}
-
-void write_call(const scenarios::CallPart& part, Writer& to) {
-    write_value(part, to);
-}
-
-scenarios::CallPart read_call(Reader& from) {
-    return read_value<scenarios::CallPart>(from);
 }
 
 }  // namespace whitewater::tools
