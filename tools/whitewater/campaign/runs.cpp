@@ -114,8 +114,8 @@ Task Runs::task() const {
         task.options.recording = &features;
         task.options.consensus = meter.watching(task.options.consensus);
         Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
-        Writer writer(answer);  // these numbers take the place of a trace
-        writer.u64(features.worked());
+        Writer writer(answer);  // these values take the place of a trace
+        write_value(features.worked(), writer);
         write_value(meter.counts(), writer);
         return answer;
     };
@@ -134,9 +134,9 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
     Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died
-    const std::uint64_t worked = answer.trace.empty() ? 0 : reader.u64();
+    const auto worked = read_value<std::set<std::string>>(reader);
     record.is_watched = options_.guest == nullptr && is_measured(run);
-    if (record.is_watched) record.result.figures.worked = FeatureMeter::names_in(worked);
+    if (record.is_watched) record.result.figures.worked = worked;
     // After harm, a cluster may do anything. A guest's known hazards don't hide its waste.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() &&
@@ -144,7 +144,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
                      [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
     if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
         return record;
-    if (!reader.at_end()) record.counts = read_value<scenarios::Counts>(reader);
+    record.counts = read_value<scenarios::Counts>(reader);
     return record;
 }
 

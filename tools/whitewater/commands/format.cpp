@@ -15,27 +15,18 @@ namespace po = boost::program_options;
 
 namespace {
 
-// The canonical form of a file, and whether the file already had it.
-struct Formatted {
-    std::string text;
-    bool is_unchanged = false;
-};
-
-Result<Formatted> formatted(const ScenarioFile& file) {
-    const Result<std::string> text = read_scenario_text(file);
-    if (!text) return text.errors();
-    const Result<scenarios::Scenario> parsed = scenarios::parse(text.value(), file.name);
+// Returns the canonical form of a file's text.
+Result<std::string> formatted(const std::string& text, const std::string& name) {
+    const Result<scenarios::Scenario> parsed = scenarios::parse(text, name);
     if (!parsed) return parsed.errors();
     for (const Diagnostic& warning : warnings_about(parsed.value())) print_diagnostic(warning);
-    Formatted result;
-    result.text = scenarios::print(parsed.value());
-    result.is_unchanged = result.text == text.value();
+    std::string canonical = scenarios::print(parsed.value());
     // The canonical form can be longer, for example because of "at 9.000s".
-    if (!result.is_unchanged && !scenarios::parse(result.text, file.name))
-        return about(file.name,
+    if (canonical != text && !scenarios::parse(canonical, name))
+        return about(name,
                      "in canonical form, this file would be too large for a scenario, so it "
                      "stays as it is");
-    return result;
+    return canonical;
 }
 
 }  // namespace
@@ -55,18 +46,20 @@ int format_command(const Words& words) {
     std::vector<Diagnostic> errors;
     bool all_canonical = true;
     for (const ScenarioFile& file : files.value()) {
-        const Result<Formatted> result = formatted(file);
+        const Result<std::string> text = read_scenario_text(file);
+        const Result<std::string> result = text ? formatted(text.value(), file.name) : text;
         if (!result) {
             errors.insert(errors.end(), result.errors().begin(), result.errors().end());
             continue;
         }
-        all_canonical = all_canonical && result.value().is_unchanged;
+        const bool is_unchanged = result.value() == text.value();
+        all_canonical = all_canonical && is_unchanged;
         if (parsed.options.count("check") != 0) {
-            if (!result.value().is_unchanged) print_out("{}\n", file.name);
+            if (!is_unchanged) print_out("{}\n", file.name);
         } else if (parsed.options.count("in-place") == 0) {
-            print_lines(result.value().text);
-        } else if (!result.value().is_unchanged) {
-            write_file(file.path, result.value().text);
+            print_lines(result.value());
+        } else if (!is_unchanged) {
+            write_file(file.path, result.value());
         }
     }
     if (!errors.empty()) return report_errors(errors);

@@ -61,10 +61,9 @@ class Shrink {
     void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
         const scenarios::Finding& found = shrunk.finding;
         const SavedVerdict& saved = file.saved;
-        const bool is_same =
-            (saved.id == found.id || saved.id == found.signature || saved.id == found.old_id) &&
-            saved.raft.empty() == options_.raft().empty() && saved.terms == options_.terms &&
-            saved.options == options_;
+        const bool is_same = saved.is_about(found) &&
+                             saved.raft.empty() == options_.raft().empty() &&
+                             saved.terms == options_.terms && saved.options == options_;
         const FailureFolder folder(file.folder);
         if (!is_same)
             return print_err("{} stays as it is, because its failure or its options differ\n",

@@ -89,10 +89,7 @@ class Replay {
     }
 
     bool is_the_same(const RunResult& result) const {
-        if (result.findings.empty()) return false;
-        const scenarios::Finding& first = result.findings.front();
-        return first.id == failure_.saved.id || first.signature == failure_.saved.id ||
-               (!first.old_id.empty() && first.old_id == failure_.saved.id);
+        return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
     }
 
     // Returns true if the saved failure no longer counts. Then no run can show that it is gone.

@@ -30,6 +30,11 @@ struct SavedVerdict {
     std::string test_command;  // if a test program found it
     Guest::Terms terms;
     VerdictOptions options;
+
+    // Returns true if the finding is the saved one, under any of its names.
+    bool is_about(const scenarios::Finding& found) const {
+        return id == found.id || id == found.signature || (!id.empty() && id == found.old_id);
+    }
 };
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder);

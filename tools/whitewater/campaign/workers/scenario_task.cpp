@@ -26,45 +26,25 @@ RunResult result_with(const scenarios::Finding& finding, std::uint64_t seed) {
     return result;
 }
 
+// Ends a run before the event that killed another worker.
+struct EndOfRecording {
+    scenarios::Finding finding;
+};
+
 RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
                        const ScenarioTask& task) {
+    scenarios::Finding finding;
     try {
         return task.is_twice ? run_twice(scenario, options) : run(scenario, options);
     } catch (const std::exception& failure) {
-        RunResult result = result_with(scenarios::finding_of(failure), options.seed);
-        result.findings.front().at = activity().now;
-        result.findings.front().event = activity().event;
-        if (options.recording != nullptr) scenarios::set_findings(*options.trace, result.findings);
-        return result;
+        finding = scenarios::finding_of(failure);
+        finding.at = activity().now;
+    } catch (const EndOfRecording& end) {
+        finding = end.finding;
     }
-}
-
-// Ends a run before the event that killed another worker.
-struct EndOfRecording {};
-
-// Returns the task of recording a run up to this number of events.
-Task partial_recording(const std::vector<Scenario>& scenarios, const RunOptions& options,
-                       const Death& death) {
-    return [&scenarios, options, death](const Assignment& assignment) {
-        sim::Trace trace;
-        sim::BinaryRecording recording;
-        RunOptions recorded = options;
-        recorded.seed = assignment.seed;
-        recorded.trace = &trace;
-        recorded.recording = &recording;
-        scenarios::Finding finding = finding_for(death);
-        recorded.watch = [&](const kv::Cluster& cluster) {
-            finding.event = activity().event;
-            if (cluster.world().steps() >= death.activity.steps) throw EndOfRecording{};
-        };
-        try {
-            run(scenarios[assignment.scenario], recorded);
-        } catch (const EndOfRecording&) {
-            scenarios::set_findings(trace, {finding});
-        }
-        trace.version = WHITEWATER_VERSION;
-        return recording.file(trace);
-    };
+    finding.event = activity().event;
+    if (options.recording != nullptr) scenarios::set_findings(*options.trace, {finding});
+    return result_with(finding, options.seed);
 }
 
 }  // namespace
@@ -131,10 +111,15 @@ Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options
 Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
                const RunOptions& options) {
     if (!outcome.death.has_value()) return answer_of(outcome).trace;
-    if (outcome.death->activity.steps == 0) return {};
-    return outcome_alone(partial_recording(scenarios, options, *outcome.death),
-                         {outcome.scenario, outcome.seed, nullptr})
-        .answer;
+    const Death& death = *outcome.death;
+    if (death.activity.steps == 0) return {};
+    ScenarioTask partial{.options = options, .is_recorded = true};
+    partial.options.watch = [&death](const kv::Cluster& cluster) {
+        if (cluster.world().steps() >= death.activity.steps)
+            throw EndOfRecording{finding_for(death)};
+    };
+    const Assignment again{outcome.scenario, outcome.seed, nullptr};
+    return answer_of(outcome_alone(task_of(scenarios, partial), again)).trace;
 }
 
 sim::Trace trace_in(const Bytes& binary) {
