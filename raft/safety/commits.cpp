@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -48,17 +49,12 @@ void Checkers::leader_completeness_at_election(const ObservedServer& s) {
     count_comparison(Check::leader_completeness);
     const EntryId required = committed_at(last);
     if (s.log.holds(required)) return;
-    report(Check::leader_completeness, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{} became leader of term {} without entry {}, which had been committed in "
-                        "term {}. It lacked the committed entries from index {} on, and its "
-                        "log {}.",
-                        name_of(s.self), s.term.value, text(required),
-                        committed_in_.term_at(last).value,
-                        TermRuns::first_difference(s.log, committed_).value, end_of(s.log)),
-            "at_election",
-            {s.self},
-            {required}};
+    report(Check::leader_completeness, [&] {
+        return details({"at_election", {s.self}, {required}},
+                       "{} became leader of term {} without entry {}, which had been committed in "
+                       "term {}. It lacked the committed entries from index {} on, and its log {}.",
+                       s.self, s.term, required, committed_in_.term_at(last),
+                       TermRuns::first_difference(s.log, committed_), end_of(s.log));
     });
 }
 
@@ -69,16 +65,11 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
     for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > in; ++e) {
         count_comparison(Check::leader_completeness);
         if (e->log.holds(entry)) continue;
-        report(Check::leader_completeness, [&]() -> ViolationDetails {
-            return {
-                fmt::format("{} committed entry {} in term {}, but {} had already become leader of "
-                            "term {} without it. The log of {} {}.",
-                            name_of(s.self), text(entry), in.value, name_of(e->leader),
-                            e->term.value, name_of(e->leader), end_of(e->log)),
-                "at_commit",
-                {s.self, e->leader},
-                {entry},
-                e->event};
+        report(Check::leader_completeness, [&] {
+            return details({"at_commit", {s.self, e->leader}, {entry}, e->event},
+                           "{} committed entry {} in term {}, but {} had already become leader of "
+                           "term {} without it. The log of {} {}.",
+                           s.self, entry, in, e->leader, e->term, e->leader, end_of(e->log));
         });
     }
 }
@@ -107,19 +98,17 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
                           members != configuration_of(s) ||
                           findings_.is_skipped(Check::latest_configuration);
     if (is_usual && !excuse.empty()) return;
-    report(Check::quorum_recount, excuse, [&]() -> ViolationDetails {
+    report(Check::quorum_recount, excuse, [&] {
         const bool is_for_change =
             !members.is_joint() && quorums_.meets_every_election(holders, members);
         const char* danger = is_for_change ? "While the members change, a leader can be elected "
                                              "without any of them."
                                            : "";
-        return {fmt::format("{}, leader of term {}, committed entry {} without a majority: of the "
-                            "voters {}, {} had confirmed it as durable.{}",
-                            name_of(s.self), s.term.value, text(entry), voters_in(members),
-                            only(holders), outlook(excuse, danger)),
-                "acknowledgements",
-                {s.self},
-                {entry}};
+        return details({"acknowledgements", {s.self}, {entry}},
+                       "{}, leader of term {}, committed entry {} without a majority: of the "
+                       "voters {}, {} had confirmed it as durable.{}",
+                       s.self, s.term, entry, voters_in(members), only(holders),
+                       outlook(excuse, danger));
     });
 }
 
@@ -130,16 +119,13 @@ void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::commits_own_term_only);
     if (entry.term == s.term) return;
     const Excuse excuse = excuse_for_commit(s, entry);
-    report(Check::commits_own_term_only, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{}, leader of term {}, advanced its commit index to entry {}, which "
-                            "is from another term.{}",
-                            name_of(s.self), s.term.value, text(entry),
-                            outlook(excuse,
-                                    "A later leader can still overwrite it, even if a "
-                                    "majority has it.")),
-                "other_term",
-                {s.self},
-                {entry}};
+    report(Check::commits_own_term_only, excuse, [&] {
+        return details(
+            {"other_term", {s.self}, {entry}},
+            "{}, leader of term {}, advanced its commit index to entry {}, which is from another "
+            "term.{}",
+            s.self, s.term, entry,
+            outlook(excuse, "A later leader can still overwrite it, even if a majority has it."));
     });
 }
 
@@ -153,17 +139,14 @@ void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
     const Excuse excuse = excuse_for_commit(s, entry);
     const Election* election = election_in(entry.term);
     if (!excuse.empty() && election != nullptr && election->leader == s.self) return;
-    report(Check::leader_commits_first, excuse, [&]() -> ViolationDetails {
+    report(Check::leader_commits_first, excuse, [&] {
         const std::string committed = committed_.last().index == Index{}
                                           ? "anything"
                                           : "anything after entry " + text(committed_.last());
-        return {
-            fmt::format("{}, a {}, advanced its commit index to entry {} before any leader had "
-                        "committed {}.{}",
-                        name_of(s.self), name_of(s.role), text(entry), committed, outlook(excuse)),
-            "too_early",
-            {s.self},
-            {entry}};
+        return details(
+            {"too_early", {s.self}, {entry}},
+            "{}, a {}, advanced its commit index to entry {} before any leader had committed {}.{}",
+            s.self, name_of(s.role), entry, committed, outlook(excuse));
     });
 }
 
@@ -173,15 +156,11 @@ void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
 bool Checkers::commit_within_log(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::commit_within_log);
     if (s.log.holds(entry)) return true;
-    report(Check::commit_within_log, [&]() -> ViolationDetails {
-        return {fmt::format("{} advanced its commit index to entry {} without having it. Its log "
-                            "{}.",
-                            name_of(s.self),
-                            entry.term == Term{} ? std::to_string(entry.index.value) : text(entry),
-                            end_of(s.log)),
-                "missing_entry",
-                {s.self},
-                {entry}};
+    report(Check::commit_within_log, [&] {
+        return details(
+            {"missing_entry", {s.self}, {entry}},
+            "{} advanced its commit index to entry {} without having it. Its log {}.", s.self,
+            entry.term == Term{} ? std::to_string(entry.index.value) : text(entry), end_of(s.log));
     });
     return false;
 }
@@ -190,11 +169,9 @@ bool Checkers::commit_within_log(const ObservedServer& s, EntryId entry) {
 void Checkers::monotonic_commit(const ObservedServer& s, Index index) {
     count_comparison(Check::monotonic_commit);
     if (index >= s.commit) return;
-    report(Check::monotonic_commit, [&]() -> ViolationDetails {
-        return {fmt::format("{} lowered its commit index from {} to {}.", name_of(s.self),
-                            s.commit.value, index.value),
-                "decreased",
-                {s.self}};
+    report(Check::monotonic_commit, [&] {
+        return details({"decreased", {s.self}}, "{} lowered its commit index from {} to {}.",
+                       s.self, s.commit, index);
     });
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -101,12 +102,11 @@ void Checkers::replaced(ObservedServer& s) {
 void Checkers::overlapping_quorums(const ObservedServer& s, const Configuration& before) {
     count_comparison(Check::overlapping_quorums);
     if (majorities_overlap(before, s.configuration)) return;
-    report(Check::overlapping_quorums, [&]() -> ViolationDetails {
-        return {fmt::format("{} changed the voters from {} to {} in one step. A majority of each "
-                            "can now decide without the other.",
-                            name_of(s.self), voters_in(before), voters_in(s.configuration)),
-                "disjoint",
-                {s.self}};
+    report(Check::overlapping_quorums, [&] {
+        return details({"disjoint", {s.self}},
+                       "{} changed the voters from {} to {} in one step. A majority of each can "
+                       "now decide without the other.",
+                       s.self, voters_in(before), voters_in(s.configuration));
     });
 }
 
@@ -121,14 +121,12 @@ void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, Entr
     for (const ConfigurationEntry& each : configurations_without(entry))
         if (s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
             excuse = {};
-    report(Check::one_change_at_a_time, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} began the configuration '{}' before the one in entry {} was "
-                            "committed.{}",
-                            name_of(s.self), describe(s.configuration), text(before),
-                            outlook(excuse, "Three configurations are now in use.")),
-                "not_committed",
-                {s.self},
-                {before}};
+    report(Check::one_change_at_a_time, excuse, [&] {
+        return details(
+            {"not_committed", {s.self}, {before}},
+            "{} began the configuration '{}' before the one in entry {} was committed.{}", s.self,
+            describe(s.configuration), before,
+            outlook(excuse, "Three configurations are now in use."));
     });
 }
 
@@ -147,20 +145,17 @@ void Checkers::one_change_at_a_time_of_terms(const ObservedServer& s, EntryId en
         if (!s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
             rival = each;
     const Excuse excuse = rival ? Excuse{} : "only if no earlier leader has begun another change";
-    report(Check::one_change_at_a_time, excuse, [&]() -> ViolationDetails {
+    report(Check::one_change_at_a_time, excuse, [&] {
         const std::string danger =
             rival ? fmt::format(
                         "An earlier leader had begun '{}', and a majority of each can "
                         "decide without the other.",
                         describe(rival->configuration))
                   : "";
-        return {fmt::format("{} began the configuration '{}' before it had committed an entry of "
-                            "its term {}.{}",
-                            name_of(s.self), describe(s.configuration), s.term.value,
-                            outlook(excuse, danger)),
-                "before_own_term",
-                {s.self},
-                {entry}};
+        return details(
+            {"before_own_term", {s.self}, {entry}},
+            "{} began the configuration '{}' before it had committed an entry of its term {}.{}",
+            s.self, describe(s.configuration), s.term, outlook(excuse, danger));
     });
 }
 
@@ -186,13 +181,12 @@ void Checkers::latest_configuration(const ObservedServer& s, Excuse otherwise) {
     Excuse excuse = uses_removed_configuration(s) ? Excuse{} : otherwise;
     if (s.configuration == saved_by(s)) excuse = "if it switches when its write has ended";
     if (have_same_voters(s.configuration, latest)) excuse = "because the voters are the same";
-    report(Check::latest_configuration, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} used the configuration '{}', but the latest one in its log and its "
-                            "snapshot was '{}'.{}",
-                            name_of(s.self), describe(s.configuration), describe(latest),
-                            outlook(excuse, "It may count the wrong servers.")),
-                "not_in_use",
-                {s.self}};
+    report(Check::latest_configuration, excuse, [&] {
+        return details({"not_in_use", {s.self}},
+                       "{} used the configuration '{}', but the latest one in its log and its "
+                       "snapshot was '{}'.{}",
+                       s.self, describe(s.configuration), describe(latest),
+                       outlook(excuse, "It may count the wrong servers."));
     });
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -34,14 +35,11 @@ void Checkers::resolve_uncommitted_writes() {
             last_acknowledged_ = std::max(last_acknowledged_, write.entry.index);
             return true;
         }
-        report(Check::durability, [&]() -> ViolationDetails {
-            return {fmt::format(
-                        "A client was told in term {} that its write, entry {}, succeeded, but "
-                        "entry {} was committed at that index. The write is lost.",
-                        write.term.value, text(write.entry), text(committed_at(write.entry.index))),
-                    "overwritten",
-                    {},
-                    {write.entry, committed_at(write.entry.index)}};
+        report(Check::durability, [&] {
+            return details({"overwritten", {}, {write.entry, committed_at(write.entry.index)}},
+                           "A client was told in term {} that its write, entry {}, succeeded, but "
+                           "entry {} was committed at that index. The write is lost.",
+                           write.term, write.entry, committed_at(write.entry.index));
         });
         return true;
     });
@@ -52,14 +50,11 @@ void Checkers::resolve_uncommitted_writes() {
 // first. Cost: one lookup, and one for each acknowledged write that isn't committed.
 void Checkers::durability_at_election(const ObservedServer& s) {
     const auto report_loss = [&](EntryId entry) {
-        report(Check::durability, [&]() -> ViolationDetails {
-            return {
-                fmt::format("{} became leader of term {} without entry {}, a write that had been "
-                            "acknowledged to a client.{}",
-                            name_of(s.self), s.term.value, text(entry), remaining_copies(entry)),
-                "at_election",
-                {s.self},
-                {entry}};
+        report(Check::durability, [&] {
+            return details({"at_election", {s.self}, {entry}},
+                           "{} became leader of term {} without entry {}, a write that had been "
+                           "acknowledged to a client.{}",
+                           s.self, s.term, entry, remaining_copies(entry));
         });
     };
     const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
@@ -81,15 +76,11 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
     for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > write.term; ++e) {
         count_comparison(Check::durability);
         if (e->log.holds(write.entry)) continue;
-        report(Check::durability, [&]() -> ViolationDetails {
-            return {fmt::format(
-                        "A client was told in term {} that its write, entry {}, succeeded, but {} "
-                        "had already become leader of term {} without it.",
-                        write.term.value, text(write.entry), name_of(e->leader), e->term.value),
-                    "at_acknowledgement",
-                    {e->leader},
-                    {write.entry},
-                    e->event};
+        report(Check::durability, [&] {
+            return details({"at_acknowledgement", {e->leader}, {write.entry}, e->event},
+                           "A client was told in term {} that its write, entry {}, succeeded, but "
+                           "{} had already become leader of term {} without it.",
+                           write.term, write.entry, e->leader, e->term);
         });
         return;
     }
@@ -102,14 +93,11 @@ void Checkers::converged(NodeSet nodes) {
 // Durability, at the end of a run: every server's log and state contain all acknowledged writes.
 void Checkers::durability_at_convergence(const ObservedServer& s) {
     const auto report_loss = [&](EntryId entry, const char* variant, const char* place) {
-        report(Check::durability, [&]() -> ViolationDetails {
-            return {fmt::format(
-                        "The cluster converged, but {}'s {} lacks entry {}, a write that had been "
-                        "acknowledged to a client.",
-                        name_of(s.self), place, text(entry)),
-                    variant,
-                    {s.self},
-                    {entry}};
+        report(Check::durability, [&] {
+            return details({variant, {s.self}, {entry}},
+                           "The cluster converged, but {}'s {} lacks entry {}, a write that had "
+                           "been acknowledged to a client.",
+                           s.self, place, entry);
         });
     };
     const auto require = [&](EntryId entry) {
@@ -135,15 +123,12 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
                                           c->configuration))
             return;
     const NodeSet holders = durable_holders(entry, own.configuration.voters());
-    report(Check::acknowledged_before_durable, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{} acknowledged a write, entry {}, to a client without a majority: of the "
-                        "voters {}, {} had it on disk. A crash can lose it.",
-                        is_node(by) ? name_of(by) : "A server", text(entry),
-                        voters_in(own.configuration), only(holders)),
-            "no_majority",
-            {by},
-            {entry}};
+    report(Check::acknowledged_before_durable, [&] {
+        return details({"no_majority", {by}, {entry}},
+                       "{} acknowledged a write, entry {}, to a client without a majority: of the "
+                       "voters {}, {} had it on disk. A crash can lose it.",
+                       is_node(by) ? name_of(by) : "A server", entry, voters_in(own.configuration),
+                       only(holders));
     });
 }
 

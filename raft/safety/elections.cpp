@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -55,32 +56,23 @@ void Checkers::election_safety(const ObservedServer& s) {
         if (is_alone) unproven_.push_back({.leader = s.self, .term = s.term, .is_repeated = true});
         return election_safety_of_restart(s, s.term, is_alone ? while_unheard : Excuse{});
     }
-    report(Check::election_safety, [&]() -> ViolationDetails {
+    report(Check::election_safety, [&] {
         const char* rival = server(other->leader).leads_in(s.term)
                                 ? "is still leader of that term"
                                 : "had already been elected in that term";
-        return {fmt::format("{} became leader of term {}, but {} {}. A term can have only one "
-                            "leader.",
-                            name_of(s.self), s.term.value, name_of(other->leader), rival),
-                "two_leaders",
-                {s.self, other->leader},
-                {},
-                other->event};
+        return details({"two_leaders", {s.self, other->leader}, {}, other->event},
+                       "{} became leader of term {}, but {} {}. A term can have only one leader.",
+                       s.self, s.term, other->leader, rival);
     });
 }
 
 void Checkers::election_safety_of_restart(const ObservedServer& s, Term term, Excuse excuse) {
-    report(Check::election_safety, excuse, [&]() -> ViolationDetails {
+    report(Check::election_safety, excuse, [&] {
         const Election* first = election_in(term);
-        return {
-            fmt::format("{} was elected leader of term {} twice.{}", name_of(s.self), term.value,
-                        outlook(excuse,
-                                "It may now send different entries with the same index "
-                                "and term.")),
-            "elected_twice",
-            {s.self},
-            {},
-            first == nullptr ? 0 : first->event};
+        return details(
+            {"elected_twice", {s.self}, {}, first == nullptr ? 0 : first->event},
+            "{} was elected leader of term {} twice.{}", s.self, term,
+            outlook(excuse, "It may now send different entries with the same index and term."));
     });
 }
 
@@ -94,12 +86,11 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
     count_comparison(Check::quorum_recount);
     const Election* earlier = election_in(s.term);
     if (s.followed_in == s.term && earlier != nullptr && earlier->leader != s.self)
-        return report(Check::quorum_recount, [&]() -> ViolationDetails {
-            return {fmt::format("{} became leader of term {} without a new election, although it "
-                                "had followed {} in that term.",
-                                name_of(s.self), s.term.value, name_of(earlier->leader)),
-                    "votes",
-                    {s.self}};
+        return report(Check::quorum_recount, [&] {
+            return details({"votes", {s.self}},
+                           "{} became leader of term {} without a new election, although it had "
+                           "followed {} in that term.",
+                           s.self, s.term, earlier->leader);
         });
 
     const NodeSet self = NodeSet::of(s.self);
@@ -116,14 +107,13 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
     if (may_be_unproven && earlier == nullptr)
         unproven_.push_back({.leader = s.self, .term = s.term});
     const Excuse excuse = may_be_unproven ? while_unheard : Excuse{};
-    report(Check::quorum_recount, excuse, [&]() -> ViolationDetails {
+    report(Check::quorum_recount, excuse, [&] {
         const Configuration& members = counted_by(s);
-        return {fmt::format("{} became leader of term {} without a majority: of the voters {}, {} "
-                            "had given it a durable vote in that term.{}",
-                            name_of(s.self), s.term.value, voters_in(members),
-                            only(votes & members.voters()), outlook(excuse)),
-                "votes",
-                {s.self}};
+        return details({"votes", {s.self}},
+                       "{} became leader of term {} without a majority: of the voters {}, {} had "
+                       "given it a durable vote in that term.{}",
+                       s.self, s.term, voters_in(members), only(votes & members.voters()),
+                       outlook(excuse));
     });
 }
 
@@ -136,27 +126,24 @@ void Checkers::quorum_recount_of_sizes(const ObservedServer& s) {
     const std::uint32_t voters = members.voters().size();
     const std::uint32_t copies = quorums_.fewest_copies(voters);
     if (copies == 0 || copies + votes.size() > voters) return;
-    report(Check::quorum_recount, [&]() -> ViolationDetails {
-        return {fmt::format("{0} became leader of term {1} with {2} of {3} votes, although {4} of "
-                            "{3} copies had been enough to commit an entry. Such an election can "
-                            "miss all copies.",
-                            name_of(s.self), s.term.value, votes.size(), voters, copies),
-                "disjoint_quorums",
-                {s.self}};
+    report(Check::quorum_recount, [&] {
+        return details(
+            {"disjoint_quorums", {s.self}},
+            "{0} became leader of term {1} with {2} of {3} votes, although {4} of {3} copies had "
+            "been enough to commit an entry. Such an election can miss all copies.",
+            s.self, s.term, votes.size(), voters, copies);
     });
 }
 
 void Checkers::quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId listener) {
-    report(Check::quorum_recount, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{} acted as leader of term {} towards {} without {}. After a crash, it "
-                        "may lead that term again, and send different entries with the same "
-                        "index and term.",
-                        name_of(unproven.leader), unproven.term.value, name_of(listener),
-                        unproven.is_repeated ? "a new election since its restart"
-                                             : "having its own vote on disk"),
-            "votes",
-            {unproven.leader, listener}};
+    report(Check::quorum_recount, [&] {
+        return details(
+            {"votes", {unproven.leader, listener}},
+            "{} acted as leader of term {} towards {} without {}. After a crash, it may lead that "
+            "term again, and send different entries with the same index and term.",
+            unproven.leader, unproven.term, listener,
+            unproven.is_repeated ? "a new election since its restart"
+                                 : "having its own vote on disk");
     });
 }
 
@@ -188,13 +175,12 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     Excuse excuse = is_given ? Excuse{} : "as long as only one of the votes is used";
     if (election != nullptr && election->leader == vote.candidate)
         excuse = "because that candidate had already won";
-    report(Check::vote_once_per_term, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} voted for {} in term {}, although it had already voted for {} in "
-                            "that term.{}",
-                            name_of(s.self), name_of(vote.candidate), vote.term.value,
-                            name_of(first), outlook(excuse, "Both candidates may count its vote.")),
-                "two_votes",
-                {s.self, first, vote.candidate}};
+    report(Check::vote_once_per_term, excuse, [&] {
+        return details(
+            {"two_votes", {s.self, first, vote.candidate}},
+            "{} voted for {} in term {}, although it had already voted for {} in that term.{}",
+            s.self, vote.candidate, vote.term, first,
+            outlook(excuse, "Both candidates may count its vote."));
     });
 }
 
@@ -211,14 +197,13 @@ void Checkers::vote_received(ObservedServer& s, NodeId voter, Term term) {
 void Checkers::counts_votes_sent(ObservedServer& s, NodeId voter, Term term) {
     count_comparison(Check::counts_votes_sent);
     if (term == s.term && s.votes_in(term).sent.contains(voter)) return;
-    report(Check::counts_votes_sent, [&]() -> ViolationDetails {
+    report(Check::counts_votes_sent, [&] {
         const std::string why =
             term == s.term ? fmt::format("but {} had not sent it one in that term", name_of(voter))
                            : fmt::format("but that vote was for term {}", term.value);
-        return {fmt::format("{}, a candidate in term {}, counted a vote from {}, {}.",
-                            name_of(s.self), s.term.value, name_of(voter), why),
-                "not_sent",
-                {s.self, voter}};
+        return details({"not_sent", {s.self, voter}},
+                       "{}, a candidate in term {}, counted a vote from {}, {}.", s.self, s.term,
+                       voter, why);
     });
 }
 
@@ -229,25 +214,21 @@ void Checkers::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
     const Excuse excuse = term < s.disk.term() ? Excuse{} : "as long as its saved terms only rise";
-    report(Check::monotonic_term, excuse, [&]() -> ViolationDetails {
-        return {
-            fmt::format(
-                "{} went back from term {} to term {}.{}", name_of(s.self), s.term.value,
-                term.value,
-                outlook(excuse, "It may now vote again in a term in which it has already voted.")),
-            "decreased",
-            {s.self}};
+    report(Check::monotonic_term, excuse, [&] {
+        return details(
+            {"decreased", {s.self}}, "{} went back from term {} to term {}.{}", s.self, s.term,
+            term,
+            outlook(excuse, "It may now vote again in a term in which it has already voted."));
     });
 }
 
 void Checkers::monotonic_term_on_disk(const ObservedServer& s, Term term) {
     if (term >= s.written_term) return;
-    report(Check::monotonic_term, [&]() -> ViolationDetails {
-        return {fmt::format("{} saved term {} after term {}. After a crash, it may vote again in a "
-                            "term in which it has already voted.",
-                            name_of(s.self), term.value, s.written_term.value),
-                "decreased",
-                {s.self}};
+    report(Check::monotonic_term, [&] {
+        return details({"decreased", {s.self}},
+                       "{} saved term {} after term {}. After a crash, it may vote again in a term "
+                       "in which it has already voted.",
+                       s.self, term, s.written_term);
     });
 }
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -111,13 +112,10 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     if (holders_of(first) == NodeSet::of(s.self)) excuse = "as long as no other server gets them";
     if (s.led_in != s.term) excuse = "here, because its term was over and none was committed";
     if (committed_.holds(first)) excuse = {};
-    report(Check::leader_append_only, excuse, [&]() -> ViolationDetails {
-        return {
-            fmt::format("{}, {}, removed {} from its own log.{}", name_of(s.self), leadership_of(s),
-                        entries_from(s.log, index), outlook(excuse, "A leader may only append.")),
-            "removed_own_entries",
-            {s.self},
-            {entry_at(s.log, index)}};
+    report(Check::leader_append_only, excuse, [&] {
+        return details({"removed_own_entries", {s.self}, {entry_at(s.log, index)}},
+                       "{}, {}, removed {} from its own log.{}", s.self, leadership_of(s),
+                       entries_from(s.log, index), outlook(excuse, "A leader may only append."));
     });
 }
 
@@ -129,7 +127,7 @@ void Checkers::log_matching(EntryId entry, const KnownEntry& reported, const Kno
                             Excuse excuse) {
     count_comparison(Check::log_matching);
     if (!differ(reported, known)) return;
-    report(Check::log_matching, excuse, [&]() -> ViolationDetails {
+    report(Check::log_matching, excuse, [&] {
         const ObservedServer& s = server(reported.first_server);
         const bool parents_differ =
             reported.parent != known.parent && reported.parent != Term{} && known.parent != Term{};
@@ -149,10 +147,11 @@ void Checkers::log_matching(EntryId entry, const KnownEntry& reported, const Kno
             what = fmt::format("{} and {} both had entry {}, but with different logs up to it.",
                                other, name_of(s.self), text(entry));
         }
-        return {what + outlook(excuse, "Logs that share an entry must be identical up to it."),
-                parents_differ ? "different_predecessor" : "different_contents",
-                {s.self, known.first_server},
-                {entry}};
+        return details({parents_differ ? "different_predecessor" : "different_contents",
+                        {s.self, known.first_server},
+                        {entry}},
+                       "{}{}", what,
+                       outlook(excuse, "Logs that share an entry must be identical up to it."));
     });
 }
 
@@ -171,14 +170,11 @@ bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
     const Index missing = previous(entry.index);
     const bool may_be_covered = missing <= committed_.last().index || !findings_.has(committed_log);
     const Excuse excuse = may_be_covered ? "if a snapshot fills the gap in time" : Excuse{};
-    report(Check::contiguous_log, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} appended entry {} to its log, which {}.{}", name_of(s.self),
-                            text(entry), end_of(s.log),
-                            outlook(excuse, fmt::format("The next entry must have index {}.",
-                                                        expected.value))),
-                "gap",
-                {s.self},
-                {entry}};
+    report(Check::contiguous_log, excuse, [&] {
+        return details(
+            {"gap", {s.self}, {entry}}, "{} appended entry {} to its log, which {}.{}", s.self,
+            entry, end_of(s.log),
+            outlook(excuse, fmt::format("The next entry must have index {}.", expected.value)));
     });
     return false;
 }
@@ -186,13 +182,11 @@ bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
 // §3.6.1: elections compare logs by their last entries, so those must have the highest terms.
 void Checkers::contiguous_log_of_terms(const ObservedServer& s, EntryId entry) {
     if (entry.term >= s.log.last().term) return;
-    report(Check::contiguous_log, [&]() -> ViolationDetails {
-        return {fmt::format("{} appended entry {} to its log, which {}. No leader's log has a term "
-                            "that falls, and this one now looks older in elections.",
-                            name_of(s.self), text(entry), end_of(s.log)),
-                "falling_term",
-                {s.self},
-                {entry}};
+    report(Check::contiguous_log, [&] {
+        return details({"falling_term", {s.self}, {entry}},
+                       "{} appended entry {} to its log, which {}. No leader's log has a term that "
+                       "falls, and this one now looks older in elections.",
+                       s.self, entry, end_of(s.log));
     });
 }
 
@@ -210,14 +204,11 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     if (!leader.log.holds(removed)) return;
     owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
         event_);
-    report(Check::removes_only_conflicts, if_put_back, [&]() -> ViolationDetails {
-        return {fmt::format("{} removed {} from its log, although {}, leader of term {}, has "
-                            "entry {}, too.{}",
-                            name_of(s.self), entries_from(s.log, from), name_of(leader.self),
-                            s.term.value, text(removed), outlook(if_put_back)),
-                "matching_entries",
-                {s.self, leader.self},
-                {removed}};
+    report(Check::removes_only_conflicts, if_put_back, [&] {
+        return details(
+            {"matching_entries", {s.self, leader.self}, {removed}},
+            "{} removed {} from its log, although {}, leader of term {}, has entry {}, too.{}",
+            s.self, entries_from(s.log, from), leader.self, s.term, removed, outlook(if_put_back));
     });
 }
 
@@ -228,14 +219,11 @@ void Checkers::keeps_committed(ObservedServer& s, Index from) {
     if (from > s.commit) return;
     const Index agreed = previous(TermRuns::first_difference(s.log, committed_));
     owe(s.owed_as_committed, s, {from, std::min(s.commit, agreed)}, event_);
-    report(Check::keeps_committed, if_put_back, [&]() -> ViolationDetails {
-        return {fmt::format("{} removed {} from its log, although it knew that the log was "
-                            "committed up to index {}.{}",
-                            name_of(s.self), entries_from(s.log, from), s.commit.value,
-                            outlook(if_put_back)),
-                "removed",
-                {s.self},
-                {entry_at(s.log, from)}};
+    report(Check::keeps_committed, if_put_back, [&] {
+        return details({"removed", {s.self}, {entry_at(s.log, from)}},
+                       "{} removed {} from its log, although it knew that the log was committed up "
+                       "to index {}.{}",
+                       s.self, entries_from(s.log, from), s.commit, outlook(if_put_back));
     });
 }
 
@@ -246,24 +234,19 @@ void Checkers::keeps_promised_entries(ObservedServer& s) {
     const OwedEntry committed = std::exchange(s.owed_as_committed, {});
     const std::uint64_t write = std::exchange(event_, matching.event);  // the removal is to blame
     if (!s.log.holds(matching.entry))
-        report(Check::removes_only_conflicts, [&]() -> ViolationDetails {
-            return {fmt::format("{} removed entry {} from its disk, although it had acknowledged "
-                                "it, and its leader has it, too. The leader may already count on "
-                                "this copy.",
-                                name_of(s.self), text(matching.entry)),
-                    "matching_entries",
-                    {s.self},
-                    {matching.entry}};
+        report(Check::removes_only_conflicts, [&] {
+            return details({"matching_entries", {s.self}, {matching.entry}},
+                           "{} removed entry {} from its disk, although it had acknowledged it, "
+                           "and its leader has it, too. The leader may already count on this copy.",
+                           s.self, matching.entry);
         });
     event_ = committed.event;
     if (!s.log.holds(committed.entry))
-        report(Check::keeps_committed, [&]() -> ViolationDetails {
-            return {fmt::format("{} removed entry {} from its disk, although it knew that the "
-                                "entry was committed. The commit may rest on this copy.",
-                                name_of(s.self), text(committed.entry)),
-                    "removed",
-                    {s.self},
-                    {committed.entry}};
+        report(Check::keeps_committed, [&] {
+            return details({"removed", {s.self}, {committed.entry}},
+                           "{} removed entry {} from its disk, although it knew that the entry was "
+                           "committed. The commit may rest on this copy.",
+                           s.self, committed.entry);
         });
     event_ = write;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -73,14 +74,12 @@ bool Checkers::persisted_before_sent_of_vote(const ObservedServer& s, const Obse
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() > vote.term) return true;
     if (s.disk.term() == vote.term && s.disk.vote() == vote.candidate) return true;
-    report(Check::persisted_before_sent, [&]() -> ViolationDetails {
-        return {fmt::format("{} sent {} its vote for term {} before the vote was durable: its disk "
-                            "had term {} and {}. After a crash, it may vote again in term {}.{}",
-                            name_of(s.self), name_of(vote.candidate), vote.term.value,
-                            s.disk.term().value, vote_for(s.disk.vote()), vote.term.value,
-                            remark_on(o)),
-                "vote",
-                {s.self, vote.candidate}};
+    report(Check::persisted_before_sent, [&] {
+        return details({"vote", {s.self, vote.candidate}},
+                       "{} sent {} its vote for term {} before the vote was durable: its disk had "
+                       "term {} and {}. After a crash, it may vote again in term {}.{}",
+                       s.self, vote.candidate, vote.term, s.disk.term(), vote_for(s.disk.vote()),
+                       vote.term, remark_on(o));
     });
     return false;
 }
@@ -106,7 +105,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
     if (is_term_durable && is_long_enough && agrees) return true;
     const bool is_old = is_long_enough && agrees && s.disk.log().term_at(match) < o.term;
     const Excuse excuse = is_old ? "because it confirmed no entry of that term" : Excuse{};
-    report(Check::persisted_before_sent, excuse, [&]() -> ViolationDetails {
+    report(Check::persisted_before_sent, excuse, [&] {
         const bool is_other_entry = is_term_durable && is_long_enough;
         const std::string why =
             is_other_entry ? fmt::format("but it has entry {} there, not the leader's",
@@ -115,13 +114,12 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
                                          s.disk.term().value, s.disk.last().value);
         const char* danger = is_other_entry ? "The leader may count a copy that doesn't exist."
                                             : "The leader may count a copy that a crash can lose.";
-        return {fmt::format("{} acknowledged to {} in term {} that it has the log up to index {}, "
-                            "{}.{}{}",
-                            name_of(s.self), name_of(o.peer), o.term.value, match.value, why,
-                            outlook(excuse, danger), remark_on(o)),
-                is_other_entry ? "other_entries" : "acknowledgement",
-                {s.self, o.peer},
-                {entry_at(s.log, match)}};
+        return details(
+            {is_other_entry ? "other_entries" : "acknowledgement",
+             {s.self, o.peer},
+             {entry_at(s.log, match)}},
+            "{} acknowledged to {} in term {} that it has the log up to index {}, {}.{}{}", s.self,
+            o.peer, o.term, match, why, outlook(excuse, danger), remark_on(o));
     });
     return false;
 }
@@ -145,7 +143,7 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
     const Excuse excuse = is_for_votes && s.disk.holds(s.log.last())
                               ? "here, because its whole log was on disk"
                               : Excuse{};
-    report(Check::persisted_before_sent, excuse, [&]() -> ViolationDetails {
+    report(Check::persisted_before_sent, excuse, [&] {
         const std::uint64_t term = request.term.value;
         const std::string to = name_of(request.to);
         const std::string what =
@@ -159,11 +157,10 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
                       term)
                 : fmt::format("After a crash, it may lead term {} again, with other entries.",
                               term);
-        return {fmt::format("{} {} before that term was durable: its disk had term {}.{}{}",
-                            name_of(s.self), what, s.disk.term().value, outlook(excuse, danger),
-                            request.precedes_save ? about_order : ""),
-                is_for_votes ? "vote_request" : "replication",
-                {s.self, request.to}};
+        return details({is_for_votes ? "vote_request" : "replication", {s.self, request.to}},
+                       "{} {} before that term was durable: its disk had term {}.{}{}", s.self,
+                       what, s.disk.term(), outlook(excuse, danger),
+                       request.precedes_save ? about_order : "");
     });
     return excuse.empty();
 }
@@ -182,14 +179,11 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
     if (match <= committed_.last().index) excuse = "here, because these entries were committed";
     if (!findings_.has(committed_log | EvidenceSet{Evidence::disk}))
         excuse = "if these entries were committed, or on the follower's disk";
-    report(Check::match_is_acknowledged, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{}, leader of term {}, set its match index for {} to {}, but {} had "
-                            "acknowledged only entries up to index {} in that term.{}",
-                            name_of(s.self), s.term.value, name_of(follower), match.value,
-                            name_of(follower), sent.value, outlook(excuse)),
-                "too_high",
-                {s.self, follower},
-                {entry_at(s.log, match)}};
+    report(Check::match_is_acknowledged, excuse, [&] {
+        return details({"too_high", {s.self, follower}, {entry_at(s.log, match)}},
+                       "{}, leader of term {}, set its match index for {} to {}, but {} had "
+                       "acknowledged only entries up to index {} in that term.{}",
+                       s.self, s.term, follower, match, follower, sent, outlook(excuse));
     });
 }
 
@@ -199,12 +193,10 @@ void Checkers::monotonic_match(const ObservedServer& s, NodeId follower, Index m
     count_comparison(Check::monotonic_match);
     const Index before = s.followers[follower].match;
     if (match >= before) return;
-    report(Check::monotonic_match, [&]() -> ViolationDetails {
-        return {fmt::format("{}, leader of term {}, lowered its match index for {} from {} to {}.",
-                            name_of(s.self), s.term.value, name_of(follower), before.value,
-                            match.value),
-                "decreased",
-                {s.self, follower}};
+    report(Check::monotonic_match, [&] {
+        return details({"decreased", {s.self, follower}},
+                       "{}, leader of term {}, lowered its match index for {} from {} to {}.",
+                       s.self, s.term, follower, before, match);
     });
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -96,14 +97,12 @@ void Checkers::durable_state_recovered(const ObservedServer& s, CastVote vote) {
     if (vote.candidate == s.disk.vote()) return;
     const bool is_given = s.vote_sent.term == vote.term && s.vote_sent.candidate != nobody;
     const Excuse excuse = is_given ? Excuse{} : "because nobody could count that vote";
-    report(Check::durable_state_recovered, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} restarted in term {} with {}, although its vote for {} had been "
-                            "durable.{}",
-                            name_of(s.self), vote.term.value, vote_for(vote.candidate),
-                            name_of(s.disk.vote()),
-                            outlook(excuse, "It may now vote twice in that term.")),
-                "vote",
-                {s.self}};
+    report(Check::durable_state_recovered, excuse, [&] {
+        return details(
+            {"vote", {s.self}},
+            "{} restarted in term {} with {}, although its vote for {} had been durable.{}", s.self,
+            vote.term, vote_for(vote.candidate), s.disk.vote(),
+            outlook(excuse, "It may now vote twice in that term."));
     });
 }
 
@@ -116,12 +115,10 @@ void Checkers::durable_state_recovered(const ObservedServer& s) {
     if (s.log.holds(s.must_recover)) return;
     const Excuse excuse =
         s.log.holds(s.must_keep) ? "because it had promised it to nobody" : Excuse{};
-    report(Check::durable_state_recovered, excuse, [&]() -> ViolationDetails {
-        return {fmt::format("{} restarted without entry {}, which had been durable. Its log {}.{}",
-                            name_of(s.self), text(s.must_recover), end_of(s.log), outlook(excuse)),
-                "entries",
-                {s.self},
-                {s.must_recover}};
+    report(Check::durable_state_recovered, excuse, [&] {
+        return details({"entries", {s.self}, {s.must_recover}},
+                       "{} restarted without entry {}, which had been durable. Its log {}.{}",
+                       s.self, s.must_recover, end_of(s.log), outlook(excuse));
     });
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -73,16 +74,13 @@ bool Checkers::state_machine_safety_of_snapshots(const ObservedServer& s, EntryI
     if (!findings_.has(committed_log)) return true;
     count_comparison(Check::state_machine_safety);
     if (committed_.holds(last)) return true;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, [&] {
         const std::string why = last.index > committed_.last().index
                                     ? std::string("which no leader had committed")
                                     : fmt::format("but entry {} had been committed there",
                                                   text(committed_at(last.index)));
-        return {
-            fmt::format("{}'s snapshot ends with entry {}, {}.", name_of(s.self), text(last), why),
-            "snapshot_not_committed",
-            {s.self},
-            {last}};
+        return details({"snapshot_not_committed", {s.self}, {last}},
+                       "{}'s snapshot ends with entry {}, {}.", s.self, last, why);
     });
     return false;
 }
@@ -93,13 +91,11 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
     if (known == nullptr || known->first_server == nobody) return;
     count_comparison(Check::state_machine_safety);
     if (known->hash == o.hash) return;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
-        return {fmt::format("{}'s snapshot up to entry {} differs from the state that {} had after "
-                            "that entry. A server that loads it will answer differently.",
-                            name_of(s.self), text(o.entry), name_of(known->first_server)),
-                "snapshot_differs",
-                {s.self, known->first_server},
-                {o.entry}};
+    report(Check::state_machine_safety, [&] {
+        return details({"snapshot_differs", {s.self, known->first_server}, {o.entry}},
+                       "{}'s snapshot up to entry {} differs from the state that {} had after that "
+                       "entry. A server that loads it will answer differently.",
+                       s.self, o.entry, known->first_server);
     });
 }
 

@@ -1,5 +1,6 @@
 // Checks State Machine Safety: all servers commit and apply the same entries.
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -26,15 +27,13 @@ bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId 
     count_comparison(Check::state_machine_safety);
     const bool is_inside = entry.index <= end.index;
     if (is_inside ? committed_.holds(entry) : s.log.holds(end)) return true;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, [&] {
         const Index where = TermRuns::first_difference(s.log, committed_);
-        return {
-            fmt::format("{} committed entry {}, but entry {} had already been committed at that "
-                        "index. Servers may now apply different commands.",
-                        name_of(s.self), text(entry_at(s.log, where)), text(committed_at(where))),
-            "committed_other_entry",
-            {s.self},
-            {entry_at(s.log, where), committed_at(where)}};
+        return details(
+            {"committed_other_entry", {s.self}, {entry_at(s.log, where), committed_at(where)}},
+            "{} committed entry {}, but entry {} had already been committed at that index. Servers "
+            "may now apply different commands.",
+            s.self, entry_at(s.log, where), committed_at(where));
     });
     return false;
 }
@@ -44,17 +43,16 @@ void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index inde
     count_comparison(Check::state_machine_safety);
     const Index expected = next(s.applied);
     if (index == expected) return;
-    report(Check::state_machine_safety, excuse, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, excuse, [&] {
         const bool is_again = index < expected;
         const std::string what =
             is_again ? fmt::format("again, although it had already applied the log up to index {}",
                                    s.applied.value)
                      : fmt::format("without applying index {} first", expected.value);
-        return {fmt::format("{} applied index {} {}.{}", name_of(s.self), index.value, what,
-                            outlook(excuse, "Its state no longer matches its log.")),
-                is_again ? "applied_again" : "applied_with_gap",
-                {s.self},
-                {entry_at(s.log, index)}};
+        return details(
+            {is_again ? "applied_again" : "applied_with_gap", {s.self}, {entry_at(s.log, index)}},
+            "{} applied index {} {}.{}", s.self, index, what,
+            outlook(excuse, "Its state no longer matches its log."));
     });
 }
 
@@ -65,15 +63,14 @@ bool Checkers::state_machine_safety_of_entries(const ObservedServer& s, EntryId 
     count_comparison(Check::state_machine_safety);
     if (committed_.holds(entry)) return true;
     const bool is_beyond = entry.index > committed_.last().index;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, [&] {
         const std::string why = is_beyond
                                     ? std::string("which no leader had committed")
                                     : fmt::format("but entry {} had been committed at that index",
                                                   text(committed_at(entry.index)));
-        return {fmt::format("{} applied entry {}, {}.", name_of(s.self), text(entry), why),
-                is_beyond ? "applied_uncommitted" : "applied_other_entry",
-                {s.self},
-                {entry}};
+        return details(
+            {is_beyond ? "applied_uncommitted" : "applied_other_entry", {s.self}, {entry}},
+            "{} applied entry {}, {}.", s.self, entry, why);
     });
     return false;
 }
@@ -90,15 +87,13 @@ void Checkers::state_machine_safety_of_states(const ObservedServer& s, Index ind
     }
     count_comparison(Check::state_machine_safety);
     if (known.hash == hash) return;
-    report(Check::state_machine_safety, [&]() -> ViolationDetails {
+    report(Check::state_machine_safety, [&] {
         const std::string other = known.first_server == s.self ? "its earlier state at that index"
                                                                : name_of(known.first_server) + "'s";
-        return {fmt::format("{}'s state after applying entry {} differs from {}. The same commands "
-                            "must lead to the same state.",
-                            name_of(s.self), text(committed_at(index)), other),
-                "different_states",
-                {s.self, known.first_server},
-                {committed_at(index)}};
+        return details({"different_states", {s.self, known.first_server}, {committed_at(index)}},
+                       "{}'s state after applying entry {} differs from {}. The same commands must "
+                       "lead to the same state.",
+                       s.self, committed_at(index), other);
     });
 }
 
@@ -107,12 +102,10 @@ void Checkers::state_machine_safety_of_states(const ObservedServer& s, Index ind
 void Checkers::apply_within_commit(const ObservedServer& s, Index index) {
     count_comparison(Check::apply_within_commit);
     if (index <= s.commit) return;
-    report(Check::apply_within_commit, [&]() -> ViolationDetails {
-        return {fmt::format("{} applied index {}, but its commit index was only {}.",
-                            name_of(s.self), index.value, s.commit.value),
-                "too_early",
-                {s.self},
-                {entry_at(s.log, index)}};
+    report(Check::apply_within_commit, [&] {
+        return details({"too_early", {s.self}, {entry_at(s.log, index)}},
+                       "{} applied index {}, but its commit index was only {}.", s.self, index,
+                       s.commit);
     });
 }
 
