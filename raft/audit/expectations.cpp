@@ -1,12 +1,12 @@
-// Says what each rule asks for, and lists the changes and messages of a step.
-#include "raft/audit/expectations.hpp"
-
+// The sentence for a broken rule: what the rule asks for, and what the server did in that step.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <vector>
 
+#include "raft/audit/step.hpp"
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/old_signatures.hpp"
 
 namespace whitewater::raft::audit {
 
@@ -100,14 +100,32 @@ void add_changes(const State& before, const State& after, std::vector<std::strin
         parts.push_back("it voted for " + name_of(after.vote));
 }
 
-}  // namespace
-
+// Returns what the rule expects in this step, as a clause that can follow "Expected:". Returns an
+// empty string for an unknown rule.
 std::string expectation_of(const Rule& rule) {
     for (const Expectation& each : expectations)
         if (each.rule == rule.name) return std::string(each.text);
     return {};
 }
 
+std::string occasion_of(const Step& step) {
+    if (step.input == nullptr) return "it started";
+    if (step.is<DeadlinePassed>()) return "its timer fired";
+    if (step.is<Synced>()) return "a sync ended";
+    if (step.is<Propose>()) return "it got a command";
+    if (step.is<ReadRequest>()) return "it got a read";
+    if (step.is<Compact>()) return "it took a snapshot";
+    if (step.is<ChangeMembers>()) return "it was asked to change the members";
+    if (step.is<TransferLeadership>()) return "it was asked to transfer its leadership";
+    if (!step.message) return "it got a damaged message from " + name_of(step.from);
+    const auto describe = [&step](const auto& m) {
+        return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
+                           name_of(step.from));
+    };
+    return std::visit(describe, *step.message);
+}
+
+// Returns what the step has changed and sent, as a clause that can follow "In that step,".
 std::string outcome_of(const Step& step) {
     std::vector<std::string> parts;
     add_changes(step.before, step.after, parts);
@@ -116,6 +134,19 @@ std::string outcome_of(const Step& step) {
             parts.push_back(fmt::format("it sent {} to {}", name_of(MessageKind{i}), list_of(to)));
     if (step.effects.messages.empty()) parts.emplace_back("it sent nothing");
     return fmt::format("{}", fmt::join(parts, ", and "));
+}
+
+}  // namespace
+
+void Rule::fail(std::string_view variant, std::string_view what) const {
+    const std::string expected = expectation_of(*this);
+    throw ConsensusFailure{
+        fmt::format("audit:{}", name),
+        fmt::format("{} was a {} in term {} when {}. It {}. In that step, {}.{}",
+                    name_of(step.settings.self), name_of(step.before.role), step.before.term.value,
+                    occasion_of(step), what, outcome_of(step),
+                    expected.empty() ? "" : " Expected: " + expected + "."),
+        old_relation(name, variant, what), std::string(variant), step.settings.self};
 }
 
 }  // namespace whitewater::raft::audit

@@ -1,34 +1,13 @@
-// Questions about a step, and the sentence for a broken rule.
+// Questions about a step.
 #include "raft/audit/step.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
-#include "raft/audit/expectations.hpp"
 #include "raft/safety/checkers.hpp"
-#include "raft/safety/old_signatures.hpp"
 
 namespace whitewater::raft::audit {
 
 namespace {
-
-std::string occasion_of(const Step& step) {
-    if (step.input == nullptr) return "it started";
-    if (step.is<DeadlinePassed>()) return "its timer fired";
-    if (step.is<Synced>()) return "a sync ended";
-    if (step.is<Propose>()) return "it got a command";
-    if (step.is<ReadRequest>()) return "it got a read";
-    if (step.is<Compact>()) return "it took a snapshot";
-    if (step.is<ChangeMembers>()) return "it was asked to change the members";
-    if (step.is<TransferLeadership>()) return "it was asked to transfer its leadership";
-    if (!step.message) return "it got a damaged message from " + name_of(step.from);
-    const auto describe = [&step](const auto& m) {
-        return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
-                           name_of(step.from));
-    };
-    return std::visit(describe, *step.message);
-}
 
 // Returns true if the server leads, and a reply answers what it has sent to a current follower.
 bool is_current(const Step& step, Term term, std::uint64_t round) {
@@ -124,17 +103,6 @@ bool Step::has_heard_leader() const {
 bool Step::has_granted_vote() const {
     const auto* m = reply<RequestVoteReply>();
     return m != nullptr && m->kind == VoteKind::vote && m->answer == VoteAnswer::granted;
-}
-
-void Rule::fail(std::string_view variant, std::string_view what) const {
-    const std::string expected = expectation_of(*this);
-    throw ConsensusFailure{
-        fmt::format("audit:{}", name),
-        fmt::format("{} was a {} in term {} when {}. It {}. In that step, {}.{}",
-                    name_of(step.settings.self), name_of(step.before.role), step.before.term.value,
-                    occasion_of(step), what, outcome_of(step),
-                    expected.empty() ? "" : " Expected: " + expected + "."),
-        old_relation(name, variant, what), std::string(variant), step.settings.self};
 }
 
 }  // namespace whitewater::raft::audit
