@@ -79,30 +79,30 @@ class Replica : public sim::Process, private raft::StateMachine {
     std::string stacks() const { return consensus_->stacks(); }
 
   private:
-    // A command in this leader's log. Its client waits for the answer.
-    struct Pending {
-        raft::EntryId entry;
+    // A client, and the attempt for which it wants an answer.
+    struct Asker {
         NodeId client;
         OperationId op;
         std::uint32_t attempt = 0;
+    };
+    // A command in this leader's log. Its client waits for the answer.
+    struct Pending {
+        raft::EntryId entry;
+        Asker asker;
     };
     // A command that was proposed, but consensus didn't say where in the log it is.
     struct Unplaced {
         raft::ProposalId id;
-        NodeId client;
-        OperationId op;
-        std::uint32_t attempt = 0;
+        Asker asker;
     };
     // A read without a log entry. Its client waits for the answer.
     struct Reading {
         raft::ReadId id;
-        NodeId client;
-        OperationId op;
-        std::uint32_t attempt = 0;
+        Asker asker;
         std::string question;  // a key, or an encoded transaction
         bool is_transaction = false;
         bool is_answered = false;  // by consensus
-        raft::Index at;            // serve the read once this index is applied
+        raft::Index at{};          // serve the read once this index is applied
     };
 
     State state_after(const std::optional<raft::Restore>& restore,
@@ -114,7 +114,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void transmit();
     void transmit_one(const raft::Outgoing& message, ByteView bytes);
     void serve(NodeId client, const Command& command, ByteView bytes);
-    void note_proposal(NodeId client, const Command& command);
+    void note_proposal(const Asker& asker, const Command& command);
     void report_placed();
     void apply_committed();
     void apply(const raft::Committed& committed);
@@ -125,7 +125,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void refuse_pending(raft::Index index);
     void take_read_answers();
     void serve_reads();
-    void refuse(NodeId client, OperationId op, std::uint32_t attempt, NodeId leader);
+    void refuse(const Asker& asker, NodeId leader, ReplyStatus status = ReplyStatus::refused);
     void answer(NodeId client, const Reply& reply);
     raft::Observation observation(raft::ObservationKind kind) const;
 

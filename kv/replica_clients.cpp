@@ -1,5 +1,6 @@
 // How a replica takes the requests of clients, applies what is committed, and answers.
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "kv/observe/message_details.hpp"
@@ -12,46 +13,39 @@ namespace whitewater::kv {
 using raft::MessageKind;
 
 void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
+    const Asker asker{client, command.op, command.attempt};
     const bool without_entry =
         command.kind == OperationKind::get && settings_.reads != raft::ReadMode::log;
     if (without_entry) {
         const raft::ReadId id{++reads_asked_};
         const std::string_view question = command.is_transaction ? command.argument : command.key;
-        readings_.push_back({id,
-                             client,
-                             command.op,
-                             command.attempt,
-                             std::string(question),
-                             command.is_transaction,
-                             false,
-                             {}});
+        readings_.push_back({id, asker, std::string(question), command.is_transaction});
         consensus_->step(machine_.now(), raft::ReadRequest{id}, effects_);
     } else {
         const raft::ProposalId id{++proposals_};
         consensus_->step(machine_.now(), raft::Propose{bytes, id}, effects_);
-        note_proposal(client, command);
+        note_proposal(asker, command);
     }
     execute_effects();
 }
 
-void Replica::note_proposal(NodeId client, const Command& command) {
+void Replica::note_proposal(const Asker& asker, const Command& command) {
     CHECK(effects_.proposed.has_value(), "consensus did not answer a proposal");
     const raft::Proposed& proposed = *effects_.proposed;
     if (proposed.answer == raft::Proposed::Answer::not_leader)
-        return refuse(client, command.op, command.attempt, proposed.leader);
+        return refuse(asker, proposed.leader);
     if (proposed.answer == raft::Proposed::Answer::busy)
-        return answer(client,
-                      {command.op, command.attempt, ReplyStatus::busy, {}, 0, 0, proposed.leader});
+        return refuse(asker, proposed.leader, ReplyStatus::busy);
     if (proposed.answer == raft::Proposed::Answer::later) {
-        std::erase_if(unplaced_, [&](const Unplaced& one) { return one.op == command.op; });
-        unplaced_.push_back({{proposals_}, client, command.op, command.attempt});
+        std::erase_if(unplaced_, [&](const Unplaced& one) { return one.asker.op == command.op; });
+        unplaced_.push_back({{proposals_}, asker});
         return;
     }
     // Earlier proposals at this index or a later one are no longer in this log. Other servers may
     // still commit them, so their clients get no answer and must retry.
     while (!pending_.empty() && pending_.back().entry.index >= proposed.entry.index)
         pending_.pop_back();
-    pending_.push_back({proposed.entry, client, command.op, command.attempt});
+    pending_.push_back({proposed.entry, asker});
     listener_.on_proposed(machine_.id(), proposed.entry, command);
 }
 
@@ -75,19 +69,9 @@ void Replica::apply_committed() {
 namespace {
 
 Effect effect_of(Store::Taken taken) {
-    switch (taken) {
-        case Store::Taken::executed:
-            return Effect::executed;
-        case Store::Taken::duplicate:
-            return Effect::duplicate;
-        case Store::Taken::opened:
-            return Effect::opened;
-        case Store::Taken::expired:
-            return Effect::expired;
-        case Store::Taken::outdated:
-            break;
-    }
-    return Effect::outdated;
+    using enum Effect;
+    constexpr std::array by_taken = {executed, duplicate, outdated, opened, expired};
+    return by_taken[static_cast<std::size_t>(taken)];
 }
 
 }  // namespace
@@ -121,36 +105,31 @@ bool Replica::awaits(raft::EntryId entry) const {
 // Refuses the attempt whose entry was replaced by another one, which is now committed at `index`.
 void Replica::refuse_pending(raft::Index index) {
     if (pending_.empty() || pending_.front().entry.index != index) return;
-    const Pending waiting = pending_.front();
+    const Asker asker = pending_.front().asker;
     pending_.pop_front();
-    refuse(waiting.client, waiting.op, waiting.attempt, nobody);
+    refuse(asker, nobody);
 }
 
 // Answers the client whose entry was applied last.
 void Replica::answer_pending(const Store::Result& result) {
-    const Pending waiting = pending_.front();
+    const Asker asker = pending_.front().asker;
     pending_.pop_front();
     if (result.taken == Store::Taken::outdated) return;  // its client no longer waits
-    Reply reply;
-    reply.op = waiting.op;
-    reply.attempt = waiting.attempt;
-    reply.status = ReplyStatus::done;
-    if (result.taken == Store::Taken::opened) reply.status = ReplyStatus::opened;
-    if (result.taken == Store::Taken::expired) reply.status = ReplyStatus::expired;
-    reply.response = result.response;
-    reply.index = result.index;
-    reply.entry_term = result.term;
-    answer(waiting.client, reply);
+    ReplyStatus status = ReplyStatus::done;
+    if (result.taken == Store::Taken::opened) status = ReplyStatus::opened;
+    if (result.taken == Store::Taken::expired) status = ReplyStatus::expired;
+    answer(asker.client,
+           {asker.op, asker.attempt, status, result.response, result.index, result.term, nobody});
 }
 
 // If the command was proposed here, its client waits for this entry. Only the command itself tells,
 // because consensus didn't say where it would be in the log.
 void Replica::place(const Command& command, raft::EntryId entry) {
     const auto is_it = [&command](const Unplaced& one) {
-        return one.op == command.op && one.attempt == command.attempt;
+        return one.asker.op == command.op && one.asker.attempt == command.attempt;
     };
     if (std::erase_if(unplaced_, is_it) > 0)
-        pending_.push_back({entry, command.client, command.op, command.attempt});
+        pending_.push_back({entry, {command.client, command.op, command.attempt}});
 }
 
 void Replica::refuse_unplaced() {
@@ -158,9 +137,9 @@ void Replica::refuse_unplaced() {
         const auto found = std::find_if(unplaced_.begin(), unplaced_.end(),
                                         [&](const Unplaced& one) { return one.id == refused.id; });
         if (found == unplaced_.end()) continue;
-        const Unplaced proposal = *found;
+        const Asker asker = found->asker;
         unplaced_.erase(found);
-        refuse(proposal.client, proposal.op, proposal.attempt, refused.leader);
+        refuse(asker, refused.leader);
     }
 }
 
@@ -178,7 +157,7 @@ void Replica::take_read_answers() {
         if (answer.answer == raft::ReadAnswer::Answer::at_index)
             confirmed_.push_back(std::move(*reading));  // keeps its ID
         else
-            refuse(reading->client, reading->op, reading->attempt, answer.leader);
+            refuse(reading->asker, answer.leader);
     }
     while (!readings_.empty() && readings_.front().is_answered) readings_.pop_front();
 }
@@ -187,28 +166,20 @@ void Replica::serve_reads() {
     const auto is_due = [this](const Reading& r) { return r.at <= applied_; };
     for (const Reading& reading : confirmed_) {
         if (!is_due(reading)) continue;
-        listener_.on_read_served(machine_.id(), reading.op, applied_);
-        Reply reply;
-        reply.op = reading.op;
-        reply.attempt = reading.attempt;
-        reply.status = ReplyStatus::done;
-        reply.response = reading.is_transaction ? store_.query(reading.question)
-                                                : Response::read(store_.read(reading.question));
-        reply.index = applied_.value;
-        answer(reading.client, reply);
+        const Asker& asker = reading.asker;
+        listener_.on_read_served(machine_.id(), asker.op, applied_);
+        Response response = reading.is_transaction ? store_.query(reading.question)
+                                                   : Response::read(store_.read(reading.question));
+        answer(asker.client, {asker.op, asker.attempt, ReplyStatus::done, std::move(response),
+                              applied_.value, 0, nobody});
     }
     std::erase_if(confirmed_, is_due);
 }
 
 // -- Answers --------------------------------------------------------------------------------------
 
-void Replica::refuse(NodeId client, OperationId op, std::uint32_t attempt, NodeId leader) {
-    Reply reply;
-    reply.op = op;
-    reply.attempt = attempt;
-    reply.status = ReplyStatus::refused;
-    reply.leader = leader;
-    answer(client, reply);
+void Replica::refuse(const Asker& asker, NodeId leader, ReplyStatus status) {
+    answer(asker.client, {asker.op, asker.attempt, status, {}, 0, 0, leader});
 }
 
 void Replica::answer(NodeId client, const Reply& reply) {
