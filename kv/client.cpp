@@ -15,6 +15,10 @@ namespace {
 constexpr Duration pause_min = milliseconds(10);
 constexpr Duration pause_max = milliseconds(30);
 
+OperationResult without_answer(OperationResult::Ending ending) {
+    return {ending, {}, 0, 0, nobody};
+}
+
 }  // namespace
 
 std::string describe(OperationKind kind, const OperationResult& result) {
@@ -131,31 +135,21 @@ void Client::receive(NodeId from, ByteView bytes) {
         return handle_refusal(*reply);
     if (!asks_any_reader()) leader_ = from;
     if (reply->status != ReplyStatus::done) return handle_session(*reply);
-    OperationResult result;
-    result.ending = OperationResult::Ending::answered;
-    result.response = std::move(reply->response);
+    OperationResult result{OperationResult::Ending::answered, std::move(reply->response),
+                           reply->index, reply->entry_term, from};
     if (settings_.uses_transactions && !queue_.front().transaction.empty()) {
         const std::optional<Answer> answer = decode_answer(result.response.value.value_or(""));
         CHECK(answer.has_value(), "a transaction got a malformed answer");
         if (answer->failure != Failure::none) result.ending = OperationResult::Ending::timed_out;
         result.response = response_to(queue_.front().request, *answer);
     }
-    result.index = reply->index;
-    result.term = reply->entry_term;
-    result.by = from;
     finish(result);
 }
 
 void Client::handle_refusal(const Reply& reply) {
     if (reply.attempt != attempts_ || is_pausing_) return;
     ++refused_;
-    if (queue_.front().via != nobody) {
-        const bool had_no_effect = refused_ == attempts_;
-        OperationResult result;
-        result.ending =
-            had_no_effect ? OperationResult::Ending::refused : OperationResult::Ending::timed_out;
-        return finish(result);
-    }
+    if (queue_.front().via != nobody) return give_up();
     const bool is_redirect = reply.leader != nobody && reply.leader != target_;
     leader_ = is_redirect || reply.status == ReplyStatus::busy ? reply.leader : nobody;
     if (is_redirect) return attempt();
@@ -167,9 +161,7 @@ void Client::handle_refusal(const Reply& reply) {
 void Client::handle_session(const Reply& reply) {
     if (reply.status == ReplyStatus::expired) {
         session_ = 0;
-        OperationResult unknown;
-        unknown.ending = OperationResult::Ending::timed_out;
-        return finish(unknown);
+        return finish(without_answer(OperationResult::Ending::timed_out));
     }
     if (session_ != 0) return;
     session_ = static_cast<std::uint32_t>(reply.index);
@@ -184,14 +176,15 @@ void Client::pause() {
 
 void Client::timer_fired() {
     if (queue_.empty()) return;
-    if (machine_.now() >= give_up_at_) {
-        OperationResult result;
-        result.ending = refused_ == attempts_ ? OperationResult::Ending::refused
-                                              : OperationResult::Ending::timed_out;
-        return finish(result);
-    }
+    if (machine_.now() >= give_up_at_) return give_up();
     if (!is_pausing_) leader_ = nobody;  // it did not answer in time, so try another server
     attempt();
+}
+
+void Client::give_up() {
+    using enum OperationResult::Ending;
+    const bool had_no_effect = refused_ == attempts_;
+    finish(without_answer(had_no_effect ? refused : timed_out));
 }
 
 void Client::finish(const OperationResult& result) {

@@ -92,6 +92,7 @@ class Client : public sim::Process {
     void handle_refusal(const Reply& reply);
     void handle_session(const Reply& reply);
     void pause();
+    void give_up();
     void finish(const OperationResult& result);
     Key key() const;
 
