@@ -131,12 +131,15 @@ class LineReader {
         if (key == "node") return set_address(record.node, value);
         if (key == "peer") return set_address(record.peer, value);
         const Names::KindNames& names = names_.of(record.kind);
-        const WordList* words = nullptr;
-        if (key == names.label.key) words = names.label.words;
-        if (key == names.a.key) words = names.a.words;
-        if (key == names.b.key) words = names.b.words;
-        const std::optional<std::uint64_t> number = value_in(value, words);
-        return number && set_number(record, key, *number);
+        if (key == "seq") return set_number(record.seq, value);
+        if (key == "t") return set_number(record.time.us, value);
+        if (key == "cause") return set_number(record.cause, value);
+        if (key == "msg") return set_number(record.msg, value);
+        if (key == "term") return set_number(record.term, value);
+        if (key == "op") return set_number(record.op.value, value);
+        if (key == names.a.key) return set_number(record.a, value, names.a.words);
+        if (key == names.b.key) return set_number(record.b, value, names.b.words);
+        return key == names.label.key && set_number(record.label, value, names.label.words);
     }
 
     static bool set_address(NodeId& id, const Json& value) {
@@ -145,29 +148,12 @@ class LineReader {
         return address.has_value();
     }
 
-    bool set_number(Record& record, const std::string& key, std::uint64_t number) const {
-        const Names::KindNames& names = names_.of(record.kind);
-        if (key == "seq")
-            record.seq = number;
-        else if (key == "t")
-            record.time.us = static_cast<std::int64_t>(number);
-        else if (key == "cause")
-            record.cause = number;
-        else if (key == "msg")
-            record.msg = number;
-        else if (key == "term")
-            record.term = number;
-        else if (key == "op")
-            record.op.value = number;
-        else if (key == names.a.key)
-            record.a = number;
-        else if (key == names.b.key)
-            record.b = number;
-        else if (key == names.label.key && number <= 255)
-            record.label = static_cast<std::uint8_t>(number);
-        else
-            return false;
-        return true;
+    // Returns false if the value is no number, or too large for the field.
+    template <class Number>
+    static bool set_number(Number& field, const Json& value, const WordList* words = nullptr) {
+        const std::optional<std::uint64_t> number = value_in(value, words);
+        if (number) field = static_cast<Number>(*number);
+        return number == static_cast<std::uint64_t>(field);
     }
 
     Problem facts(const Json& set, Seq seq) {

@@ -23,27 +23,13 @@ void append_two_digits(std::string& out, unsigned char byte) {
 }
 
 void append_escaped(std::string& out, char c) {
-    switch (c) {
-        case '"':
-            out += "\\\"";
-            return;
-        case '\\':
-            out += "\\\\";
-            return;
-        case '\n':
-            out += "\\n";
-            return;
-        case '\t':
-            out += "\\t";
-            return;
-        case '\r':
-            out += "\\r";
-            return;
-        default:
-            break;
-    }
-    out += "\\u00";
-    append_two_digits(out, static_cast<unsigned char>(c));
+    constexpr std::string_view with_short_form = "\"\\\n\t\r";
+    constexpr std::string_view short_forms = "\"\\ntr";
+    out += '\\';
+    if (const std::size_t found = with_short_form.find(c); found != std::string_view::npos)
+        out += short_forms[found];
+    else
+        append_two_digits(out += "u00", static_cast<unsigned char>(c));
 }
 
 bool needs_escape(char c) {
