@@ -86,15 +86,11 @@ std::uint64_t apply_sectors(FileImage& durable, const std::vector<PendingWrite>&
 
 // Draws the sector that is torn. Returns the end if no sector can be.
 DirtySectors::iterator draw_torn(Key key, DirtySectors& sectors) {
-    std::uint64_t candidates = 0;
-    for (const auto& [sector, dirty] : sectors) candidates += dirty.end - dirty.begin >= 2 ? 1 : 0;
-    if (candidates == 0) return sectors.end();
-    std::uint64_t skip = uniform(key, 0, candidates - 1);
-    for (auto it = sectors.begin(); it != sectors.end(); ++it) {
-        if (it->second.end - it->second.begin < 2) continue;
-        if (skip-- == 0) return it;
-    }
-    return sectors.end();
+    std::vector<DirtySectors::iterator> candidates;
+    for (auto it = sectors.begin(); it != sectors.end(); ++it)
+        if (it->second.end - it->second.begin >= 2) candidates.push_back(it);
+    if (candidates.empty()) return sectors.end();
+    return candidates[static_cast<std::size_t>(uniform(key, 0, candidates.size() - 1))];
 }
 
 // Applies the newest bytes from the offset `begin` up to `cut`. REQUIRES: no write was applied
@@ -149,13 +145,11 @@ std::uint64_t apply_any(FileImage& durable, const std::vector<PendingWrite>& wri
 
 std::uint64_t apply_survivors(FileImage& durable, const std::vector<PendingWrite>& writes,
                               const CrashDraw& draw) {
-    std::uint64_t total = 0;
-    for (const PendingWrite& write : writes) total += write.bytes.size();
     switch (draw.style) {
         case CrashStyle::losing:
             return 0;
         case CrashStyle::keeping:
-            return apply_stream(durable, writes, total);
+            return apply_stream(durable, writes, UINT64_MAX);
         case CrashStyle::prefix:
             return apply_stream(durable, writes, draw_prefix(draw.key, writes));
         case CrashStyle::any:
