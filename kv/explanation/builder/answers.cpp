@@ -2,17 +2,11 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/circumstances.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "kv/explanation/builder/parts.hpp"
 
 namespace whitewater::kv {
 
 using linearizability::Edge;
-using raft::EntryId;
-using raft::Term;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -44,7 +38,7 @@ void ExplanationBuilder::add_contradiction(const linearizability::Violation& vio
     add_repeated_executions(violation);
     std::vector<Claim> claims{claim};
     add_real_time_order(violation, claims);
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
 }
 
 // Adds which of the contradicting operations returned before others, or before related writes, were
@@ -72,7 +66,7 @@ void ExplanationBuilder::add_real_time_order(const linearizability::Violation& v
                               violation.core.size() > 1;
         if (is_order && claims.size() <= max_orderings) claims.emplace_back(precedes(*from, *to));
         if (edge.reason == Edge::Reason::was_read && !is_in_core(from->op))
-            steps_.add(Step::Importance::detail, {fate_of(*from)});
+            steps_.add(detail, {fate_of(*from)});
     }
     for (const Call* write : related_calls(violation)) {
         if (is_in_core(write->op)) continue;
@@ -96,19 +90,13 @@ void ExplanationBuilder::add_operation(const Call& call) {
     const NodeId by = trace_.event(call.result).peer;
     if (!has_no_entry && is_node(by) && is_wrong_answer(call))
         claims.emplace_back(belief(by, call.result));
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
     if (has_no_entry && call.proposals.empty()) return;
     const FateClaim fate = fate_of(call);
     // Nobody needs to read that an acknowledged operation had taken effect.
     const bool is_surprising = fate.fate != FateClaim::Fate::took_effect ||
-                               fate.seq > call.result || !is_acknowledged(call);
-    steps_.add(is_surprising ? Step::Importance::detail : Step::Importance::context, {fate});
-}
-
-bool ExplanationBuilder::is_acknowledged(const Call& call) const {
-    if (call.result == 0) return false;
-    const auto word = static_cast<ResultWord>(trace_.event(call.result).label);
-    return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
+                               fate.seq > call.result || !is_success(trace_.event(call.result));
+    steps_.add(is_surprising ? detail : context, {fate});
 }
 
 bool ExplanationBuilder::is_wrong_answer(const Call& call) const {
@@ -143,7 +131,7 @@ void ExplanationBuilder::add_read(Seq served) {
         UnconfirmedLeaderClaim alone{served, trace_.call(record.op)->invoke, record.node, {}};
         for (Seq seq = alone.invoke; seq < served; ++seq) {
             const Record& each = trace_.event(seq);
-            const bool is_heard = each.kind == sim::Kind::deliver && each.node == record.node;
+            const bool is_heard = each.kind == Kind::deliver && each.node == record.node;
             if (is_heard && trace_.servers().contains(each.peer)) alone.heard.insert(each.peer);
         }
         if (leads && !trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
@@ -151,9 +139,9 @@ void ExplanationBuilder::add_read(Seq served) {
         else if (const auto replies = replies_to(trace_, served, RepliesClaim::Topic::time);
                  replies && leads)
             claims.emplace_back(*replies);
-        add_election(*rival, Step::Importance::detail);
+        add_election(*rival, detail);
     }
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
 }
 
 // Adds the partition that was active at the event, if any.
@@ -161,11 +149,11 @@ void ExplanationBuilder::add_active_partition(Seq seq) {
     std::vector<std::uint64_t> ended;
     for (Seq at = seq; at >= 1; --at) {
         const Record& each = trace_.event(at);
-        if (each.kind == sim::Kind::fault_off) ended.push_back(each.a);
-        const bool is_active = each.kind == sim::Kind::fault_on &&
+        if (each.kind == Kind::fault_off) ended.push_back(each.a);
+        const bool is_active = each.kind == Kind::fault_on &&
                                sim::row_of(each).label == "partition" &&
                                std::find(ended.begin(), ended.end(), each.a) == ended.end();
-        if (is_active) return steps_.add(Step::Importance::detail, {event_claim(at)});
+        if (is_active) return add_event(detail, at);
     }
 }
 

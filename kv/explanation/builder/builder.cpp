@@ -4,14 +4,10 @@
 #include <algorithm>
 #include <set>
 
-#include "kv/explanation/builder/story.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
-
-using raft::EntryId;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -44,10 +40,16 @@ std::vector<Step> ExplanationBuilder::build() {
         with_scenario(trace_, steps_.most_important(max_steps), first_violation()));
 }
 
+// Adds a step that only says that the event happened. Adds nothing for 0, which stands for no
+// event.
+void ExplanationBuilder::add_event(Step::Importance importance, Seq seq) {
+    if (seq != 0) steps_.add(importance, {event_claim(seq)});
+}
+
 void ExplanationBuilder::add_client_view() {
     if (detected_.contradiction() != nullptr) return add_contradiction(*detected_.contradiction());
     if (detected_.history.judgement != linearizability::Judgement::ok) return;
-    steps_.add(Step::Importance::essential, {unnoticed()});
+    steps_.add(essential, {unnoticed()});
 }
 
 // Finds the acknowledged writes that no server had in its log when the run ended.
@@ -95,14 +97,12 @@ void ExplanationBuilder::add_context() {
     std::set<std::uint64_t> ended;  // faults, by their ordinals
     const auto add_if_notable = [&](Seq seq) {
         const Record& event = trace_.event(seq);
-        if (event.kind == sim::Kind::fault_off) ended.insert(event.a);
+        if (event.kind == Kind::fault_off) ended.insert(event.a);
         if (explained.contains(seq)) return;
-        const bool is_active_fault = event.kind == sim::Kind::fault_on &&
-                                     !ended.contains(event.a) &&
+        const bool is_active_fault = event.kind == Kind::fault_on && !ended.contains(event.a) &&
                                      !is_shown_by_other_events(trace_, seq);
-        if (trace_.is_election(seq)) add_election(seq, Step::Importance::context);
-        if (is_active_fault || is_notable(seq))
-            steps_.add(Step::Importance::context, {event_claim(seq)});
+        if (trace_.is_election(seq)) add_election(seq, context);
+        if (is_active_fault || is_notable(seq)) add_event(context, seq);
     };
     std::size_t known = 0;  // steps when `count` was determined
     std::size_t count = 0;  // after merging
@@ -119,14 +119,12 @@ void ExplanationBuilder::add_context() {
 bool ExplanationBuilder::is_notable(Seq seq) const {
     const Record& event = trace_.event(seq);
     const bool is_truncation = trace_.is(seq, TraceKind::truncated);
-    const bool is_stop = event.kind == sim::Kind::crash || event.kind == sim::Kind::pause;
+    const bool is_stop = event.kind == Kind::crash || event.kind == Kind::pause;
     if (!is_stop || !detected_.findings.is_empty() || detected_.contradiction() != nullptr)
         return is_stop || is_truncation;
-    return trace_.next(event.node, seq, [&](const Record& each) {
-        return event.kind == sim::Kind::pause
-                   ? each.kind == sim::Kind::resume || each.kind == sim::Kind::crash
-                   : each.kind == static_cast<sim::Kind>(TraceKind::recovered);
-    }) == 0;
+    if (event.kind == Kind::pause)
+        return trace_.next(event.node, seq, of_kind(Kind::resume, Kind::crash)) == 0;
+    return trace_.next(event.node, seq, of_kind(TraceKind::recovered)) == 0;
 }
 
 }  // namespace whitewater::kv

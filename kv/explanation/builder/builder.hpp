@@ -37,7 +37,10 @@ class ExplanationBuilder {
     std::vector<Step> build();
 
   private:
+    using enum Step::Importance;
+
     // builder.cpp: the effect on clients, and the context
+    void add_event(Step::Importance importance, sim::Seq seq);
     void add_client_view();
     UnnoticedClaim unnoticed();
     void add_context();
@@ -54,7 +57,6 @@ class ExplanationBuilder {
     void add_lease(NodeId server, sim::Seq event);
     void add_later_lease_holder(const raft::Violation& found);
     void add_configurations(sim::Seq event);
-    void add_last_snapshot(sim::Seq event);
     void add_commit_before(sim::Seq regress);
     void add_differing_effects(const raft::Violation& found);
 
@@ -66,7 +68,6 @@ class ExplanationBuilder {
     // elections.cpp: elections, votes, and restarts that forgot votes
     void add_election(sim::Seq election, Step::Importance importance);
     void add_miscounted_vote(const Miscount& miscount);
-    sim::Seq elect_step_of(sim::Seq election) const;
     void add_premature_change(sim::Seq election);
     void add_rival_election(sim::Seq election);
     void add_votes_in_term(NodeId voter, raft::Term term);
@@ -87,7 +88,6 @@ class ExplanationBuilder {
     void add_conflicting_entries(const raft::Violation& found);
     void add_truncation(sim::Seq truncation);
     void add_unsynced_ack(NodeId server, raft::EntryId entry, sim::Seq crash);
-    void add_proposal(raft::EntryId entry);
     sim::Seq proposed_at(raft::EntryId entry) const;
     sim::Seq lost_at(NodeId server, raft::EntryId entry, sim::Seq after);
     std::vector<std::pair<sim::Seq, raft::EntryId>> commits_before(sim::Seq seen);
@@ -111,7 +111,6 @@ class ExplanationBuilder {
     void add_operation(const Call& call);
     void add_read(sim::Seq served);
     void add_active_partition(sim::Seq seq);
-    bool is_acknowledged(const Call& call) const;
     bool is_wrong_answer(const Call& call) const;
 
     // fates.cpp: what became of operations

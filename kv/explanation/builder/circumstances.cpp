@@ -1,18 +1,10 @@
 // Looks back from an action for the server's state, its input, and the replies that it had.
-#include "kv/explanation/builder/circumstances.hpp"
-
 #include <algorithm>
 #include <map>
 
-namespace whitewater::kv {
+#include "kv/explanation/builder/parts.hpp"
 
-using raft::EntryId;
-using raft::Index;
-using raft::MessageKind;
-using raft::Term;
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
+namespace whitewater::kv {
 
 namespace {
 
@@ -25,17 +17,10 @@ bool is_from_leader(const Record& event) {
            is_arrival(event, MessageKind::install_snapshot);
 }
 
-EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
-    const ServerView& view = trace.server(server, seq);
-    return {view.term_at(view.last), view.last};
-}
-
 // Returns the server's last event of one of these kinds since it started; 0 if there is none.
 template <class... Kinds>
 Seq last_since_start(const TraceIndex& trace, NodeId server, Seq seq, Kinds... kinds) {
-    const Seq found = trace.previous(server, seq, [&](const Record& each) {
-        return trace.is(each.seq, TraceKind::recovered) || (trace.is(each.seq, kinds) || ...);
-    });
+    const Seq found = trace.previous(server, seq, of_kind(TraceKind::recovered, kinds...));
     return found == 0 || trace.is(found, TraceKind::recovered) ? 0 : found;
 }
 
@@ -74,6 +59,16 @@ std::optional<RepliesClaim::Topic> topic_of(const TraceIndex& trace, Seq action)
 }
 
 }  // namespace
+
+Seq step_before(const TraceIndex& trace, Seq seq) {
+    while (seq > 0 && !trace.is(seq, TraceKind::step)) --seq;
+    return seq;
+}
+
+EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
+    const ServerView& view = trace.server(server, seq);
+    return {view.term_at(view.last), view.last};
+}
 
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
     const Record& done = trace.event(action);
@@ -145,8 +140,7 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
 MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use) {
     const Record& record = trace.event(sent);
     const sim::Details details = trace.details(sent);
-    const Seq crash =
-        trace.next(record.node, sent, [](const Record& each) { return each.kind == Kind::crash; });
+    const Seq crash = trace.next(record.node, sent, of_kind(Kind::crash));
     return {seq,
             use,
             record,

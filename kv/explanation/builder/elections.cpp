@@ -3,32 +3,19 @@
 #include <map>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/circumstances.hpp"
+#include "kv/explanation/builder/parts.hpp"
 
 namespace whitewater::kv {
 
-using raft::Term;
-using sim::Record;
-using sim::Seq;
-
 void ExplanationBuilder::add_election(Seq election, Step::Importance importance) {
-    const Record& record = trace_.event(election);
-    const Ballots ballots = trace_.ballots(election);
-    steps_.add(importance, {ElectedClaim{election, record.node, Term{record.term}, ballots,
-                                         trace_.members(election), election < first_violation()}});
-    if (importance == Step::Importance::context) return;
-    add_last(TraceKind::configured, record.node, election);
-    if (const Seq step = elect_step_of(election); step != 0)
-        steps_.add(Step::Importance::detail, {event_claim(step)});
-    for (const Miscount& miscount : ballots.miscounts) add_miscounted_vote(miscount);
-}
-
-// Returns the step `elect` that brought about the election; 0 if there is none. No other step runs
-// before it is over.
-Seq ExplanationBuilder::elect_step_of(Seq election) const {
-    Seq step = election;
-    while (step > 0 && !trace_.is(step, TraceKind::step)) --step;
-    return step > 0 && trace_.is(step, StepKind::elect) ? step : 0;
+    const ElectedClaim elected = election_claim(trace_, election, first_violation());
+    steps_.add(importance, {elected});
+    if (importance == context) return;
+    add_last(TraceKind::configured, elected.leader, election);
+    // Find the step `elect` that brought about the election. No other step runs before it is over.
+    if (const Seq step = step_before(trace_, election); trace_.is(step, StepKind::elect))
+        add_event(detail, step);
+    for (const Miscount& miscount : elected.ballots.miscounts) add_miscounted_vote(miscount);
 }
 
 // Returns an event after the last one if no check found a violation.
@@ -47,8 +34,7 @@ void ExplanationBuilder::add_votes(Seq election) {
                                            [](const VoteClaim& vote) { return vote.is_wrong(); });
     for (const VoteClaim& vote : votes)
         if (vote.is_wrong() == has_wrong_one)
-            steps_.add(has_wrong_one ? Step::Importance::essential : Step::Importance::context,
-                       {vote});
+            steps_.add(has_wrong_one ? essential : context, {vote});
 }
 
 // Adds the vote that the miscounted message carried, which belongs to another term.
@@ -60,7 +46,7 @@ void ExplanationBuilder::add_miscounted_vote(const Miscount& miscount) {
         const bool is_it = trace_.is(seq, TraceKind::vote_sent) && each.node == miscount.voter &&
                            each.cause == trace_.event(sent).cause &&
                            each.peer == trace_.event(miscount.counted).node;
-        if (is_it) return steps_.add(Step::Importance::detail, {event_claim(seq)});
+        if (is_it) return add_event(detail, seq);
         if (each.time != trace_.event(sent).time) return;
     }
 }
@@ -73,12 +59,11 @@ void ExplanationBuilder::add_rival_election(Seq election) {
         std::find_if(trace_.elections().begin(), trace_.elections().end(),
                      [&](Seq seq) { return seq < election && trace_.event(seq).term == term; });
     if (earlier == trace_.elections().end()) return;
-    add_election(*earlier, Step::Importance::essential);
+    add_election(*earlier, essential);
     const Ballots ballots = trace_.ballots(election);
     const Ballots before = trace_.ballots(*earlier);
-    steps_.add(Step::Importance::essential,
-               {RivalElectionsClaim{election, *earlier, trace_.event(election).node,
-                                    trace_.event(*earlier).node, ballots, before}});
+    steps_.add(essential, {RivalElectionsClaim{election, *earlier, trace_.event(election).node,
+                                               trace_.event(*earlier).node, ballots, before}});
     for (const NodeId voter : ballots.votes& before.votes) add_votes_in_term(voter, Term{term});
 }
 
@@ -90,13 +75,13 @@ void ExplanationBuilder::add_premature_change(Seq election) {
         if (!trace_.is(seq, TraceKind::configured)) continue;
         const Record& change = trace_.event(seq);
         const ServerView& view = trace_.server(change.node, seq);
-        const raft::EntryId committed{view.term_at(view.committed), view.committed};
+        const EntryId committed{view.term_at(view.committed), view.committed};
         const bool is_its_own = view.role == raft::Role::leader && view.term == Term{change.term};
         if (is_its_own && committed.term != Term{} && committed.term < view.term)
             claims = {event_claim(seq),
                       NoCommitInTermClaim{seq, change.node, view.term, committed}};
     }
-    if (!claims.empty()) steps_.add(Step::Importance::essential, std::move(claims));
+    if (!claims.empty()) steps_.add(essential, std::move(claims));
 }
 
 // Adds each vote of the server in the term, what its disk held at that time, and restarts in
@@ -112,11 +97,11 @@ void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {
         const Seq end = i + 1 < votes.size() ? votes[i + 1] : trace_.last();
         const NodeId candidate = trace_.event(votes[i]).peer;
         const Seq sent = trace_.next(voter, votes[i], [&](const Record& each) {
-            return each.kind == static_cast<sim::Kind>(TraceKind::vote_sent) &&
-                   each.term == term.value && each.peer == candidate;
+            return has_kind(each, TraceKind::vote_sent) && each.term == term.value &&
+                   each.peer == candidate;
         });
         const Seq vote = sent != 0 && sent < end ? sent : votes[i];
-        steps_.add(Step::Importance::detail, {event_claim(vote), disk_state(voter, vote)});
+        steps_.add(detail, {event_claim(vote), disk_state(voter, vote)});
         if (i + 1 == votes.size()) return;
         add_restarts(voter, votes[i], end);
         add_forgotten_vote(votes[i], end);
@@ -126,14 +111,12 @@ void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {
 // Adds the event with which a running server cleared its vote before the event `before`, if any.
 void ExplanationBuilder::add_forgotten_vote(Seq vote, Seq before) {
     const Record& cast = trace_.event(vote);
-    const Seq cleared = trace_.next(cast.node, vote, [&](const Record& each) {
-        return each.kind == cast.kind || each.kind == sim::Kind::crash;
-    });
+    const Seq cleared = trace_.next(cast.node, vote, of_kind(cast.kind, Kind::crash));
     if (cleared >= before || cleared == 0 || !trace_.is(cleared, TraceKind::voted)) return;
     if (trace_.event(cleared).peer != nobody || trace_.event(cleared).term != cast.term) return;
     std::vector<Claim> claims = circumstances_of(trace_, cleared);
     claims.insert(claims.begin(), event_claim(cleared));
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
 }
 
 // Adds each crash of the server between the two events, and the restart after it.
@@ -142,10 +125,10 @@ void ExplanationBuilder::add_restarts(NodeId server, Seq after, Seq before) {
     for (Seq seq = after + 1; seq < before; ++seq) {
         const Record& record = trace_.event(seq);
         if (record.node != server) continue;
-        if (record.kind == sim::Kind::crash) crash = seq;
+        if (record.kind == Kind::crash) crash = seq;
         if (crash != 0 && trace_.is(seq, TraceKind::recovered)) {
-            steps_.add(Step::Importance::detail, {event_claim(crash)});
-            steps_.add(Step::Importance::detail, restart_claims(seq));
+            add_event(detail, crash);
+            steps_.add(detail, restart_claims(seq));
             crash = 0;
         }
     }
@@ -175,7 +158,7 @@ std::optional<TornRecordClaim> ExplanationBuilder::torn_record(Seq recovered) co
     if (crash == 0) return std::nullopt;
     const Seq lost = trace_.next(back.node, crash, [&](const Record& each) {
         const bool is_of_log = each.label == static_cast<std::uint8_t>(raft::FileId::log);
-        return each.kind == sim::Kind::disk_lost && each.cause == crash && is_of_log;
+        return each.kind == Kind::disk_lost && each.cause == crash && is_of_log;
     });
     if (lost == 0) return std::nullopt;
     std::map<std::uint64_t, Seq> written;  // by index
@@ -187,8 +170,7 @@ std::optional<TornRecordClaim> ExplanationBuilder::torn_record(Seq recovered) co
             written.erase(written.lower_bound(each.a), written.end());
     }
     const Seq read = trace_.next(back.node, recovered, [&](const Record& each) {
-        const bool is_read_back =
-            each.cause == back.cause && each.kind == static_cast<sim::Kind>(TraceKind::appended);
+        const bool is_read_back = each.cause == back.cause && has_kind(each, TraceKind::appended);
         const auto known = written.find(each.a);
         return is_read_back && known != written.end() && trace_.event(known->second).b != each.b;
     });

@@ -3,14 +3,10 @@
 #include <utility>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/circumstances.hpp"
-#include "kv/explanation/builder/waits.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
-
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -63,15 +59,14 @@ void ExplanationBuilder::add_scenario_failure() {
             if (trace_.server(server, trace_.last()).is_up && ++added <= max_servers)
                 claims.emplace_back(belief(server, trace_.last()));
     }
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
 }
 
 // Returns the load that was scheduled to run longest, if the last step waited for loads and failed.
 std::optional<UnfinishedLoadClaim> ExplanationBuilder::unfinished_load() const {
     if (trace_.finding()->verdict != "liveness" || trace_.finding()->name != "await")
         return std::nullopt;
-    Seq await = trace_.last();
-    while (await > 0 && !trace_.is(await, TraceKind::step)) --await;
+    const Seq await = step_before(trace_, trace_.last());
     if (await == 0 || !trace_.details(await).find(TraceDetail::for_load)) return std::nullopt;
     std::optional<UnfinishedLoadClaim> longest;
     for (Seq seq = 1; seq < await; ++seq) {

@@ -2,13 +2,10 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
-
-using raft::EntryId;
-using sim::Record;
-using sim::Seq;
 
 // Adds writes whose clients never learned the outcome. If nothing failed, they are all there is to
 // explain, so more of them are added.
@@ -28,8 +25,8 @@ void ExplanationBuilder::add_unknown_outcomes() {
         if (word == ResultWord::refused && call.proposals.empty()) continue;
         if (failed && !is_related(call)) continue;
         const FateClaim fate = fate_of(call);
-        if (call.result != 0) steps_.add(Step::Importance::detail, {event_claim(call.result)});
-        steps_.add(Step::Importance::detail, {fate});
+        add_event(detail, call.result);
+        steps_.add(detail, {fate});
         add_expiry(call);
         ++added;
         if (!failed && fate.fate != FateClaim::Fate::took_effect && fate.proposed != 0)
@@ -46,27 +43,26 @@ void ExplanationBuilder::add_expiry(const Call& call) {
                    entry_of(each) == entry_of(proposal) &&
                    static_cast<Effect>(each.label) == Effect::expired;
         });
-        if (skipped != 0) return steps_.add(Step::Importance::detail, {event_claim(skipped)});
+        if (skipped != 0) return add_event(detail, skipped);
     }
 }
 
 // Explains why no server executed an entry: a partition, the next leader, and when the old leader
 // stepped down.
 void ExplanationBuilder::add_stranded_write(const FateClaim& fate) {
-    steps_.add(Step::Importance::detail, {event_claim(fate.proposed)});
+    add_event(detail, fate.proposed);
     add_active_partition(fate.proposed);
     const Record& proposed = trace_.event(fate.proposed);
     const std::vector<Seq>& elections = trace_.elections();
     const auto rival = std::find_if(elections.begin(), elections.end(), [&](Seq seq) {
         return seq > fate.proposed && trace_.event(seq).term > proposed.term;
     });
-    if (rival != elections.end() && *rival < fate.seq)
-        add_election(*rival, Step::Importance::detail);
+    if (rival != elections.end() && *rival < fate.seq) add_election(*rival, detail);
     const Seq stepped_down = trace_.next(proposed.node, fate.proposed, [](const Record& each) {
-        return each.kind == static_cast<sim::Kind>(TraceKind::role_changed) &&
+        return has_kind(each, TraceKind::role_changed) &&
                each.label == static_cast<std::uint8_t>(raft::Role::follower);
     });
-    if (stepped_down != 0) steps_.add(Step::Importance::detail, {event_claim(stepped_down)});
+    add_event(detail, stepped_down);
     add_lost_copies(fate.entry, fate.proposed);
 }
 
@@ -126,14 +122,12 @@ Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
         });
     };
     if (call.proposals.empty()) return 0;
+    const auto may_lose = of_kind(Kind::crash, TraceKind::recovered, TraceKind::snapshot_loaded,
+                                  TraceKind::truncated, TraceKind::appended);
     Seq lost = 0;
     for (Seq seq = call.proposals.front(); seq <= trace_.last(); ++seq) {
         const Record& each = trace_.event(seq);
-        const bool may_lose =
-            each.kind == sim::Kind::crash || trace_.is(seq, TraceKind::recovered) ||
-            trace_.is(seq, TraceKind::snapshot_loaded) || trace_.is(seq, TraceKind::truncated) ||
-            trace_.is(seq, TraceKind::appended);
-        if (may_lose && is_held(each.node, seq - 1) && !is_held(each.node, seq)) lost = seq;
+        if (may_lose(each) && is_held(each.node, seq - 1) && !is_held(each.node, seq)) lost = seq;
     }
     for (const NodeId server : trace_.servers())
         if (is_held(server, trace_.last())) return 0;

@@ -3,25 +3,15 @@
 #include <optional>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "kv/explanation/builder/parts.hpp"
 
 namespace whitewater::kv {
-
-using raft::EntryId;
-using raft::Index;
-using raft::Term;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
 // Returns true if the event tells a client that its operation succeeded as a log entry.
 bool is_acknowledgement(const Record& record) {
-    const auto word = static_cast<ResultWord>(record.label);
-    const bool is_success =
-        word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
-    return record.kind == static_cast<sim::Kind>(TraceKind::result) && is_success &&
-           record.term != 0;
+    return has_kind(record, TraceKind::result) && is_success(record) && record.term != 0;
 }
 
 // Returns true if the event is a crash that unsynced bytes survived, and no restart has read them.
@@ -29,12 +19,9 @@ bool leaves_unread_bytes(const TraceIndex& trace, Seq seq) {
     if (seq == 0) return false;
     const NodeId server = trace.event(seq).node;
     const Seq survivor = trace.next(server, seq, [seq](const Record& each) {
-        return each.kind == sim::Kind::disk_lost && each.cause == seq && each.b != 0;
+        return each.kind == Kind::disk_lost && each.cause == seq && each.b != 0;
     });
-    const Seq restart = trace.next(server, seq, [](const Record& each) {
-        return each.kind == static_cast<sim::Kind>(TraceKind::recovered);
-    });
-    return survivor != 0 && restart == 0;
+    return survivor != 0 && trace.next(server, seq, of_kind(TraceKind::recovered)) == 0;
 }
 
 }  // namespace
@@ -70,7 +57,7 @@ void ExplanationBuilder::add_missing_write() {
             trace_.has_entry(trace_.event(election).node, missing_write_, election))
             continue;
         add_votes(election);
-        return add_election(election, Step::Importance::essential);
+        return add_election(election, essential);
     }
 }
 
@@ -113,9 +100,8 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
         return each.event == seen && is_about(each, lost);
     });
     if (!is_named) return;
-    if (const Seq proposed = proposed_at(lost); proposed != 0)
-        steps_.add(Step::Importance::context, {event_claim(proposed)});
-    steps_.add(Step::Importance::essential, {event_claim(relied_on), copies(lost, relied_on)});
+    add_event(context, proposed_at(lost));
+    steps_.add(essential, {event_claim(relied_on), copies(lost, relied_on)});
 }
 
 // Returns the entries up to which leaders advanced their commit index before the event.
@@ -134,10 +120,10 @@ std::vector<std::pair<Seq, EntryId>> ExplanationBuilder::commits_before(Seq seen
 // Adds who appended the entry, who held it when a client or leader relied on it, and how its copies
 // were lost.
 void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
-    add_proposal(entry);
+    add_event(detail, proposed_at(entry));
     std::vector<Claim> claims{event_claim(relied_on), copies(entry, relied_on)};
     if (const auto unsafe = old_term_commit(entry, relied_on)) claims.emplace_back(*unsafe);
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
     const Seq proposed = proposed_at(entry);
     add_lost_copies(entry, proposed == 0 ? relied_on : proposed);
     RemainingCopiesClaim remains{trace_.last(), entry, {}};
@@ -145,12 +131,7 @@ void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
         if (leaves_unread_bytes(trace_, lost_at(server, entry, proposed))) return;
         if (trace_.has_entry(server, entry, trace_.last())) remains.holders.insert(server);
     }
-    if (remains.holders != trace_.servers()) steps_.add(Step::Importance::detail, {remains});
-}
-
-void ExplanationBuilder::add_proposal(EntryId entry) {
-    if (const Seq proposed = proposed_at(entry); proposed != 0)
-        steps_.add(Step::Importance::detail, {event_claim(proposed)});
+    if (remains.holders != trace_.servers()) steps_.add(detail, {remains});
 }
 
 // Returns the event with which a leader appended an operation as this entry; 0 if there is none.
@@ -168,10 +149,9 @@ void ExplanationBuilder::add_truncation(Seq truncation) {
     const Index first{record.a};
     const EntryId entry{trace_.server(record.node, truncation - 1).term_at(first), first};
     if (entry.term == Term{}) return;
-    add_proposal(entry);
-    steps_.add(Step::Importance::detail,
-               {event_claim(truncation), LostEntryClaim{truncation, record.node, entry},
-                copies(entry, truncation)});
+    add_event(detail, proposed_at(entry));
+    steps_.add(detail, {event_claim(truncation), LostEntryClaim{truncation, record.node, entry},
+                        copies(entry, truncation)});
 }
 
 namespace {
@@ -180,7 +160,7 @@ namespace {
 // 0 if there is none.
 Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
     for (Seq seq = end; seq >= 1; --seq) {
-        if (trace.event(seq).kind != sim::Kind::fault_on) continue;
+        if (trace.event(seq).kind != Kind::fault_on) continue;
         const std::string_view fault = sim::row_of(trace.event(seq)).label;
         const bool destroys = fault == "log_rots" || fault == "sync_fails" ||
                               fault == "sync_fails_once" || fault == "wipe" || fault == "restore";
@@ -193,9 +173,9 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
 }  // namespace
 
 bool ExplanationBuilder::ends_with_unread_bytes() const {
-    const auto is_crash = [](const Record& each) { return each.kind == sim::Kind::crash; };
     for (const NodeId server : trace_.servers())
-        if (leaves_unread_bytes(trace_, trace_.previous(server, trace_.last(), is_crash)))
+        if (leaves_unread_bytes(trace_,
+                                trace_.previous(server, trace_.last(), of_kind(Kind::crash))))
             return true;
     return false;
 }
@@ -206,18 +186,14 @@ void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
     for (const NodeId server : trace_.servers()) {
         const Seq lost = lost_at(server, entry, after);
         if (lost == 0) continue;
-        steps_.add(Step::Importance::detail,
-                   {event_claim(lost),
-                    LostEntryClaim{lost, server, entry, !leaves_unread_bytes(trace_, lost)}});
-        if (trace_.event(lost).kind != sim::Kind::crash) continue;
+        steps_.add(detail, {event_claim(lost), LostEntryClaim{lost, server, entry,
+                                                              !leaves_unread_bytes(trace_, lost)}});
+        if (trace_.event(lost).kind != Kind::crash) continue;
         add_unsynced_ack(server, entry, lost);
-        const Seq restart = trace_.next(server, lost, [](const Record& each) {
-            return each.kind == static_cast<sim::Kind>(TraceKind::recovered);
-        });
-        if (restart != 0) steps_.add(Step::Importance::context, restart_claims(restart));
+        const Seq restart = trace_.next(server, lost, of_kind(TraceKind::recovered));
+        if (restart != 0) steps_.add(context, restart_claims(restart));
         const bool was_durable = entry.index <= trace_.server(server, lost - 1).durable;
-        const Seq fault = was_durable ? last_destructive_fault(trace_, server, restart) : 0;
-        if (fault != 0) steps_.add(Step::Importance::detail, {event_claim(fault)});
+        if (was_durable) add_event(detail, last_destructive_fault(trace_, server, restart));
     }
 }
 
@@ -232,8 +208,7 @@ void ExplanationBuilder::add_unsynced_ack(NodeId server, EntryId entry, Seq cras
         if (!trace_.has_entry(server, entry, seq)) return;
         const Index durable = trace_.server(server, seq).durable;
         if (durable < entry.index)
-            steps_.add(Step::Importance::detail,
-                       {UnsyncedAckClaim{seq, server, each.peer, Index{each.a}, durable}});
+            steps_.add(detail, {UnsyncedAckClaim{seq, server, each.peer, Index{each.a}, durable}});
         return;
     }
 }
@@ -245,7 +220,7 @@ Seq ExplanationBuilder::lost_at(NodeId server, EntryId entry, Seq after) {
         const Record& each = trace_.event(seq);
         if (each.node != server) continue;
         const bool removed = trace_.is(seq, TraceKind::truncated) && each.a <= entry.index.value;
-        const bool may_lose = removed || each.kind == sim::Kind::crash;
+        const bool may_lose = removed || each.kind == Kind::crash;
         if (may_lose && trace_.has_entry(server, entry, seq - 1) &&
             !trace_.has_entry(server, entry, seq))
             lost = seq;
@@ -256,10 +231,7 @@ Seq ExplanationBuilder::lost_at(NodeId server, EntryId entry, Seq after) {
 // If two servers have different entries at the event's index, adds where each of them comes from.
 void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
     const Record& seen = trace_.event(found.event);
-    const bool is_about_entry = trace_.is(found.event, TraceKind::applied) ||
-                                trace_.is(found.event, TraceKind::committed) ||
-                                trace_.is(found.event, TraceKind::appended);
-    if (!is_about_entry) return;
+    if (!of_kind(TraceKind::applied, TraceKind::committed, TraceKind::appended)(seen)) return;
     const Index index{seen.a};
     const EntryId mine{trace_.server(seen.node, found.event).term_at(index), index};
     std::optional<EntryId> other;
@@ -273,12 +245,10 @@ void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
     if (!other) return;
     for (const EntryId entry : {*other, mine}) {
         for (const Seq election : trace_.elections())
-            if (trace_.event(election).term == entry.term.value)
-                add_election(election, Step::Importance::detail);
-        add_proposal(entry);
+            if (trace_.event(election).term == entry.term.value) add_election(election, detail);
+        add_event(detail, proposed_at(entry));
         if (const Seq executed = trace_.executed(entry); executed != 0)
-            steps_.add(Step::Importance::essential,
-                       {event_claim(executed), copies(entry, executed)});
+            steps_.add(essential, {event_claim(executed), copies(entry, executed)});
     }
 }
 

@@ -1,16 +1,12 @@
 // Sorts events into kinds of milestones, and keeps the last few of each kind.
-#include "kv/explanation/builder/milestones.hpp"
-
 #include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
 
-namespace whitewater::kv {
+#include "kv/explanation/builder/parts.hpp"
 
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
+namespace whitewater::kv {
 
 namespace {
 
@@ -114,12 +110,7 @@ class Milestones {
 
     Claim claim_of(const Record& event) {
         if (trace_.is_election(event.seq))
-            return ElectedClaim{event.seq,
-                                event.node,
-                                raft::Term{event.term},
-                                trace_.ballots(event.seq),
-                                trace_.members(event.seq),
-                                event.seq < first_violation_};
+            return election_claim(trace_, event.seq, first_violation_);
         if (event.kind == Kind::boot)
             return RefusedStartClaim{event.seq, event.node, std::string(trace_.text(event.seq))};
         if (event.kind != Kind::sync_failed) return trace_.claim_about(event.seq);
@@ -157,6 +148,13 @@ class Milestones {
 };
 
 }  // namespace
+
+ElectedClaim election_claim(const TraceIndex& trace, Seq election, Seq first_violation) {
+    const Record& won = trace.event(election);
+    const Ballots ballots = trace.ballots(election);
+    const bool is_early = election < first_violation;
+    return {election, won.node, Term{won.term}, ballots, trace.members(election), is_early};
+}
 
 void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps) {
     Milestones(trace, first_violation, steps).add_until(horizon);

@@ -2,13 +2,10 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
-
-using raft::EntryId;
-using sim::Record;
-using sim::Seq;
 
 // Adds each entry of the operation that was executed, when a leader appended it, and why the client
 // had sent its request again.
@@ -19,22 +16,21 @@ void ExplanationBuilder::add_all_executions(Seq again) {
     for (const Seq proposed : call->proposals) {
         const Seq executed = trace_.executed(entry_of(trace_.event(proposed)));
         if (executed == 0 || executed > again) continue;
-        steps_.add(Step::Importance::detail, {event_claim(proposed)});
-        steps_.add(Step::Importance::essential, {event_claim(executed)});
+        add_event(detail, proposed);
+        add_event(essential, executed);
         if (before != 0) add_retry(*call, before, proposed);
         before = proposed;
     }
     // Otherwise, the wrong answer is explained by this, too.
     if (detected_.contradiction() != nullptr) return;
-    if (const auto claim = repeated_execution(*call, again + 1))
-        steps_.add(Step::Importance::essential, {*claim});
+    if (const auto claim = repeated_execution(*call, again + 1)) steps_.add(essential, {*claim});
 }
 
 // Returns the event with which the client sent the request that the leader appended; 0 if the cause
 // of the proposal is something else.
 Seq ExplanationBuilder::request_of(Seq proposed) const {
     const Seq cause = trace_.event(proposed).cause;
-    if (cause == 0 || trace_.event(cause).kind != sim::Kind::deliver) return 0;
+    if (cause == 0 || trace_.event(cause).kind != Kind::deliver) return 0;
     return trace_.event(cause).msg;
 }
 
@@ -53,14 +49,14 @@ void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
     for (Seq seq = claim.first; seq < claim.seq; ++seq) {
         const Record& each = trace_.event(seq);
         if (each.op != call.op) continue;
-        const bool is_answered = each.kind == sim::Kind::deliver && each.node == call.client &&
-                                 each.peer == claim.server;
+        const bool is_answered =
+            each.kind == Kind::deliver && each.node == call.client && each.peer == claim.server;
         if (is_answered) return;
         const bool is_lost =
-            each.kind == sim::Kind::drop && each.node == claim.server && each.peer == call.client;
+            each.kind == Kind::drop && each.node == claim.server && each.peer == call.client;
         if (is_lost && claim.lost == 0) claim.lost = seq;
     }
-    steps_.add(Step::Importance::essential, {claim});
+    steps_.add(essential, {claim});
 }
 
 // Adds the event with which the same server had applied another entry of the same operation.
@@ -73,8 +69,7 @@ void ExplanationBuilder::add_first_execution(Seq applied) {
         const Seq before = trace_.next(again.node, 0, [&](const Record& each) {
             return each.kind == again.kind && entry_of(each) == entry;
         });
-        if (before != 0 && before < applied)
-            return steps_.add(Step::Importance::detail, {event_claim(before)});
+        if (before != 0 && before < applied) return add_event(detail, before);
     }
 }
 
@@ -103,7 +98,7 @@ void ExplanationBuilder::add_repeated_executions(const linearizability::Violatio
         std::optional<RepeatedExecutionClaim> claim = repeated_execution(*call, answered);
         if (!claim) continue;
         set_write_between(*claim, calls);
-        steps_.add(Step::Importance::essential, {*claim});
+        steps_.add(essential, {*claim});
         add_retry(*call, proposed_at(claim->first_entry), proposed_at(claim->entry));
     }
 }

@@ -2,30 +2,26 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/builder/parts.hpp"
 
 namespace whitewater::kv {
 
-using raft::Term;
-using sim::Record;
-using sim::Seq;
-
 BeliefClaim ExplanationBuilder::belief(NodeId server, Seq seq) {
     const ServerView& view = trace_.server(server, seq);
-    raft::Term led;
+    Term led;
     const auto& elections = trace_.elections();
     if (view.role == raft::Role::leader) {
         const auto own = std::find_if(elections.rbegin(), elections.rend(), [&](Seq election) {
             return election <= seq && trace_.event(election).node == server;
         });
         const bool is_later = own != elections.rend() && trace_.event(*own).term != view.term.value;
-        if (is_later) led = raft::Term{trace_.event(*own).term};
+        if (is_later) led = Term{trace_.event(*own).term};
     }
     return {seq, server, view.role, view.term, led, view.last, view.committed};
 }
 
 // Returns true if the server started to write the entry to its disk after it last appended it.
-bool ExplanationBuilder::is_written(NodeId server, raft::EntryId entry, Seq seq) const {
+bool ExplanationBuilder::is_written(NodeId server, EntryId entry, Seq seq) const {
     for (Seq at = seq; at >= 1; --at) {
         const Record& record = trace_.event(at);
         if (record.node != server || record.a < entry.index.value) continue;
@@ -35,7 +31,7 @@ bool ExplanationBuilder::is_written(NodeId server, raft::EntryId entry, Seq seq)
     return false;
 }
 
-CopiesClaim ExplanationBuilder::copies(raft::EntryId entry, Seq seq) {
+CopiesClaim ExplanationBuilder::copies(EntryId entry, Seq seq) {
     CopiesClaim made{seq, entry, {}, {}, {}, trace_.members(seq)};
     for (const NodeId server : trace_.servers()) {
         if (!trace_.has_entry(server, entry, seq)) continue;
@@ -51,25 +47,22 @@ CopiesClaim ExplanationBuilder::copies(raft::EntryId entry, Seq seq) {
 // Returns why it was dangerous that the leader committed the entry, or nullopt if it was safe
 // because the leader also committed an entry of its own term, or if no running server could
 // overwrite it.
-std::optional<OldTermCommitClaim> ExplanationBuilder::old_term_commit(raft::EntryId entry,
+std::optional<OldTermCommitClaim> ExplanationBuilder::old_term_commit(EntryId entry,
                                                                       Seq committed) {
     const Record& record = trace_.event(committed);
     if (!trace_.is(committed, TraceKind::committed)) return std::nullopt;
-    const auto end_of = [&](NodeId server) {
-        const ServerView& view = trace_.server(server, committed);
-        return raft::EntryId{view.term_at(view.last), view.last};
-    };
     const ServerView& leader = trace_.server(record.node, committed);
     const Term term = leader.term;
-    if (leader.role != raft::Role::leader || leader.term_at(raft::Index{record.a}) >= term)
+    if (leader.role != raft::Role::leader || leader.term_at(Index{record.a}) >= term)
         return std::nullopt;
     for (const NodeId rival : trace_.servers()) {
-        const raft::EntryId last = end_of(rival);
+        const EntryId last = last_entry(trace_, rival, committed);
         const bool is_ahead = trace_.server(rival, committed).is_up && last.term > entry.term;
         if (!is_ahead || trace_.has_entry(rival, entry, committed)) continue;
         NodeSet voters;
         for (const NodeId voter : trace_.servers())
-            if (trace_.server(voter, committed).is_up && end_of(voter) <= last)
+            if (trace_.server(voter, committed).is_up &&
+                last_entry(trace_, voter, committed) <= last)
                 voters.insert(voter);
         if (trace_.members(committed).is_met_by(voters))
             return OldTermCommitClaim{committed, record.node, term, entry, rival, last};
@@ -84,7 +77,7 @@ DiskClaim ExplanationBuilder::disk_state(NodeId server, Seq seq) const {
     for (Seq at = 1; at <= seq; ++at) {
         const Record& record = trace_.event(at);
         if (record.node != server) continue;
-        if (record.kind == sim::Kind::crash) writes.clear();
+        if (record.kind == Kind::crash) writes.clear();
         if (trace_.is(at, TraceKind::persisting)) writes.push_back(record);
         if (trace_.is(at, TraceKind::recovered))
             held = {seq, server, Term{record.term}, record.peer};

@@ -19,7 +19,7 @@ bool are_simultaneous(const Step& before, const Step& after) {
     const sim::Record& a = first->record;
     const sim::Record& b = second->record;
     const bool is_crash_or_restart =
-        a.kind == sim::Kind::crash || a.kind == static_cast<sim::Kind>(TraceKind::recovered);
+        a.kind == sim::Kind::crash || has_kind(a, TraceKind::recovered);
     return is_crash_or_restart && a.kind == b.kind && a.time == b.time;
 }
 

@@ -1,20 +1,14 @@
 // A step of the scenario joins the sentence about its effect. One that only waits or watches joins
 // the next sentence, whatever that is about.
-#include "kv/explanation/builder/story.hpp"
-
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-#include "kv/explanation/builder/milestones.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/explanation/builder/steps.hpp"
-#include "kv/explanation/builder/traffic.hpp"
+#include "kv/explanation/claims/links.hpp"
 
 namespace whitewater::kv {
-
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -37,6 +31,32 @@ bool is_plain(const Step& step) {
         return std::holds_alternative<EventClaim>(claim) ||
                std::holds_alternative<ScenarioStepClaim>(claim);
     });
+}
+
+// Returns what became of the messages on the links of the fault that the event begins, up to the
+// fault's end or `horizon`. Returns nullopt if it met none, or if it doesn't act on messages.
+std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq horizon) {
+    using enum TrafficClaim::Fate;
+    const Record& begin = trace.event(fault);
+    const std::optional<TrafficClaim::Fate> fate = fate_under(sim::row_of(begin));
+    if (!fate) return std::nullopt;
+    TrafficClaim made{fault, fault, *fate, 0, {}, {}};
+    const auto ends = [&](const Record& each) {
+        return each.kind == Kind::fault_off && each.a == begin.a;
+    };
+    while (made.end < horizon && !ends(trace.event(made.end))) ++made.end;
+    for (Seq seq = fault; seq <= trace.last(); ++seq) {
+        const Record& each = trace.event(seq);
+        if (!shows(*fate, each)) continue;
+        const Record& sent = trace.event(each.msg);
+        const Seq met = *fate == lost ? seq : sent.seq;
+        if (met < fault || met > made.end || !is_on_links(trace.details(fault), sent)) continue;
+        const Duration took = *fate == late ? each.time - sent.time : Duration{};
+        if (++made.count > 1 && took <= made.took) continue;
+        made.example = sent;
+        made.took = took;
+    }
+    return made.count == 0 ? std::nullopt : std::optional(made);
 }
 
 class Story {

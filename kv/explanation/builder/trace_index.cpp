@@ -144,8 +144,7 @@ bool TraceIndex::has_voted(NodeId voter, Seq election) const {
     const Record& leader = event(election);
     const auto kind = voter == leader.node ? TraceKind::voted : TraceKind::vote_sent;
     const Seq vote = next(voter, 0, [&](const Record& each) {
-        return each.kind == static_cast<sim::Kind>(kind) && each.peer == leader.node &&
-               each.term == leader.term;
+        return has_kind(each, kind) && each.peer == leader.node && each.term == leader.term;
     });
     return vote != 0 && vote < election;
 }

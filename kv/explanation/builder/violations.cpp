@@ -5,13 +5,11 @@
 #include <string>
 
 #include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/circumstances.hpp"
+#include "kv/explanation/builder/parts.hpp"
 
 namespace whitewater::kv {
 
 using raft::Violation;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -28,7 +26,7 @@ const Violation& earliest_of(const raft::Findings& findings) {
 
 }  // namespace
 
-bool ExplanationBuilder::is_about(const Violation& found, raft::EntryId entry) {
+bool ExplanationBuilder::is_about(const Violation& found, EntryId entry) {
     return std::find(found.entries.begin(), found.entries.end(), entry) != found.entries.end();
 }
 
@@ -66,9 +64,9 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
     const bool is_old_commit =
         raft::check_named(found.property) == raft::Check::commits_own_term_only;
     if (is_old_commit && detected_.findings.first_property() == nullptr) {
-        const raft::Index index{trace_.event(found.event).a};
+        const Index index{trace_.event(found.event).a};
         const NodeId leader = trace_.event(found.event).node;
-        const raft::Term term = trace_.server(leader, found.event).term_at(index);
+        const Term term = trace_.server(leader, found.event).term_at(index);
         if (const auto unsafe = old_term_commit({term, index}, found.event))
             claims.emplace_back(*unsafe);
     }
@@ -98,7 +96,7 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
             if (!is_node(server) || is_described) continue;
             described.insert(server);
             const BeliefClaim believed = belief(server, found.event);
-            if (server != trace_.event(found.event).node || believed.led != raft::Term{})
+            if (server != trace_.event(found.event).node || believed.led != Term{})
                 claims.emplace_back(believed);
         }
     }
@@ -108,7 +106,7 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
                                 !is_about(found, missing_write_);
     if (may_lack_write && !trace_.has_entry(elected, missing_write_, found.event))
         claims.emplace_back(MissingEntryClaim{found.event, elected, missing_write_});
-    steps_.add(Step::Importance::essential, std::move(claims));
+    steps_.add(essential, std::move(claims));
     if (is_first) add_evidence(found);
 }
 
@@ -116,45 +114,26 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
 // it. The leader may have mistaken the write of the old entry for that of the new one.
 void ExplanationBuilder::add_unsafe_commit(Seq committed) {
     const Record& seen = trace_.event(committed);
-    const raft::Index index{seen.a};
-    const raft::EntryId entry{trace_.server(seen.node, committed).term_at(index), index};
-    if (entry.term == raft::Term{}) return;
-    steps_.add(Step::Importance::detail, {copies(entry, committed)});
-    for (Seq seq = committed; seq >= 1; --seq) {
-        const Record& each = trace_.event(seq);
-        if (each.node != seen.node || !trace_.is(seq, TraceKind::truncated)) continue;
-        if (each.a <= index.value) steps_.add(Step::Importance::detail, {event_claim(seq)});
-        return;
-    }
+    const Index index{seen.a};
+    const EntryId entry{trace_.server(seen.node, committed).term_at(index), index};
+    if (entry.term == Term{}) return;
+    steps_.add(detail, {copies(entry, committed)});
+    const Seq truncated = trace_.previous(seen.node, committed, of_kind(TraceKind::truncated));
+    if (trace_.event(truncated).a <= index.value) add_event(detail, truncated);
 }
 
 // Adds the event that had advanced the commit index further than it is after `regress`.
 void ExplanationBuilder::add_commit_before(Seq regress) {
     const Record& now = trace_.event(regress);
-    for (Seq seq = regress - 1; seq >= 1; --seq) {
-        const Record& each = trace_.event(seq);
-        if (each.node != now.node || !trace_.is(seq, TraceKind::committed)) continue;
-        if (each.a > now.a) steps_.add(Step::Importance::essential, {event_claim(seq)});
-        return;
-    }
-}
-
-// Adds the last snapshot that the server of this event took or loaded, if there is one.
-void ExplanationBuilder::add_last_snapshot(Seq event) {
-    for (Seq seq = event; seq >= 1; --seq) {
-        const bool is_snapshot =
-            trace_.is(seq, TraceKind::snapshot_taken) || trace_.is(seq, TraceKind::snapshot_loaded);
-        if (!is_snapshot || trace_.event(seq).node != trace_.event(event).node) continue;
-        steps_.add(Step::Importance::detail, {event_claim(seq)});
-        return;
-    }
+    const Seq before = trace_.previous(now.node, regress - 1, of_kind(TraceKind::committed));
+    if (trace_.event(before).a > now.a) add_event(essential, before);
 }
 
 // Adds the server's last event of this kind up to `event`, and returns it; 0 if there is none.
 Seq ExplanationBuilder::add_last(TraceKind kind, NodeId server, Seq event) {
-    while (event > 0 && !(trace_.is(event, kind) && trace_.event(event).node == server)) --event;
-    if (event > 0) steps_.add(Step::Importance::essential, {event_claim(event)});
-    return event;
+    const Seq last = trace_.previous(server, event, of_kind(kind));
+    add_event(essential, last);
+    return last;
 }
 
 // Adds the server's lease, if it had one, and the two things that can make it unsafe.
@@ -162,12 +141,12 @@ void ExplanationBuilder::add_lease(NodeId server, Seq event) {
     const Seq leased = add_last(TraceKind::leased, server, event);
     if (leased == 0) return;
     if (const auto replies = replies_to(trace_, leased, RepliesClaim::Topic::time))
-        steps_.add(Step::Importance::essential, {event_claim(leased), *replies});
+        steps_.add(essential, {event_claim(leased), *replies});
     add_last(TraceKind::transferring, server, event);
     for (Seq seq = event; seq >= 1; --seq)
-        if (const sim::Record& each = trace_.event(seq);
-            each.kind == sim::Kind::fault_on && sim::row_of(each).verb == "clock")
-            return steps_.add(Step::Importance::detail, {event_claim(seq)});
+        if (const Record& each = trace_.event(seq);
+            each.kind == Kind::fault_on && sim::row_of(each).verb == "clock")
+            return add_event(detail, seq);
 }
 
 // Adds the election of the later of two leaders, and when its voters had heard from the earlier
@@ -176,10 +155,10 @@ void ExplanationBuilder::add_later_lease_holder(const Violation& found) {
     const std::vector<Seq>& elections = trace_.elections();
     const auto next = std::upper_bound(elections.begin(), elections.end(), found.event);
     if (next == elections.begin()) return;
-    add_election(*std::prev(next), Step::Importance::essential);
+    add_election(*std::prev(next), essential);
     for (VoteClaim vote : votes_for(trace_, *std::prev(next))) {
         add_last_contact(trace_, vote);
-        steps_.add(Step::Importance::detail, {vote});
+        steps_.add(detail, {vote});
     }
 }
 
@@ -198,31 +177,31 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     if (trace_.is_election(found.event)) {
         // An election before the missing write is a side issue: the violation's sentence suffices.
         const bool is_aside = missing_write_acked_ > found.event;
-        add_election(found.event,
-                     is_aside ? Step::Importance::context : Step::Importance::essential);
+        add_election(found.event, is_aside ? context : essential);
         add_rival_election(found.event);
         add_premature_change(found.event);
     }
     // A candidate that sends its requests too early has just voted for itself. If a property was
     // violated later, its evidence says more.
     const bool is_early_request =
-        seen.kind == sim::Kind::send && detected_.findings.first_property() == nullptr;
+        seen.kind == Kind::send && detected_.findings.first_property() == nullptr;
     if (trace_.is(found.event, TraceKind::voted) || is_early_request)
-        add_votes_in_term(seen.node, raft::Term{seen.term});
+        add_votes_in_term(seen.node, Term{seen.term});
     if (trace_.is(found.event, TraceKind::vote_received)) {
         const Seq elected = trace_.next(seen.node, found.event, [&](const Record& each) {
-            return trace_.is_election(each.seq) || each.kind == sim::Kind::crash;
+            return trace_.is_election(each.seq) || each.kind == Kind::crash;
         });
         if (elected != 0 && trace_.is_election(elected) && trace_.event(elected).term == seen.term)
-            add_election(elected, Step::Importance::essential);
+            add_election(elected, essential);
     }
     if (trace_.is(found.event, TraceKind::truncated)) add_truncation(found.event);
     if (trace_.is(found.event, TraceKind::recovered)) {
-        if (const Seq crash = trace_.crash_before(found.event); crash != 0)
-            steps_.add(Step::Importance::essential, {event_claim(crash)});
-        steps_.add(Step::Importance::essential, restart_claims(found.event));
+        add_event(essential, trace_.crash_before(found.event));
+        steps_.add(essential, restart_claims(found.event));
     }
-    add_last_snapshot(found.event);
+    // Add the last snapshot that the server took or loaded, if there is one.
+    const auto is_snapshot = of_kind(TraceKind::snapshot_taken, TraceKind::snapshot_loaded);
+    add_event(detail, trace_.previous(seen.node, found.event, is_snapshot));
     add_configurations(found.event);
     add_lost_entry(found.event);
     const std::optional<raft::Check> check = raft::check_named(found.property);
@@ -256,7 +235,7 @@ void ExplanationBuilder::add_differing_effects(const Violation& found) {
         if (server == seen.node || other == 0) continue;
         if (trace_.event(other).label == seen.label) continue;
         for (const Seq each : {other, found.event}) {
-            steps_.add(Step::Importance::essential, {event_claim(each)});
+            add_event(essential, each);
             add_first_execution(each);
         }
     }

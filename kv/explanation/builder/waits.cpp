@@ -1,19 +1,12 @@
 // Sums up the requests of the last part of a run.
-#include "kv/explanation/builder/waits.hpp"
-
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "kv/explanation/builder/circumstances.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/explanation/claims/requests.hpp"
 
 namespace whitewater::kv {
-
-using raft::MessageKind;
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
 
 namespace {
 
@@ -24,8 +17,7 @@ constexpr std::size_t max_waiting = 7;
 // Returns the event in the middle of the last step. Before it, the cluster may still be catching
 // up.
 Seq middle_of_last_step(const TraceIndex& trace) {
-    Seq seq = trace.last();
-    while (seq > 1 && !trace.is(seq, TraceKind::step)) --seq;
+    Seq seq = std::max<Seq>(step_before(trace, trace.last()), 1);
     const Time begin = trace.event(seq).time;
     const Time middle = begin + (trace.event(trace.last()).time - begin) / 2;
     while (seq < trace.last() && trace.event(seq + 1).time < middle) ++seq;

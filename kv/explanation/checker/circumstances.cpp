@@ -1,6 +1,5 @@
 // Checks claims about what a server knew.
 #include <algorithm>
-#include <map>
 #include <tuple>
 
 #include "kv/explanation/checker/claim_checker.hpp"

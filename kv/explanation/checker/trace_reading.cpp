@@ -16,8 +16,7 @@ const Record* ClaimChecker::event(Seq seq) const {
 }
 
 bool ClaimChecker::is(Seq seq, TraceKind kind) const {
-    const Record* there = event(seq);
-    return there != nullptr && there->kind == static_cast<sim::Kind>(kind);
+    return event(seq) != nullptr && has_kind(*event(seq), kind);
 }
 
 // Returns the term in which the leader was elected, if it now has a later term; otherwise 0.

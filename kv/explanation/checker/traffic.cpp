@@ -36,8 +36,8 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
         }
         if (has_reply) continue;
         if (is_own && each.kind == Kind::drop && label == kind) set(Answer::Fate::lost, each.b);
-        const bool is_ignored = each.kind == static_cast<Kind>(TraceKind::ignored) &&
-                                each.node == peer && each.peer == claim.node && each.cause != 0;
+        const bool is_ignored = has_kind(each, TraceKind::ignored) && each.node == peer &&
+                                each.peer == claim.node && each.cause != 0;
         if (is_ignored && trace.records[each.cause - 1].label == static_cast<std::uint8_t>(kind))
             set(Answer::Fate::ignored, each.label);
     }
