@@ -51,7 +51,7 @@ struct EntriesOf {
     Entries operator()(const EventClaim& c) const {
         using enum TraceKind;
         for (const TraceKind kind : {proposed, applied, configured, members})
-            if (c.record.kind == static_cast<sim::Kind>(kind))
+            if (has_kind(c.record, kind))
                 return {{raft::Term{c.record.term}, raft::Index{c.record.a}}};
         return {};
     }
@@ -76,8 +76,7 @@ bool is_wrong_decision(const Claim& claim) {
     if (const auto* sync = std::get_if<FailedSyncClaim>(&claim)) return sync->went_on;
     // An explanation names a cleared vote only if the term stayed the same.
     if (const auto* event = std::get_if<EventClaim>(&claim))
-        return event->record.kind == static_cast<sim::Kind>(TraceKind::voted) &&
-               event->record.peer == nobody;
+        return has_kind(event->record, TraceKind::voted) && event->record.peer == nobody;
     return is_any_of<ViolationClaim, DeposedClaim, UnsyncedAckClaim, ForgottenStateClaim,
                      TornRecordClaim, OldTermCommitClaim, NoCommitInTermClaim,
                      UnconfirmedLeaderClaim, RepeatedExecutionClaim>(claim);

@@ -15,125 +15,112 @@ namespace whitewater::kv {
 using sim::Kind;
 using sim::Record;
 
-std::string crash_sentence(NodeSet nodes, const Record& crash) {
-    const std::string names = list_of(nodes);
-    const bool is_one = nodes.size() == 1;
-    switch (static_cast<CrashStyle>(crash.label)) {
-        case CrashStyle::losing:
-            return fmt::format("{} crashed and lost everything {} had not synced.", names,
-                               is_one ? "it" : "they");
-        case CrashStyle::keeping:
-            return fmt::format("{} crashed, but {} unsynced writes still reached the {}.", names,
-                               is_one ? "its" : "their", is_one ? "disk" : "disks");
-        case CrashStyle::prefix:
-        case CrashStyle::any:
-            return fmt::format("{} crashed and may have lost any part of {} unsynced writes.",
-                               names, is_one ? "its" : "their");
-        case CrashStyle::garbling:
-            return fmt::format("{} crashed, and a sector that was being written may hold garbage.",
-                               names);
-        case CrashStyle::tearing:
-            return fmt::format("{} crashed, and {} unsynced writes may be lost or torn.", names,
-                               is_one ? "its" : "their");
-    }
-    return fmt::format("{} crashed.", names);
-}
-
-std::string restart_sentence(NodeSet nodes, const Record& recovered) {
-    const std::string vote = recovered.peer == nobody
-                                 ? "no vote"
-                                 : fmt::format("a vote for {}", name_of(recovered.peer));
-    const std::string log = recovered.a == 0 ? "an empty log"
-                                             : fmt::format("a log of {} {}", recovered.a,
-                                                           recovered.a == 1 ? "entry" : "entries");
-    return fmt::format("{} restarted in term {} with {} and {}.", list_of(nodes), recovered.term,
-                       vote, log);
-}
-
 namespace {
 
+// Returns the form that the table has for `key`, or else `otherwise`.
+template <class Key, std::size_t size>
+const char* form_in(const std::pair<Key, const char*> (&table)[size], Key key,
+                    const char* otherwise) {
+    for (const auto& [known, form] : table)
+        if (known == key) return form;
+    return otherwise;
+}
+
+constexpr std::pair<CrashStyle, const char*> crash_forms[] = {
+    {CrashStyle::losing, "{nodes} crashed and lost everything {it} had not synced."},
+    {CrashStyle::keeping, "{nodes} crashed, but {its} unsynced writes still reached the {disk}."},
+    {CrashStyle::prefix, "{nodes} crashed and may have lost any part of {its} unsynced writes."},
+    {CrashStyle::any, "{nodes} crashed and may have lost any part of {its} unsynced writes."},
+    {CrashStyle::garbling,
+     "{nodes} crashed, and a sector that was being written may hold garbage."},
+    {CrashStyle::tearing, "{nodes} crashed, and {its} unsynced writes may be lost or torn."},
+};
+
+// filled_in() says what the names in braces mean in the next three tables.
+//
 // A client's operation ends when the client receives the answer, which may be after a crash of the
 // server. So these sentences are about the client.
-std::string result_sentence(const EventClaim& claim) {
-    const Record& record = claim.record;
-    const std::string client = name_of(record.node);
-    const std::string server =
-        record.peer == nobody ? std::string("a server") : name_of(record.peer);
-    const std::string request = shortened(claim.request);
-    const auto answer = [&](std::string_view words) {
-        return fmt::format("{} received {}'s answer to \"{}\": {}.", client, server, request,
-                           words);
-    };
-    switch (static_cast<ResultWord>(record.label)) {
-        case ResultWord::ok:
-            return fmt::format("{} received {}'s acknowledgment of \"{}\".", client, server,
-                               request);
-        case ResultWord::value:
-            return answer(fmt::format("\"{}\"", shortened(claim.text)));
-        case ResultWord::none:
-            return answer("there is no such key");
-        case ResultWord::failed:
-            return answer("the value did not match");
-        case ResultWord::failed_seeing_none:
-            return answer("nothing to match, because there is no such key");
-        case ResultWord::failed_seeing_value:
-            return answer(
-                fmt::format("the value did not match, it was \"{}\"", shortened(claim.text)));
-        case ResultWord::refused:
-            return fmt::format("{}'s \"{}\" was refused.", client, request);
-        case ResultWord::timeout:
-            return fmt::format("{}'s \"{}\" timed out, so {} never learned its outcome.", client,
-                               request, client);
-    }
-    return fmt::format("{}'s \"{}\" ended.", client, request);
-}
+constexpr std::pair<ResultWord, const char*> result_forms[] = {
+    {ResultWord::ok, "{node} received {server}'s acknowledgment of {request}."},
+    {ResultWord::value, "{answer}: {value}."},
+    {ResultWord::none, "{answer}: there is no such key."},
+    {ResultWord::failed, "{answer}: the value did not match."},
+    {ResultWord::failed_seeing_none, "{answer}: nothing to match, because there is no such key."},
+    {ResultWord::failed_seeing_value, "{answer}: the value did not match, it was {value}."},
+    {ResultWord::refused, "{node}'s {request} was refused."},
+    {ResultWord::timeout, "{node}'s {request} timed out, so {node} never learned its outcome."},
+};
 
-std::string applied_sentence(const EventClaim& claim) {
-    const Record& record = claim.record;
-    const std::string node = name_of(record.node);
-    const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
-    if (claim.request.empty())
-        return fmt::format("{} applied {}, which holds no command.", node, entry);
-    const std::string request = shortened(claim.request);
-    switch (static_cast<Effect>(record.label)) {
-        case Effect::duplicate:
-            return fmt::format(
-                "{} skipped {}, \"{}\", as a retry of an operation that it had already executed.",
-                node, entry, request);
-        case Effect::outdated:
-            return fmt::format("{} skipped {}, \"{}\", as an old retry.", node, entry, request);
-        case Effect::opened:
-            return fmt::format("{} opened a session with {}, for \"{}\".", node, entry, request);
-        case Effect::expired:
-            return fmt::format("{} skipped {}, \"{}\", because its session had expired.", node,
-                               entry, request);
-        case Effect::nothing:
-        case Effect::executed:
-            break;
-    }
-    return fmt::format("{} applied {}, \"{}\".", node, entry, request);
-}
+constexpr std::pair<Effect, const char*> applied_forms[] = {
+    {Effect::duplicate,
+     "{node} skipped {entry}, {request}, as a retry of an operation that it had already executed."},
+    {Effect::outdated, "{node} skipped {entry}, {request}, as an old retry."},
+    {Effect::opened, "{node} opened a session with {entry}, for {request}."},
+    {Effect::expired, "{node} skipped {entry}, {request}, because its session had expired."},
+};
 
-// Returns "" unless the event is about members, transfers, or leases.
-std::string administration_sentence(const EventClaim& claim) {
+constexpr std::pair<TraceKind, const char*> event_forms[] = {
+    {TraceKind::configured, "{node} began to use the configuration \"{text}\", {source}."},
+    {TraceKind::members, "The committed configuration was now \"{text}\", {entry}."},
+    {TraceKind::transferring, "{node} began to transfer its leadership to {server}."},
+    {TraceKind::role_changed, "{node} became a {role} in term {term}."},
+    {TraceKind::voted, "{node} voted for {peer} in term {term}."},
+    {TraceKind::vote_sent, "{node} sent {peer} its vote for term {term}."},
+    {TraceKind::invoke, "{node} called {request}."},
+    {TraceKind::proposed, "{node}, as leader, appended {request} to its log as {entry}."},
+    {TraceKind::truncated, "{node} truncated its log from entry {index} on."},
+    {TraceKind::snapshot_taken, "{node} took a snapshot up to {entry}."},
+    {TraceKind::snapshot_loaded, "{node} loaded a snapshot up to {entry} from {peer}."},
+    {TraceKind::committed, "{node} advanced its commit index to {index}."},
+    {TraceKind::read_served,
+     "{node} served {request} from its own store, which had applied the log up to entry {index}."},
+    {TraceKind::converged, "All running servers had the same log and state."},
+    {TraceKind::match_advanced, "{node} noted that {peer} has its log up to entry {index}."},
+    {TraceKind::requested, "The administrator asked for \"{text}\"."},
+};
+
+// Returns the form for an event of the program. Some kinds have another one for a special case.
+const char* form_of(const EventClaim& claim) {
     const Record& record = claim.record;
     const auto kind = static_cast<TraceKind>(record.kind);
-    const std::string node = name_of(record.node);
-    const std::string source =
-        record.a == 0 ? "the first one" : name({raft::Term{record.term}, raft::Index{record.a}});
-    if (kind == TraceKind::configured)
-        return fmt::format("{} began to use the configuration \"{}\", {}.", node, claim.text,
-                           source);
+    if (kind == TraceKind::result)
+        return form_in(result_forms, static_cast<ResultWord>(record.label),
+                       "{node}'s {request} ended.");
+    if (kind == TraceKind::applied && claim.request.empty())
+        return "{node} applied {entry}, which holds no command.";
+    if (kind == TraceKind::applied)
+        return form_in(applied_forms, static_cast<Effect>(record.label),
+                       "{node} applied {entry}, {request}.");
     if (kind == TraceKind::members && record.a == 0)
-        return fmt::format("The first configuration was \"{}\".", claim.text);
-    if (kind == TraceKind::members)
-        return fmt::format("The committed configuration was now \"{}\", {}.", claim.text, source);
+        return "The first configuration was \"{text}\".";
     if (kind == TraceKind::transferring && record.peer == nobody)
-        return node + " gave up its leadership transfer.";
-    if (kind == TraceKind::transferring)
-        return fmt::format("{} began to transfer its leadership to {}.", node,
-                           name_of(record.peer));
-    if (kind != TraceKind::leased) return {};
+        return "{node} gave up its leadership transfer.";
+    if (kind == TraceKind::voted && record.peer == nobody)
+        return "{node} forgot its vote, although it stayed in term {term}.";
+    if (kind == TraceKind::snapshot_loaded && record.peer == nobody)
+        return "{node} loaded a snapshot up to {entry} from its disk.";
+    return form_in(event_forms, kind, "Event {seq} happened on {node}.");
+}
+
+std::string filled_in(const char* form, const EventClaim& claim) {
+    const Record& record = claim.record;
+    const std::string node = name_of(record.node);
+    const std::string server = record.peer == nobody ? "a server" : name_of(record.peer);
+    const std::string request = '"' + shortened(claim.request) + '"';
+    const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
+    return fmt::format(
+        fmt::runtime(form), fmt::arg("node", node), fmt::arg("server", server),
+        fmt::arg("peer", record.peer == record.node ? "itself" : name_of(record.peer)),
+        fmt::arg("request", request), fmt::arg("entry", entry), fmt::arg("seq", record.seq),
+        fmt::arg("answer", node + " received " + server + "'s answer to " + request),
+        fmt::arg("text", claim.text), fmt::arg("value", '"' + shortened(claim.text) + '"'),
+        fmt::arg("term", record.term), fmt::arg("index", record.a),
+        fmt::arg("source", record.a == 0 ? "the first one" : entry),
+        fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
+}
+
+std::string lease_sentence(const Record& record) {
+    const std::string node = name_of(record.node);
     if (record.b == 0) return node + " gave up its lease.";
     const Time end{static_cast<std::int64_t>(record.b)};
     if (end == Time::never())
@@ -141,56 +128,6 @@ std::string administration_sentence(const EventClaim& claim) {
     return fmt::format("{}'s lease in term {} now lasted until {}{}.", node, record.term,
                        to_text(end),
                        end > record.time ? ", for another " + span_text(end - record.time) : "");
-}
-
-std::string program_event_sentence(const EventClaim& claim) {
-    const Record& record = claim.record;
-    const std::string node = name_of(record.node);
-    const std::string peer = record.peer == record.node ? "itself" : name_of(record.peer);
-    const std::string request = shortened(claim.request);
-    const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
-    const auto is = [&](TraceKind kind) { return record.kind == static_cast<Kind>(kind); };
-    if (std::string text = administration_sentence(claim); !text.empty()) return text;
-    if (is(TraceKind::recovered)) return restart_sentence(NodeSet::of(record.node), record);
-    if (is(TraceKind::result)) return result_sentence(claim);
-    if (is(TraceKind::applied)) return applied_sentence(claim);
-    if (is(TraceKind::role_changed))
-        return fmt::format("{} became a {} in term {}.", node,
-                           spaced(raft::name_of(static_cast<raft::Role>(record.label))),
-                           record.term);
-    if (is(TraceKind::voted) && record.peer == nobody)
-        return fmt::format("{} forgot its vote, although it stayed in term {}.", node, record.term);
-    if (is(TraceKind::voted))
-        return fmt::format("{} voted for {} in term {}.", node, peer, record.term);
-    if (is(TraceKind::vote_sent))
-        return fmt::format("{} sent {} its vote for term {}.", node, peer, record.term);
-    if (is(TraceKind::invoke)) return fmt::format("{} called \"{}\".", node, request);
-    if (is(TraceKind::proposed))
-        return fmt::format("{}, as leader, appended \"{}\" to its log as {}.", node, request,
-                           entry);
-    if (is(TraceKind::truncated))
-        return fmt::format("{} truncated its log from entry {} on.", node, record.a);
-    if (is(TraceKind::snapshot_taken))
-        return fmt::format("{} took a snapshot up to {}.", node, entry);
-    if (is(TraceKind::snapshot_loaded))
-        return fmt::format("{} loaded a snapshot up to {} from {}.", node, entry,
-                           record.peer == nobody ? "its disk" : peer);
-    if (is(TraceKind::committed))
-        return fmt::format("{} advanced its commit index to {}.", node, record.a);
-    if (is(TraceKind::read_served))
-        return fmt::format(
-            "{} served \"{}\" from its own store, which had applied the log up to entry {}.", node,
-            request, record.a);
-    if (is(TraceKind::converged)) return "All running servers had the same log and state.";
-    if (is(TraceKind::match_advanced))
-        return fmt::format("{} noted that {} has its log up to entry {}.", node, peer, record.a);
-    if (is(TraceKind::requested))
-        return fmt::format("The administrator asked for \"{}\".", claim.text);
-    if (step_kind(record) == StepKind::closing)
-        return "After the last step, Whitewater ended all faults, and let each client write and "
-               "read.";
-    if (is(TraceKind::step)) return fmt::format("Scenario step: {}.", shortened(claim.text));
-    return fmt::format("Event {} happened on {}.", record.seq, node);
 }
 
 // Returns what a fault means if it has no event that shows it.
@@ -210,20 +147,39 @@ const char* meaning_of(const FaultRow& fault) {
         {"clock_drift", "The clock now ran at another rate than the others"},
         {"clock_freezes", "The clock stopped, so no timer fired"},
     };
-    for (const auto& [label, meaning] : meanings)
-        if (label == fault.label) return meaning;
-    if (fate_under(fault)) return "It met no message";
-    return fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
+    const char* const usual =
+        fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
+    return form_in(meanings, fault.label, fate_under(fault) ? "It met no message" : usual);
 }
 
 }  // namespace
 
+std::string crash_sentence(NodeSet nodes, const Record& crash) {
+    const bool is_one = nodes.size() == 1;
+    const auto style = static_cast<CrashStyle>(crash.label);
+    return fmt::format(fmt::runtime(form_in(crash_forms, style, "{nodes} crashed.")),
+                       fmt::arg("nodes", list_of(nodes)), fmt::arg("it", is_one ? "it" : "they"),
+                       fmt::arg("its", is_one ? "its" : "their"),
+                       fmt::arg("disk", is_one ? "disk" : "disks"));
+}
+
+std::string restart_sentence(NodeSet nodes, const Record& recovered) {
+    const std::string vote = recovered.peer == nobody
+                                 ? "no vote"
+                                 : fmt::format("a vote for {}", name_of(recovered.peer));
+    const std::string log = recovered.a == 0 ? "an empty log"
+                                             : fmt::format("a log of {} {}", recovered.a,
+                                                           recovered.a == 1 ? "entry" : "entries");
+    return fmt::format("{} restarted in term {} with {} and {}.", list_of(nodes), recovered.term,
+                       vote, log);
+}
+
 std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim) {
     const Record& record = claim.record;
     const bool is_said = step.text.starts_with(claim.text);
-    if (record.kind == static_cast<Kind>(TraceKind::invoke))
+    if (has_kind(record, TraceKind::invoke))
         return fmt::format("{} began to send it to the servers.", name_of(record.node));
-    if (record.kind == static_cast<Kind>(TraceKind::requested) && is_said)
+    if (has_kind(record, TraceKind::requested) && is_said)
         return "The administrator began to ask the leader for it.";
     if (record.kind != Kind::fault_on) return sentence(claim);
     return fmt::format("{}{}.", meaning_of(sim::row_of(record)),
@@ -242,7 +198,15 @@ std::string sentence(const EventClaim& claim) {
     // Not shortened: without its middle, a list of nodes would mean something else.
     if (record.kind == Kind::fault_on) return fmt::format("A fault began: {}.", claim.text);
     if (record.kind == Kind::fault_off) return fmt::format("A fault ended: {}.", claim.text);
-    return program_event_sentence(claim);
+    if (has_kind(record, TraceKind::recovered))
+        return restart_sentence(NodeSet::of(record.node), record);
+    if (has_kind(record, TraceKind::leased)) return lease_sentence(record);
+    if (step_kind(record) == StepKind::closing)
+        return "After the last step, Whitewater ended all faults, and let each client write and "
+               "read.";
+    if (has_kind(record, TraceKind::step))
+        return fmt::format("Scenario step: {}.", shortened(claim.text));
+    return filled_in(form_of(claim), claim);
 }
 
 }  // namespace whitewater::kv

@@ -3,6 +3,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::kv {
 
@@ -15,17 +16,11 @@ std::string with_period(const std::string& text) {
 }  // namespace
 
 std::string sentence(const ViolationClaim& claim) {
-    const std::string check = spaced(claim.check);
-    const std::string found = with_period(claim.sentence);
-    switch (claim.place) {
-        case ViolationClaim::Place::first_rule:
-            return fmt::format("The first rule violated was \"{}\": {}", check, found);
-        case ViolationClaim::Place::first_property:
-            return fmt::format("The first property violated was \"{}\": {}", check, found);
-        case ViolationClaim::Place::further:
-            break;
-    }
-    return fmt::format("The run also violated \"{}\": {}", check, found);
+    constexpr std::array starts{"The first rule violated was", "The first property violated was",
+                                "The run also violated"};
+    return fmt::format("{} \"{}\": {}",
+                       name_in<ViolationClaim::Place::further>(starts, claim.place),
+                       spaced(claim.check), with_period(claim.sentence));
 }
 
 std::string sentence(const TriggerClaim& claim) {
