@@ -9,6 +9,7 @@
 #include "kv/linearizability/explain/explain.hpp"
 #include "kv/linearizability/key_history.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -74,7 +75,8 @@ class Check {
                     if (with_explanation == WithExplanation::yes)
                         verdict_.violation =
                             explain(history_, {operations, key, decision}, budget_);
-                    return reject();
+                    verdict_.judgement = Judgement::not_linearizable;
+                    return std::move(verdict_);
                 }
                 if (decision.judgement == Judgement::undecided)
                     undecided.push_back(std::move(operations));
@@ -106,11 +108,6 @@ class Check {
         return decision;
     }
 
-    Verdict reject() {
-        verdict_.judgement = Judgement::not_linearizable;
-        return std::move(verdict_);
-    }
-
     void accept() {
         verdict_.judgement = Judgement::ok;
         verdict_.order = merge_.order(history_);
@@ -128,15 +125,7 @@ class Check {
 }  // namespace
 
 std::string_view name_of(Path path) {
-    switch (path) {
-        case Path::witness:
-            return "witness";
-        case Path::blocks:
-            return "blocks";
-        case Path::search:
-            break;
-    }
-    return "search";
+    return name_in<Path::search>(std::array{"witness", "blocks", "search"}, path);
 }
 
 Verdict check(const History& history, const SearchBudget& budget) {

@@ -2,7 +2,6 @@
 // it is short enough to be read in one go.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <string_view>
 
 #include "kv/linearizability/checker.hpp"

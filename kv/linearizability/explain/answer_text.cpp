@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/printable.hpp"
+
 namespace whitewater::linearizability {
 
 std::string answer_text(const History& history, const Operation& operation) {
@@ -24,20 +26,12 @@ std::string origin_text(const Operation& write, NamedWrites* origins) {
     return describe(write);
 }
 
+const char* verb_of(Kind kind) {
+    return name_in<Kind::cas>(std::array{"get", "put", "remove", "append", "cas"}, kind);
+}
+
 std::string noun_for(const Operation& operation) {
-    switch (operation.request.kind) {
-        case Kind::get:
-            return "the get";
-        case Kind::put:
-            return "the put";
-        case Kind::remove:
-            return "the remove";
-        case Kind::append:
-            return "the append";
-        case Kind::cas:
-            break;
-    }
-    return "the cas";
+    return fmt::format("the {}", verb_of(operation.request.kind));
 }
 
 }  // namespace whitewater::linearizability

@@ -17,6 +17,9 @@ using NamedWrites = std::vector<OperationId>;
 // Returns describe(write), and adds the write to `origins` unless that is null.
 std::string origin_text(const Operation& write, NamedWrites* origins);
 
+// Returns "get", "put", and so on.
+const char* verb_of(Kind kind);
+
 // Returns "the get", "the cas", "the put", and so on.
 std::string noun_for(const Operation& operation);
 

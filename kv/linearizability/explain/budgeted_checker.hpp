@@ -14,6 +14,11 @@ inline bool is_answered(const Operation& operation) {
     return outcome != Outcome::unknown && outcome != Outcome::not_done;
 }
 
+// Returns true if the operation has an answer, and the answer isn't forgotten.
+inline bool is_recorded(const OperationRef& ref, const Operation& operation) {
+    return ref.outcome == OperationRef::Outcome::as_recorded && is_answered(operation);
+}
+
 // Returns true if the operation certainly changed nothing, so that only what it saw matters.
 inline bool is_read(const Operation& operation) {
     const Outcome outcome = operation.response.outcome;

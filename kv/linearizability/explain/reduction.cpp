@@ -21,6 +21,10 @@ bool contains(const Indices& indices, std::uint32_t index) {
     return std::binary_search(indices.begin(), indices.end(), index);
 }
 
+bool is_called_earlier(const OperationRef& a, const OperationRef& b) {
+    return a.operation < b.operation;
+}
+
 class Reduction {
   public:
     Reduction(TurningPoint turn, std::string_view key, BudgetedChecker& checker)
@@ -47,8 +51,7 @@ class Reduction {
   private:
     const Operation& operation(std::uint32_t index) const { return checker_.operation(index); }
     bool is_recorded_answer(const OperationRef& ref) const {
-        return ref.outcome == OperationRef::Outcome::as_recorded &&
-               is_answered(operation(ref.operation));
+        return is_recorded(ref, operation(ref.operation));
     }
 
     void move_superseded_to_core() {
@@ -184,7 +187,9 @@ class Reduction {
     bool forget(Iterator from, Iterator to) {
         if (checker_.is_spent()) return give_up(from, to);
         const bool touches_superseded = std::any_of(from, to, [&](std::uint32_t index) {
-            return index == superseded_by_ || is_superseded(index);
+            return index == superseded_by_ ||
+                   std::binary_search(superseded_.begin(), superseded_.end(), OperationRef{index},
+                                      is_called_earlier);
         });
         std::vector<OperationRef> refs = touches_superseded ? all_refs() : kept_;
         for (OperationRef& ref : refs)
@@ -206,19 +211,10 @@ class Reduction {
         return true;
     }
 
-    bool is_superseded(std::uint32_t index) const {
-        const auto at = std::lower_bound(superseded_.begin(), superseded_.end(), index,
-                                         [](const OperationRef& ref, std::uint32_t operation) {
-                                             return ref.operation < operation;
-                                         });
-        return at != superseded_.end() && at->operation == index;
-    }
-
     std::vector<OperationRef> all_refs() const {
         std::vector<OperationRef> all(kept_.size() + superseded_.size());
-        std::merge(
-            kept_.begin(), kept_.end(), superseded_.begin(), superseded_.end(), all.begin(),
-            [](const OperationRef& a, const OperationRef& b) { return a.operation < b.operation; });
+        std::merge(kept_.begin(), kept_.end(), superseded_.begin(), superseded_.end(), all.begin(),
+                   is_called_earlier);
         return all;
     }
 
@@ -231,9 +227,7 @@ class Reduction {
         if (split.by == no_item) return;
         superseded_by_ = split.by;
         superseded_.insert(superseded_.end(), split.superseded.begin(), split.superseded.end());
-        std::sort(
-            superseded_.begin(), superseded_.end(),
-            [](const OperationRef& a, const OperationRef& b) { return a.operation < b.operation; });
+        std::sort(superseded_.begin(), superseded_.end(), is_called_earlier);
     }
 
     // Records that the budget ran out. The core may then not be minimal, but only if the question

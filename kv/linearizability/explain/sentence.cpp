@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <string_view>
 
 #include "kv/linearizability/explain/answer_text.hpp"
 #include "kv/linearizability/explain/append_sentence.hpp"
@@ -53,34 +52,22 @@ class SentenceBuilder {
 
   private:
     std::string best_sentence() {
-        const bool shows_a_value = shows_value(culprit_);
-        if (culprit_.response.outcome == Outcome::failed) {
-            std::string sentence = failed_on_what_it_expected();
-            if (!sentence.empty()) return sentence;
-        }
-        if (shows_a_value) {
-            for (const auto attempt :
-                 {&SentenceBuilder::contradicts_itself, &SentenceBuilder::never_written}) {
-                std::string sentence = (this->*attempt)();
-                if (!sentence.empty()) return sentence;
-            }
-            std::string twice = repeated_append_sentence(history_, reduced_, &origins_);
-            if (!twice.empty()) return twice;
-            if (is_appended_to()) {
-                std::string text = append_sentence(history_, reduced_, &origins_);
-                if (!text.empty()) return text;
-            }
-            for (const auto attempt :
-                 {&SentenceBuilder::overwritten, &SentenceBuilder::came_back}) {
-                std::string sentence = (this->*attempt)();
-                if (!sentence.empty()) return sentence;
-            }
-            std::string text = append_sentence(history_, reduced_, &origins_);
-            if (!text.empty()) return text;
-            std::string too_often = came_back_too_often(history_, reduced_, &origins_);
-            if (!too_often.empty()) return too_often;
-        }
-        return does_not_fit();
+        std::string text;
+        if (culprit_.response.outcome == Outcome::failed) text = failed_on_what_it_expected();
+        if (shows_value(culprit_)) text = about_the_value();
+        return text.empty() ? does_not_fit() : text;
+    }
+
+    // Returns the first of these sentences that is true, or an empty one.
+    std::string about_the_value() {
+        std::string text = contradicts_itself();
+        if (text.empty()) text = never_written();
+        if (text.empty()) text = repeated_append_sentence(history_, reduced_, &origins_);
+        if (text.empty() && is_appended_to()) text = append_sentence(history_, reduced_, &origins_);
+        if (text.empty()) text = overwritten();
+        if (text.empty()) text = came_back();
+        if (text.empty()) text = append_sentence(history_, reduced_, &origins_);
+        return text.empty() ? came_back_too_often(history_, reduced_, &origins_) : text;
     }
 
     // Returns true if the last part of the culprit's value may have been appended.

@@ -8,9 +8,6 @@
 namespace whitewater::linearizability {
 namespace {
 
-bool is_recorded(const OperationRef& ref, const Operation& operation) {
-    return ref.outcome == OperationRef::Outcome::as_recorded && is_answered(operation);
-}
 bool only_writes(const Operation& operation) {
     return operation.request.kind == Kind::put || operation.request.kind == Kind::remove;
 }

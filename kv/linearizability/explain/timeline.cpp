@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/linearizability/explain/answer_text.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::linearizability {
@@ -33,22 +34,11 @@ std::string answer_of(const Operation& operation) {
 
 std::string label_of(const Operation& operation) {
     const RequestView& request = operation.request;
-    const std::string key = printable(request.key);
-    const std::string argument = ' ' + describe(Value(request.argument));
-    const std::string answer = answer_of(operation);
-    switch (request.kind) {
-        case Kind::get:
-            return "get " + key + answer;
-        case Kind::put:
-            return "put " + key + argument + answer;
-        case Kind::remove:
-            return "remove " + key + answer;
-        case Kind::append:
-            return "append " + key + argument + answer;
-        case Kind::cas:
-            break;
-    }
-    return "cas " + key + ' ' + describe(request.expected_value()) + argument + answer;
+    std::string label = fmt::format("{} {}", verb_of(request.kind), printable(request.key));
+    if (request.kind == Kind::cas) label += ' ' + describe(request.expected_value());
+    if (request.kind != Kind::get && request.kind != Kind::remove)
+        label += ' ' + describe(Value(request.argument));
+    return label + answer_of(operation);
 }
 
 Timeline timeline_of(const History& history, const Verdict& verdict) {

@@ -10,7 +10,6 @@
 #include "kv/linearizability/explain/turning_point.hpp"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "kv/linearizability/explain/superseded.hpp"
@@ -133,8 +132,7 @@ class Narrowing {
         bad_ = count;
         found_.conflicting.clear();
         for (const OperationRef& ref : refs)
-            if (ref.outcome == OperationRef::Outcome::as_recorded &&
-                is_answered(operation(ref.operation)))
+            if (is_recorded(ref, operation(ref.operation)))
                 found_.conflicting.push_back(ref.operation);
         return true;
     }

@@ -58,17 +58,12 @@ class LockCause {
     }
     // Returns the operations that certainly happened within the stretch. possible() returns those
     // that may have.
-    std::vector<const Logged*> certain(std::string_view f, const Stretch& stretch) const {
-        return those(f, [&](const Logged& logged) { return is_certain(logged, stretch); });
-    }
-    std::vector<const Logged*> possible(std::string_view f, const Stretch& stretch) const {
-        return those(f, [&](const Logged& logged) { return is_possible(logged, stretch); });
-    }
-    template <class Is>
-    std::vector<const Logged*> those(std::string_view f, Is is) const {
+    // Returns the operations called `f` for which is_certain() or is_possible() holds.
+    std::vector<const Logged*> those(std::string_view f, bool (*is)(const Logged&, const Stretch&),
+                                     const Stretch& stretch) const {
         std::vector<const Logged*> found;
         for (const Logged* each : object_.all)
-            if (each->f == f && is(*each)) found.push_back(each);
+            if (each->f == f && is(*each, stretch)) found.push_back(each);
         return found;
     }
 
@@ -79,8 +74,8 @@ class LockCause {
             if (release.f != "release") continue;
             if (must_stop(should_stop_)) return {};
             const Stretch until{0, release.ended, nullptr, nullptr};
-            const std::vector<const Logged*> releases = certain("release", until);
-            const std::size_t acquires = possible("acquire", until).size();
+            const std::vector<const Logged*> releases = those("release", is_certain, until);
+            const std::size_t acquires = those("acquire", is_possible, until).size();
             if (releases.size() <= acquires) continue;
             if (acquires == 0)
                 return cause_about(log_,
@@ -108,7 +103,7 @@ class LockCause {
         stretch.add(other);
         const bool acquired = one.f == "acquire";
         const char* between = acquired ? "release" : "acquire";
-        if (!possible(between, stretch).empty()) return {};
+        if (!those(between, is_possible, stretch).empty()) return {};
         return cause_about(
             log_,
             fmt::format("the lock was {} twice in a row: {}, {}, and no {} was in progress {}",
@@ -136,9 +131,9 @@ class LockCause {
 
     Cause too_few_between(std::string_view kind, const Stretch& stretch) const {
         const bool acquired = kind == "acquire";
-        std::vector<const Logged*> all = certain(kind, stretch);
+        std::vector<const Logged*> all = those(kind, is_certain, stretch);
         const std::vector<const Logged*> between =
-            possible(acquired ? "release" : "acquire", stretch);
+            those(acquired ? "release" : "acquire", is_possible, stretch);
         if (all.size() <= between.size() + 1) return {};
         const std::string sentence = fmt::format(
             "the lock was {} twice in a row: {}, {} {}s succeeded, but only {} {}{} {} in progress",

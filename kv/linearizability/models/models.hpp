@@ -76,18 +76,23 @@ inline std::optional<std::vector<std::string>> values_in(const Datum& given) {
     return values;
 }
 
-// A queue: enqueue adds at one end, dequeue takes from the other. dequeue returns nil if the queue
-// is empty.
-struct Queue {
+// The state of a queue or a stack, and how a file gives its initial value.
+struct ValueSequence {
     using State = std::vector<std::string>;
     using Call = Logged;
     using Answer = Datum;
-    static constexpr std::string_view operations = "enqueue dequeue";
 
     static State initial() { return {}; }
     static constexpr std::string_view initial_form = "a list such as [1 2 3]";
     static std::optional<State> initial(const Datum& given) { return values_in(given); }
     static std::string key(const Call& call) { return std::string(call.key); }
+};
+
+// A queue: enqueue adds at one end, dequeue takes from the other. dequeue returns nil if the queue
+// is empty.
+struct Queue : ValueSequence {
+    static constexpr std::string_view operations = "enqueue dequeue";
+
     static std::optional<Diagnostic> problem(const Log& log, const Call& call) {
         return call.f == "dequeue" ? log.missing_value_error(call) : log.nil_argument_error(call);
     }
@@ -117,16 +122,9 @@ struct Queue {
 };
 
 // A stack: push and pop work at the same end. pop returns nil if the stack is empty.
-struct Stack {
-    using State = std::vector<std::string>;
-    using Call = Logged;
-    using Answer = Datum;
+struct Stack : ValueSequence {
     static constexpr std::string_view operations = "push pop";
 
-    static State initial() { return {}; }
-    static constexpr std::string_view initial_form = "a list such as [1 2 3]";
-    static std::optional<State> initial(const Datum& given) { return values_in(given); }
-    static std::string key(const Call& call) { return std::string(call.key); }
     static std::optional<Diagnostic> problem(const Log& log, const Call& call) {
         return call.f == "pop" ? log.missing_value_error(call) : log.nil_argument_error(call);
     }

@@ -60,17 +60,10 @@ std::string plain_number(std::string_view word) {
 void append_utf8(std::string& text, std::uint32_t point) {
     const auto put = [&](std::uint32_t byte) { text += static_cast<char>(byte); };
     if (point < 0x80) return put(point);
-    if (point < 0x800) {
-        put(0xC0 | point >> 6);
-    } else if (point < 0x10000) {
-        put(0xE0 | point >> 12);
-        put(0x80 | (point >> 6 & 0x3F));
-    } else {
-        put(0xF0 | point >> 18);
-        put(0x80 | (point >> 12 & 0x3F));
-        put(0x80 | (point >> 6 & 0x3F));
-    }
-    put(0x80 | (point & 0x3F));
+    // The first byte begins with as many ones as there are bytes. Each other one holds six bits.
+    const std::uint32_t others = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
+    put((0xFF80U >> others & 0xFF) | point >> 6 * others);
+    for (std::uint32_t i = others; i-- > 0;) put(0x80 | (point >> 6 * i & 0x3F));
 }
 
 }  // namespace whitewater::linearizability

@@ -43,9 +43,7 @@ struct Part {
 };
 
 struct EtcdRequest {
-    enum class Outcome : std::uint8_t { known, unknown };
-
-    Outcome outcome = Outcome::known;
+    bool is_known = true;  // whether it took effect
     std::uint32_t process = 0;
     std::int64_t called = 0;
     std::int64_t ended = 0;
@@ -112,9 +110,7 @@ class EtcdReport {
         request.ended = ended.integer;
         request.file = file_;
         request.line = object.line;
-        const bool failed =
-            !at(output, "Error").text.empty() || at(output, "Persisted").integer != 0;
-        request.outcome = failed ? EtcdRequest::Outcome::unknown : EtcdRequest::Outcome::known;
+        request.is_known = at(output, "Error").text.empty() && at(output, "Persisted").integer == 0;
         if (!at(output, "ClientError").text.empty()) return leave_out("rejected", object);
         const Text type = at(input, "Type").text;
         if (type == "range") {
@@ -181,12 +177,11 @@ class EtcdReport {
     // Only reads of the latest revision have to be linearizable.
     void take_range(const Datum& asked, const Datum& answer, EtcdRequest& request) {
         const bool is_latest = at(asked, "Revision").integer == 0;
-        if (is_latest && request.outcome == EtcdRequest::Outcome::known)
-            request.parts.push_back(range(asked, answer));
+        if (is_latest && request.is_known) request.parts.push_back(range(asked, answer));
     }
 
     Problem take_txn(const Datum& txn, const Datum& output, EtcdRequest& request) {
-        const bool is_known = request.outcome == EtcdRequest::Outcome::known;
+        const bool is_known = request.is_known;
         const Datum& answer = at(output, "Txn");
         if (is_known && answer.kind != Datum::Kind::map)
             return builder_.wrong(txn, "the answer to this txn is missing");
@@ -214,9 +209,8 @@ class EtcdReport {
     void take_part(const Datum& asked, const Datum& result, std::int64_t revision,
                    EtcdRequest& request) {
         const Text type = at(asked, "Type").text;
-        const bool is_known = request.outcome == EtcdRequest::Outcome::known;
         if (type == "range-operation") {
-            if (is_known) request.parts.push_back(range(at(asked, "Range"), result));
+            if (request.is_known) request.parts.push_back(range(at(asked, "Range"), result));
             return;
         }
         Part part;
@@ -227,7 +221,7 @@ class EtcdReport {
         if (part.kind == Part::Kind::put) {
             part.value = value_of(at(options, "Value"));
             part.lease = at(options, "LeaseID").integer;
-            if (is_known) written_[{part.key, revision}] = part.value;
+            if (request.is_known) written_[{part.key, revision}] = part.value;
             if (part.lease != 0) leased_[part.lease].insert(part.key);
         }
         request.parts.push_back(std::move(part));
@@ -320,8 +314,7 @@ class EtcdReport {
         event.has_time = true;
         event.line = request.line;
         if (Problem problem = builder_.add(event)) return problem;
-        const bool is_known =
-            request.outcome == EtcdRequest::Outcome::known && request.revoked_lease == 0;
+        const bool is_known = request.is_known && request.revoked_lease == 0;
         event.type = is_known ? LoggedEvent::Type::ok : LoggedEvent::Type::info;
         event.value = single.result;
         event.time = request.ended;

@@ -9,6 +9,8 @@
 #include <set>
 #include <utility>
 
+#include "kv/linearizability/readers/jepsen/events.hpp"
+
 namespace whitewater::linearizability {
 namespace {
 
@@ -31,42 +33,28 @@ std::optional<Kind> kind_named(std::string_view f) {
     return std::nullopt;
 }
 
-bool allows(StoreModel model, Kind kind) {
-    switch (model) {
-        case StoreModel::kv:
-            return true;
-        case StoreModel::one_register:
-            return kind == Kind::get || kind == Kind::put;
-        case StoreModel::cas_register:
-            return kind == Kind::get || kind == Kind::put || kind == Kind::cas;
-        case StoreModel::append:
-            break;
-    }
-    return kind == Kind::get || kind == Kind::put || kind == Kind::append;
-}
+struct StoreModelRow {
+    std::string_view name;
+    bool has_remove, has_append, has_cas;  // all have get and put
+    std::string_view operations;           // in words
+};
 
-std::string_view operations_of(StoreModel model) {
-    switch (model) {
-        case StoreModel::kv:
-            return "get, put, remove, append, and cas";
-        case StoreModel::one_register:
-            return "read and write";
-        case StoreModel::cas_register:
-            return "read, write, and cas";
-        case StoreModel::append:
-            break;
-    }
-    return "get, put, and append";
+// The rows have the order of StoreModel.
+constexpr StoreModelRow store_models[] = {
+    {"kv", true, true, true, "get, put, remove, append, and cas"},
+    {"register", false, false, false, "read and write"},
+    {"cas-register", false, false, true, "read, write, and cas"},
+    {"append", false, true, false, "get, put, and append"},
+};
+
+bool allows(const StoreModelRow& model, Kind kind) {
+    if (kind == Kind::remove) return model.has_remove;
+    return kind == Kind::append ? model.has_append : kind != Kind::cas || model.has_cas;
 }
 
 void add_texts(const Datum& datum, std::set<std::string_view>& texts) {
     if (datum.kind == Datum::Kind::text) texts.insert(datum.text);
     for (const Datum& item : datum.items) add_texts(item, texts);
-}
-
-bool is_of_jepsen(const Log& log) {
-    return log.format == Format::jepsen_edn || log.format == Format::jepsen_json ||
-           log.format == Format::etcd;
 }
 
 // Returns true if every value is [key value], as Jepsen's `independent` writes it.
@@ -147,9 +135,10 @@ class Translation {
 
     void call(OperationId id, const Logged& logged) {
         const auto kind = kind_named(logged.f);
-        if (!kind || !allows(model_, *kind))
+        const StoreModelRow& model = store_models[static_cast<std::size_t>(model_)];
+        if (!kind || !allows(model, *kind))
             return fail_in_call(logged, fmt::format("the model has no operation '{}'; it has {}",
-                                                    logged.f, operations_of(model_)));
+                                                    logged.f, model.operations));
         if (must_name_key() && !logged.has_key)
             return fail_in_call(logged, fmt::format("this {} has no key", logged.f));
         RequestView request;
@@ -226,10 +215,8 @@ class Translation {
 }  // namespace
 
 std::optional<StoreModel> store_model_named(std::string_view name) {
-    if (name == "kv") return StoreModel::kv;
-    if (name == "register") return StoreModel::one_register;
-    if (name == "cas-register") return StoreModel::cas_register;
-    if (name == "append") return StoreModel::append;
+    for (std::size_t i = 0; i < std::size(store_models); ++i)
+        if (store_models[i].name == name) return static_cast<StoreModel>(i);
     return std::nullopt;
 }
 

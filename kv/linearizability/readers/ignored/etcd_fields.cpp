@@ -7,53 +7,26 @@
 namespace whitewater::linearizability {
 namespace {
 
-constexpr std::array<std::string_view, 23> fields_of_etcd_requests = {"Type",
-                                                                      "Range",
-                                                                      "Txn",
-                                                                      "LeaseGrant",
-                                                                      "LeaseRevoke",
-                                                                      "Defragment",
-                                                                      "Compact",
-                                                                      "Start",
-                                                                      "End",
-                                                                      "Limit",
-                                                                      "KeysOnly",
-                                                                      "Revision",
-                                                                      "Key",
-                                                                      "Value",
-                                                                      "Hash",
-                                                                      "LeaseID",
-                                                                      "Put",
-                                                                      "Delete",
-                                                                      "Conditions",
-                                                                      "ExpectedRevision",
-                                                                      "ExpectedVersion",
-                                                                      "OperationsOnSuccess",
-                                                                      "OperationsOnFailure"};
-
-constexpr std::array<std::string_view, 23> fields_of_etcd_answers = {"Range",
-                                                                     "Txn",
-                                                                     "LeaseGrant",
-                                                                     "LeaseRevoke",
-                                                                     "Defragment",
-                                                                     "Compact",
-                                                                     "Revision",
-                                                                     "Error",
-                                                                     "ClientError",
-                                                                     "Persisted",
-                                                                     "PersistedRevision",
-                                                                     "member-id",
-                                                                     "Failure",
-                                                                     "Results",
-                                                                     "KVs",
-                                                                     "Count",
-                                                                     "Deleted",
-                                                                     "Key",
-                                                                     "Value",
-                                                                     "Hash",
-                                                                     "ModRevision",
-                                                                     "Version",
-                                                                     "LeaseID"};
+// These occur in requests and in answers.
+constexpr std::array<std::string_view, 11> common_etcd_fields = {
+    "Range",    "Txn", "LeaseGrant", "LeaseRevoke", "Defragment", "Compact",
+    "Revision", "Key", "Value",      "Hash",        "LeaseID"};
+using EtcdFields = std::array<std::string_view, 12>;
+constexpr EtcdFields fields_of_etcd_requests = {"Type",
+                                                "Start",
+                                                "End",
+                                                "Limit",
+                                                "KeysOnly",
+                                                "Put",
+                                                "Delete",
+                                                "Conditions",
+                                                "ExpectedRevision",
+                                                "ExpectedVersion",
+                                                "OperationsOnSuccess",
+                                                "OperationsOnFailure"};
+constexpr EtcdFields fields_of_etcd_answers = {
+    "Error",   "ClientError", "Persisted", "PersistedRevision", "member-id",   "Failure",
+    "Results", "KVs",         "Count",     "Deleted",           "ModRevision", "Version"};
 
 bool is_zero_value(const Datum& value) {
     if (value.kind != Datum::Kind::map)
@@ -64,7 +37,7 @@ bool is_zero_value(const Datum& value) {
 }
 
 struct FieldSearch {
-    const std::array<std::string_view, 23>& known;
+    const EtcdFields& known;
     Ignored unknown;
     std::string_view file;
     Omissions& omissions;
@@ -76,7 +49,10 @@ struct FieldSearch {
         for (std::size_t i = 0; i < datum.items.size(); i += 2) {
             const Datum& name = datum.items[i];
             const Datum& value = datum.items[i + 1];
-            if (std::find(known.begin(), known.end(), name.text) != known.end()) {
+            const auto is_in = [&name](const auto& fields) {
+                return std::find(fields.begin(), fields.end(), name.text) != fields.end();
+            };
+            if (is_in(common_etcd_fields) || is_in(known)) {
                 in(value);
                 continue;
             }

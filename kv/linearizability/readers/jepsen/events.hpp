@@ -8,6 +8,12 @@
 
 namespace whitewater::linearizability {
 
+// Returns true if the log has one of Jepsen's own formats.
+inline bool is_of_jepsen(const Log& log) {
+    return log.format == Format::jepsen_edn || log.format == Format::jepsen_json ||
+           log.format == Format::etcd;
+}
+
 // Returns the name of an operation or a key, which is usually a keyword.
 std::string_view name_in(const Datum& datum, LogBuilder& builder);
 
