@@ -22,9 +22,7 @@ std::size_t size_of(std::string_view text) {
 }
 
 Diagnostic file_error(const std::string& file, int line, std::string message) {
-    return Diagnostic{.place = {.file = file, .line = line, .column = 0},
-                      .message = std::move(message),
-                      .source_line = ""};
+    return {{file, line}, std::move(message), ""};
 }
 
 int line_of(std::string_view text, std::size_t offset) {

@@ -96,12 +96,8 @@ class Partitions {
     using Selectors = std::vector<const Selector*>;
 
     // The line that isolated nodes, and what it calls them.
-    struct Isolated {
-        int line = 0;
-        Names who;
-    };
-    // The line of a partition with a `rest`, and the other nodes that it names.
-    struct Partitioned {
+    // For a partition with a `rest`, these are its line and the other nodes that it names.
+    struct InForce {
         int line = 0;
         Names named;
     };
@@ -133,26 +129,24 @@ class Partitions {
             std::any_of(isolate.who.items.begin(), isolate.who.items.end(),
                         [](const auto& item) { return is_client(item.node); });
         if (!isolate.from && !is_about_clients)
-            isolated_ = Isolated{step.at.line, names_in({&isolate.who})};
+            isolated_ = InForce{step.at.line, names_in({&isolate.who})};
     }
     void follow(const Partition&, const Selectors& groups, const Step& step) {
         const bool is_alone =
             isolated_ && std::any_of(groups.begin(), groups.end(), [this](auto* group) {
-                return names_in({group}) == isolated_->who && !has_rest({group});
+                return names_in({group}) == isolated_->named && !has_rest({group});
             });
         if (!is_alone) check_isolation(step);
         partitioned_.reset();
-        if (has_rest(groups)) partitioned_ = Partitioned{step.at.line, names_in(groups)};
+        if (has_rest(groups)) partitioned_ = InForce{step.at.line, names_in(groups)};
     }
     void follow(const Bridge&, const Selectors&, const Step& step) {
         check_isolation(step);
         partitioned_.reset();
     }
-    void follow(const OnLinks&, const Selectors& links, const Step& step) {
-        check_rest(links, step);
-    }
-    void follow(const OnMachines&, const Selectors& who, const Step& step) {
-        check_rest(who, step);
+    template <class OnLinksOrMachines>
+    void follow(const OnLinksOrMachines&, const Selectors& nodes, const Step& step) {
+        check_rest(nodes, step);
     }
     void follow(const Release&, const Selectors&, const Step&) {}
 
@@ -176,8 +170,8 @@ class Partitions {
     }
 
     std::vector<Warning>& found_;
-    std::optional<Isolated> isolated_;
-    std::optional<Partitioned> partitioned_;
+    std::optional<InForce> isolated_;
+    std::optional<InForce> partitioned_;
 };
 
 // A watch without `for` ends with the steps. That is at once, unless something is still running.

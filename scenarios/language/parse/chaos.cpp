@@ -9,14 +9,9 @@ namespace {
 constexpr Range<std::uint32_t> some_nodes{1, max_nodes};
 constexpr Range<std::uint32_t> some_links{1, max_nodes* max_nodes};
 
-bool number_starts(const Cursor& line) {
-    const Token& token = line.peek();
-    return token.kind == Token::Kind::word && token.text[0] >= '0' && token.text[0] <= '9';
-}
-
 // "1..2 nodes", or a selector.
 Victims parse_victims(Cursor& line, Words follow) {
-    if (selector_starts(line) || !number_starts(line)) {
+    if (selector_starts(line) || !line.number_starts()) {
         return parse_selector(line, Naming::nodes, follow);
     }
     const auto count = line.counts("the number of nodes", some_nodes);
@@ -28,7 +23,7 @@ ChaosOnMachines parse_chaos_on_machines(Cursor& line, std::string_view statement
     ChaosOnMachines chaos;
     const Words follow = words_after_machines(statement);
     const bool may_omit_victims = statement == "clock" || statement == "disk";
-    if (!may_omit_victims || number_starts(line) || selector_starts(line))
+    if (!may_omit_victims || line.number_starts() || selector_starts(line))
         chaos.who = parse_victims(line, follow);
     chaos.fault = parse_machine_fault(line, statement, FaultUse::chaos);
     return chaos;
@@ -52,7 +47,7 @@ ChaosOnLinks parse_chaos_message_rule(Cursor& line, MessageRule::Effect effect) 
     chaos.message_kind = line.word<MessageKind>();
     rule.answer = parse_answer(line, chaos.message_kind);
     if (auto links = parse_optional_links(line, {"by", "every"})) chaos.links = std::move(*links);
-    if (number_starts(line)) rule.share = line.ratios();
+    if (line.number_starts()) rule.share = line.ratios();
     if (effect == MessageRule::Effect::delay) {
         line.expect("by", "delay any 50% by 10ms..50ms");
         rule.by = line.durations();

@@ -13,17 +13,9 @@ namespace {
 
 // Returns the outcomes that an operation can have, as messages list them.
 std::vector<std::string_view> outcomes_of(OperationKind kind) {
-    switch (kind) {
-        case OperationKind::put:
-        case OperationKind::remove:
-        case OperationKind::append:
-            return {"ok", "refused", "timeout"};
-        case OperationKind::get:
-            return {"VALUE", "none", "refused", "timeout"};
-        case OperationKind::cas:
-            return {"ok", "failed", "refused", "timeout"};
-    }
-    return {};
+    if (kind == OperationKind::get) return {"VALUE", "none", "refused", "timeout"};
+    if (kind == OperationKind::cas) return {"ok", "failed", "refused", "timeout"};
+    return {"ok", "refused", "timeout"};
 }
 
 // Fails with "'kept' is not an outcome of 'put'; known: ok refused timeout".

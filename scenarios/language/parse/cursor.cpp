@@ -7,6 +7,7 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/print/print.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
 
@@ -19,19 +20,8 @@ bool is_letter(char c) {
 }
 
 std::string_view words_of(Meaning meaning) {
-    switch (meaning) {
-        case Meaning::nodes:
-            return "nodes";
-        case Meaning::time:
-            return "a time";
-        case Meaning::term:
-            return "a term";
-        case Meaning::operation:
-            return "an operation";
-        case Meaning::unknown:
-            break;
-    }
-    return "something else";
+    return name_in<Meaning::unknown>(
+        std::array{"nodes", "a time", "a term", "an operation", "something else"}, meaning);
 }
 
 bool is_name(std::string_view word) {
@@ -129,14 +119,16 @@ std::optional<Token> Cursor::take_word(std::string_view what) {
 }
 
 std::string Cursor::text(std::string_view what) {
-    const Token& token = peek();
-    if (token.kind == Token::Kind::word || token.kind == Token::Kind::quoted) return take().text;
-    fail_here(fmt::format("expected {}, but found {}", what, here()));
-    return "";
+    if (peek().kind == Token::Kind::quoted) return take().text;
+    return take_word(what).value_or(Token()).text;
 }
 
 bool Cursor::name_starts() const {
     return peek().kind == Token::Kind::word && is_letter(peek().text[0]);
+}
+
+bool Cursor::number_starts() const {
+    return peek().kind == Token::Kind::word && peek().text[0] >= '0' && peek().text[0] <= '9';
 }
 
 bool Cursor::is_defined(const Token& token, Meaning meaning) {

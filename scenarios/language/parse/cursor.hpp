@@ -63,6 +63,8 @@ class Cursor {
     std::string new_name(Meaning meaning = Meaning::nodes);
     // Returns true if the next token is a word that starts with a letter.
     bool name_starts() const;
+    // Returns true if the next token is a word that begins with a digit.
+    bool number_starts() const;
     // Takes a name that an earlier line has defined with this meaning.
     std::string defined_name(Meaning meaning);
     // Returns true if `token` is a defined name, and fails if it has another meaning.
@@ -71,6 +73,8 @@ class Cursor {
     NodeId client();
     // Takes an existing client or a range of them: "c2" or "c1..c20".
     Range<NodeId> clients();
+    // Returns the client that a token names, which has been taken already.
+    NodeId client_of(const Token& token);
     // Takes one of the words for the enumeration E.
     template <class E>
     E word() {
@@ -111,9 +115,10 @@ class Cursor {
     // Returns the value of `quantity`, or fails at `token` with its problem.
     template <class T>
     T accepted(const Token& token, const Quantity<T>& quantity);
-    NodeId client_of(const Token& token);
     Duration duration_of(const Token& token, Sign sign);
     Ratio ratio_of(const Token& token, Sign sign);
+    template <class T>
+    Range<T> range_of(std::string_view what, T (Cursor::*read)(const Token&, Sign), Sign sign);
     std::uint64_t count_of(const Token& token, std::string_view what, Range<std::uint64_t> range);
     // Takes the next token if it is a word. Otherwise fails with "expected WHAT".
     std::optional<Token> take_word(std::string_view what);

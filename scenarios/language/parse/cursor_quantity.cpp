@@ -91,17 +91,20 @@ Duration Cursor::duration(Sign sign) {
     return token ? duration_of(*token, sign) : Duration{};
 }
 
-Range<Duration> Cursor::durations(Sign sign) {
-    const auto token = take_quantity("a duration or a range, such as 5ms..20ms");
+template <class T>
+Range<T> Cursor::range_of(std::string_view what, T (Cursor::*read)(const Token&, Sign), Sign sign) {
+    const auto token = take_quantity(what);
     if (!token) return {};
     const auto [first, last] = ends_of(*token);
-    Range<Duration> range;
-    if (!is_bare_zero(first, *token)) range.min = duration_of(first, sign);
-    range.max = duration_of(last, sign);
-    if (!failed() && range.max < range.min) {
-        fail_backwards(*token);
-    }
+    Range<T> range;
+    if (!is_bare_zero(first, *token)) range.min = (this->*read)(first, sign);
+    range.max = (this->*read)(last, sign);
+    if (!failed() && range.max < range.min) fail_backwards(*token);
     return range;
+}
+
+Range<Duration> Cursor::durations(Sign sign) {
+    return range_of("a duration or a range, such as 5ms..20ms", &Cursor::duration_of, sign);
 }
 
 Ratio Cursor::ratio(Sign sign) {
@@ -110,16 +113,7 @@ Ratio Cursor::ratio(Sign sign) {
 }
 
 Range<Ratio> Cursor::ratios(Sign sign) {
-    const auto token = take_quantity("a percentage or a range, such as 0..2%");
-    if (!token) return {};
-    const auto [first, last] = ends_of(*token);
-    Range<Ratio> range;
-    if (!is_bare_zero(first, *token)) range.min = ratio_of(first, sign);
-    range.max = ratio_of(last, sign);
-    if (!failed() && range.max < range.min) {
-        fail_backwards(*token);
-    }
-    return range;
+    return range_of("a percentage or a range, such as 0..2%", &Cursor::ratio_of, sign);
 }
 
 std::uint64_t Cursor::ordinal() {

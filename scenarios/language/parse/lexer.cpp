@@ -2,7 +2,7 @@
 #include "scenarios/language/parse/lexer.hpp"
 
 #include <array>
-#include <optional>
+#include <charconv>
 
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
@@ -28,13 +28,6 @@ std::string_view symbol_at(std::string_view text) {
         if (text.starts_with(symbol)) return symbol;
     }
     return {};
-}
-
-std::optional<int> hex_digit(char c) {
-    if (is_digit(c)) return c - '0';
-    if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-    return std::nullopt;
 }
 
 // Returns the name of a character that looks like a space, or like nothing, in an editor. Returns
@@ -187,10 +180,10 @@ class LineLexer {
             return true;
         }
         if (letter == 'x' && at_ + 3 < text_.size()) {
-            const auto high = hex_digit(text_[at_ + 2]);
-            const auto low = hex_digit(text_[at_ + 3]);
-            if (high && low) {
-                value += static_cast<char>(*high * 16 + *low);
+            const char* const digits = &text_[at_ + 2];
+            std::uint8_t byte = 0;
+            if (std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2) {
+                value += static_cast<char>(byte);
                 advance(4);
                 return true;
             }

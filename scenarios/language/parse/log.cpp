@@ -10,10 +10,6 @@ namespace {
 // No run gets near this term, however long it is.
 constexpr std::uint64_t max_term = 1'000'000'000;
 
-bool is_number(const Token& token) {
-    return token.kind == Token::Kind::word && token.text[0] >= '0' && token.text[0] <= '9';
-}
-
 struct LogTokens {
     std::vector<std::uint64_t> terms;
     std::vector<Spot> places;  // of each term
@@ -30,7 +26,7 @@ LogTokens parse_log_tokens(Cursor& line) {
                                       log.terms.back()));
         log.terms.push_back(term);
         log.places.push_back(at);
-    } while (is_number(line.peek()));
+    } while (line.number_starts());
     return log;
 }
 

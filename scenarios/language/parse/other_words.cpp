@@ -2,7 +2,6 @@
 #include "scenarios/language/parse/other_words.hpp"
 
 #include <algorithm>
-#include <string>
 
 namespace whitewater::scenarios {
 

@@ -8,19 +8,9 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns true if the token starts with a letter or '_'. Any other token ends a selector.
-bool looks_like_a_name(const Token& token) {
-    if (token.kind != Token::Kind::word) return false;
-    const char c = token.text[0];
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
 // Returns true if "one of A" or "2 of A" comes next. Elsewhere, `one` can be a name.
 bool count_starts(const Cursor& line) {
-    const Token& token = line.peek();
-    const bool is_number = token.text[0] >= '0' && token.text[0] <= '9';
-    return token.kind == Token::Kind::word && (is_number || token.text == "one") &&
-           line.is("of", 1);
+    return (line.number_starts() || line.is("one")) && line.is("of", 1);
 }
 
 // Returns true if "just" begins "just in case" or "just with", and is not a name.
@@ -153,7 +143,7 @@ class SelectorParser {
     Selector one_node() {
         const Token& token = line_.peek();
         const bool is_one = line_.is("leader") || !is_reserved(token.text);
-        if (!is_one || !looks_like_a_name(token)) {
+        if (!is_one || !line_.name_starts()) {
             line_.fail_here(
                 fmt::format("expected one node, such as 'n1', 'leader', or a name, but found {}",
                             line_.here()));
@@ -181,7 +171,7 @@ class SelectorParser {
                                                  token.text));
                 return nobody;
             }
-            return known_client(token, address.number);
+            return line_.client_of(token);
         }
         const std::uint32_t machines = line_.scope().machines();
         if (address.number == 0 || address.number > machines) {
@@ -190,13 +180,6 @@ class SelectorParser {
             return nobody;
         }
         return node(address.number);
-    }
-
-    NodeId known_client(const Token& token, std::uint32_t number) {
-        const Scope& scope = line_.scope();
-        if (number >= 1 && number <= scope.clients()) return client(number);
-        line_.fail(token.at, fmt::format("there is no {}: {}", token.text, scope.known_clients()));
-        return nobody;
     }
 
     std::string bound_name(const Token& token) {
@@ -235,7 +218,8 @@ class SelectorParser {
 bool selector_starts(const Cursor& line) {
     const Token& token = line.peek();
     if (count_starts(line)) return true;
-    if (!looks_like_a_name(token) || is_just(line)) return false;
+    // Any token that doesn't start with a letter or '_' ends a selector.
+    if (!line.name_starts() || is_just(line)) return false;
     return value_for<Pick>(token.text).has_value() || !is_reserved(token.text);
 }
 

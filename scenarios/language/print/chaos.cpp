@@ -3,7 +3,6 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "sim/base/overloaded.hpp"
 
 namespace whitewater::scenarios {
 
@@ -34,18 +33,10 @@ std::string text_of(const ChaosOnLinks& chaos) {
 }
 
 std::string text_of(const ChaosPartition& partition) {
+    if (partition.shape == PartitionShape::any) return "partition any";
     const std::string who = partition.who ? print_selector(*partition.who) : "";
-    switch (partition.shape) {
-        case PartitionShape::any:
-            return "partition any";
-        case PartitionShape::split:
-            return "partition " + who;
-        case PartitionShape::isolate:
-            return "partition isolate " + who;
-        case PartitionShape::bridge:
-            return "partition bridge " + who;
-    }
-    return "";
+    if (partition.shape == PartitionShape::isolate) return "partition isolate " + who;
+    return (partition.shape == PartitionShape::bridge ? "partition bridge " : "partition ") + who;
 }
 
 std::string text_of(const ChaosRequest& request) {

@@ -19,47 +19,21 @@ bool is_plain(char c) {
            others.find(c) != std::string_view::npos;
 }
 
+std::string print_item(const SelectorItem& item) {
+    if (item.pick == Pick::node) return name_of(item.node);
+    if (item.pick == Pick::range) return print_range({item.node, item.last});
+    if (item.pick == Pick::name) return item.name;
+    const auto argument = [&item] { return print_selector(item.argument.at(0)); };
+    if (item.pick == Pick::leader_among) return "leader among " + argument();
+    if (item.pick == Pick::follower_of) return "follower of " + argument();
+    if (item.pick == Pick::minority_with) return "minority with " + argument();
+    if (item.pick != Pick::some_of) return std::string(word_for(item.pick));
+    return (item.count == 1 ? "one" : std::to_string(item.count)) + " of " + argument();
+}
+
 std::string print_items(const std::vector<SelectorItem>& items) {
     std::string text;
-    for (const SelectorItem& item : items) {
-        if (!text.empty()) text += ' ';
-        switch (item.pick) {
-            case Pick::node:
-                text += name_of(item.node);
-                break;
-            case Pick::range:
-                text += print_range({item.node, item.last});
-                break;
-            case Pick::name:
-                text += item.name;
-                break;
-            case Pick::leader_among:
-                text += "leader among " + print_selector(item.argument.at(0));
-                break;
-            case Pick::follower_of:
-                text += "follower of " + print_selector(item.argument.at(0));
-                break;
-            case Pick::minority_with:
-                text += "minority with " + print_selector(item.argument.at(0));
-                break;
-            case Pick::some_of:
-                text += item.count == 1 ? "one" : std::to_string(item.count);
-                text += " of " + print_selector(item.argument.at(0));
-                break;
-            case Pick::leader:
-            case Pick::followers:
-            case Pick::follower:
-            case Pick::all:
-            case Pick::rest:
-            case Pick::majority:
-            case Pick::minority:
-            case Pick::voters:
-            case Pick::learners:
-            case Pick::spares:
-                text += word_for(item.pick);
-                break;
-        }
-    }
+    for (const SelectorItem& item : items) text += (text.empty() ? "" : " ") + print_item(item);
     return text;
 }
 

@@ -3,7 +3,6 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "sim/base/overloaded.hpp"
 
 namespace whitewater::scenarios {
 

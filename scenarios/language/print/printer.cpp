@@ -1,5 +1,4 @@
 // Prints a whole scenario in canonical form, with aligned columns and all comments.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
