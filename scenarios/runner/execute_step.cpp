@@ -71,10 +71,7 @@ void StepRunner::execute(const Expect& expect, const Step& step) {
         return note_input(step, missing_input(conditions(), expect.condition, Watch::Demand::always,
                                               key_of(step)));
     fail(Verdict::expectation, step, "expect",
-         fmt::format("'{}' failed at {} because {}{}: {}", step.text,
-                     to_text(cluster_.world().now()),
-                     what_it_saw(conditions(), expect.condition, key_of(step)),
-                     active_faults_.clause(), describe(cluster_)));
+         why_unmet(step, key_of(step), "failed", cluster_.world().now()));
 }
 
 void StepRunner::execute(const Watch& watch, const Step& step) {

@@ -33,6 +33,12 @@ Finding make_finding(Verdict verdict, std::string id, std::string sentence,
     return finding;
 }
 
+Finding found_now(Finding finding, sim::World& world) {
+    finding.at = world.now();
+    finding.event = world.recorder().last();
+    return finding;
+}
+
 std::string id_for(std::string_view stem, std::string_view code) {
     return fmt::format("{}_{:08x}", stem, hash_text(code) >> 32);
 }

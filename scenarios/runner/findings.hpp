@@ -13,6 +13,7 @@
 #include "scenarios/runner/verdict.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/trace.hpp"
+#include "sim/world.hpp"
 
 namespace whitewater::scenarios {
 
@@ -48,5 +49,8 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings);
 
 // Returns the findings in the trace's header, except those with an unknown verdict.
 std::vector<Finding> findings_of(const sim::Trace& trace);
+
+// Returns the finding with the present time and the latest event of the world.
+Finding found_now(Finding finding, sim::World& world);
 
 }  // namespace whitewater::scenarios

@@ -243,9 +243,7 @@ class Run {
     }
 
     void add(Finding finding) {
-        finding.at = cluster_.world().now();
-        finding.event = cluster_.world().recorder().last();
-        result_.findings.push_back(std::move(finding));
+        result_.findings.push_back(found_now(std::move(finding), cluster_.world()));
     }
 
     void add_of_step(const Finding& finding) {

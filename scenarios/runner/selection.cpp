@@ -159,44 +159,21 @@ std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
 
 namespace {
 
+// Differs from the scenario's text only in that it names a single node, to follow the word "no".
 std::string words_of(const SelectorItem& item) {
-    switch (item.pick) {
-        case Pick::node:
-            return name_of(item.node);
-        case Pick::range:
-            return name_of(item.node) + ".." + name_of(item.last);
-        case Pick::name:
-            return item.name;
-        case Pick::leader:
-            return "leader";
-        case Pick::leader_among:
-            return "leader among " + scenarios::words_of(item.argument.front());
-        case Pick::followers:
-        case Pick::follower:
-            return "follower";
-        case Pick::follower_of:
-            return "follower of " + scenarios::words_of(item.argument.front());
-        case Pick::all:
-            return "node";
-        case Pick::rest:
-            return "rest";
-        case Pick::majority:
-            return "majority";
-        case Pick::minority:
-            return "minority";
-        case Pick::minority_with:
-            return "minority with " + scenarios::words_of(item.argument.front());
-        case Pick::voters:
-            return "voter";
-        case Pick::learners:
-            return "learner";
-        case Pick::spares:
-            return "spare";
-        case Pick::some_of:
-            if (item.count == 1) return scenarios::words_of(item.argument.front());
-            return fmt::format("{} of {}", item.count, print_selector(item.argument.front()));
-    }
-    return "node";
+    constexpr std::pair<Pick, const char*> singulars[] = {{Pick::followers, "follower"},
+                                                          {Pick::all, "node"},
+                                                          {Pick::voters, "voter"},
+                                                          {Pick::learners, "learner"},
+                                                          {Pick::spares, "spare"}};
+    for (const auto& [pick, singular] : singulars)
+        if (item.pick == pick) return singular;
+    const auto argument = [&item] { return scenarios::words_of(item.argument.front()); };
+    if (item.pick == Pick::leader_among) return "leader among " + argument();
+    if (item.pick == Pick::follower_of) return "follower of " + argument();
+    if (item.pick == Pick::minority_with) return "minority with " + argument();
+    if (item.pick == Pick::some_of && item.count == 1) return argument();
+    return print_selector({{item}, {}, {}});
 }
 
 std::string words_of(const std::vector<SelectorItem>& items) {

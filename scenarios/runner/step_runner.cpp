@@ -158,10 +158,7 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
     check_ending(awaiting);
     if (!failure_.has_value() && cluster_.world().now() >= awaiting.deadline)
         fail(Verdict::liveness, *awaiting.step, "await",
-             fmt::format("'{}' timed out at {} because {}{}: {}", awaiting.step->text,
-                         to_text(awaiting.deadline),
-                         what_it_saw(conditions(), await.condition, awaiting.key),
-                         active_faults_.clause(), describe(cluster_)));
+             why_unmet(*awaiting.step, awaiting.key, "timed out", awaiting.deadline));
     return false;
 }
 
@@ -189,10 +186,7 @@ void StepRunner::check_ending(const Awaiting& awaiting) {
     if (named == named_.operations.end() || !named->second.result.has_value()) return;
     has_missed_answer_ = named->second.result->ending == kv::OperationResult::Ending::timed_out;
     fail(Verdict::expectation, *awaiting.step, "outcome",
-         fmt::format("'{}' failed at {} because {}{}: {}", awaiting.step->text,
-                     to_text(cluster_.world().now()),
-                     what_it_saw(conditions(), awaiting.await->condition, awaiting.key),
-                     active_faults_.clause(), describe(cluster_)));
+         why_unmet(*awaiting.step, awaiting.key, "failed", cluster_.world().now()));
 }
 
 void StepRunner::check_watches() {
@@ -217,11 +211,8 @@ void StepRunner::check_each_watch(Time now) {
             continue;
         }
         const char* name = wanted ? "always" : "never";
-        fail(
-            Verdict::expectation, *active.step, name,
-            fmt::format("'{}' was violated at {} because {}{}: {}", active.step->text, to_text(now),
-                        what_it_saw(conditions(), active.watch->condition, active.key),
-                        active_faults_.clause(), describe(cluster_)));
+        fail(Verdict::expectation, *active.step, name,
+             why_unmet(*active.step, active.key, "was violated", now));
         return;
     }
 }
@@ -268,14 +259,18 @@ void StepRunner::stop_everything() {
     for (const auto& chaos : chaos_runs_) chaos->stop();
 }
 
+std::string StepRunner::why_unmet(const Step& step, Key key, const char* verb, Time time) const {
+    return fmt::format("'{}' {} at {} because {}{}: {}", step.text, verb, to_text(time),
+                       what_it_saw(conditions(), *condition_of(step), key), active_faults_.clause(),
+                       describe(cluster_));
+}
+
 void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
                       const std::string& sentence) {
     Finding finding = make_finding(verdict, id_for(std::move(name) + ".step", step.text),
                                    sequence_.where() + sentence, {step.text});
-    finding.at = cluster_.world().now();
-    finding.event = cluster_.world().recorder().last();
     finding.where = step.at;
-    failure_ = std::move(finding);
+    failure_ = found_now(std::move(finding), cluster_.world());
 }
 
 std::string StepRunner::what_is_running() const {

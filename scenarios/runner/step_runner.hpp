@@ -135,6 +135,9 @@ class StepRunner {
     std::optional<EmptyStep> unanswered_operations() const;
     void fail(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
     void fail(const Step& step, const Unmatched& unmatched);
+    // Returns "'STEP' failed at TIME because ...", with `verb` for "failed". REQUIRES: the step has
+    // a condition.
+    std::string why_unmet(const Step& step, Key key, const char* verb, Time time) const;
 
     void execute(const Step& step);
     void execute(const Wait& wait, const Step& step);

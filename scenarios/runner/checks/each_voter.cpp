@@ -1,8 +1,6 @@
 // Checks that each voter can lead and serve. A server may be broken in a way that only shows then.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/checks/service_probe.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
@@ -42,7 +40,7 @@ class EachVoter final : public ServiceCheck {
         }
         if (now < (campaign_ ? campaign_->deadline() : limit_->deadline())) return false;
         if (const std::string reason = excuse(); reason.empty())
-            fail_now(finding(), cluster_.world());
+            failure = found_now(finding(), cluster_.world());
         else
             exemptions.push_back(
                 {"recovery.each_voter",

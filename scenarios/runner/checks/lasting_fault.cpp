@@ -43,7 +43,7 @@ class LastingFault final : public ServiceCheck {
         if (now < deadline()) return false;
         if (!cluster_.membership().is_met_by(healthy_))
             return leave_unchecked("the members changed, and no majority was healthy any more");
-        fail_now(outage(), cluster_.world());
+        failure = found_now(outage(), cluster_.world());
         return true;
     }
 

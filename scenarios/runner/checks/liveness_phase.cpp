@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/configuration.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
@@ -243,9 +244,7 @@ Finding LivenessPhase::failure() const {
                                    fmt::format("all faults were healed at {}, but {}: {}",
                                                to_text(began_), problem, describe(cluster_)));
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
-    finding.at = cluster_.world().now();
-    finding.event = cluster_.world().recorder().last();
-    return finding;
+    return found_now(std::move(finding), cluster_.world());
 }
 
 }  // namespace whitewater::scenarios

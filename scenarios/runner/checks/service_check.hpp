@@ -5,7 +5,6 @@
 #include <memory>
 #include <optional>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
@@ -35,13 +34,6 @@ class ServiceCheck {
 
     std::optional<Finding> failure;
     std::vector<Exemption> exemptions;
-
-  protected:
-    void fail_now(Finding finding, sim::World& world) {
-        finding.at = world.now();
-        finding.event = world.recorder().last();
-        failure = std::move(finding);
-    }
 };
 
 // A smallest majority stays healthy and connected. The other members get the fault that

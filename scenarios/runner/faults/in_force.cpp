@@ -2,8 +2,8 @@
 #include "scenarios/runner/faults/in_force.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/print/print.hpp"
 
 namespace whitewater::scenarios {
@@ -82,10 +82,7 @@ std::string FaultsInForce::clause() const {
         faults.resize(max_listed - 1);
         faults.push_back(fmt::format("{} more faults", more));
     }
-    const std::string last = faults.back();
-    faults.pop_back();
-    return fmt::format(", with {}{}{} in force", fmt::join(faults, ", "),
-                       faults.empty() ? "" : " and ", last);
+    return fmt::format(", with {} in force", kv::joined(faults));
 }
 
 }  // namespace whitewater::scenarios

@@ -7,7 +7,6 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/runner/conditions/message_counts.hpp"
-#include "sim/base/check.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 #include "sim/fault.hpp"
 

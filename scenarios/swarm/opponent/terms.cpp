@@ -1,5 +1,4 @@
 // One term of an opponent's game: an election, the leader's work, and its end.
-#include <algorithm>
 
 #include "scenarios/swarm/opponent/opponent.hpp"
 
