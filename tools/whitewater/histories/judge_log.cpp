@@ -3,14 +3,15 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
+#include "kv/linearizability/explain/observed.hpp"
+#include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/transactions.hpp"
+#include "kv/linearizability/readers/jepsen/events.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
 #include "tools/whitewater/histories/deadline.hpp"
 #include "tools/whitewater/histories/initial_value.hpp"
-#include "tools/whitewater/histories/recording_hints.hpp"
 #include "tools/whitewater/histories/workloads.hpp"
 #include "tools/whitewater/support/files.hpp"
 
@@ -55,6 +56,36 @@ std::size_t failed_cas(const History& history, const Violation& violation) {
     for (const OperationId id : violation.core)
         count -= failed(history.operations()[*history.find(id)]) ? 1 : 0;
     return count;
+}
+
+// Returns a hint if the history is linearizable provided that a write which was recorded as failed
+// did write what the wrong answer shows. Otherwise returns an empty string. `culprit` is the index
+// of that answer in the log.
+std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t culprit,
+                                 const Deadline& deadline) {
+    const History history = store_history(log, model).value();
+    const Operation& wrong = history.operations()[culprit];
+    const Operation* failed = shows_value(wrong) ? failed_write_shown_by(history, wrong) : nullptr;
+    if (failed == nullptr) return {};
+    const auto index = static_cast<std::size_t>(failed - history.operations().data());
+    Log doubting = log;
+    doubting.operations[index].ending = Ending::info;
+    const History other = store_history(doubting, model).value();
+    const auto verdict = until(deadline.explanation(),
+                               [&](const SearchBudget& search) { return judge(other, search); });
+    if (verdict.judgement != Judgement::ok) return {};
+    return fmt::format(
+        "If {}, which was recorded as failed {}, had taken effect, this history would be "
+        "linearizable. After a timeout, nobody knows that, so record it as info.",
+        describe(*failed), when_ended(log.operations[index]));
+}
+
+// Returns a hint if Knossos would accept this wrong answer, or else an empty string.
+std::string hint_at_knossos(const Log& log, const Operation& culprit) {
+    if (!is_of_jepsen(log) || culprit.request.kind != Kind::get || culprit.response.value)
+        return {};
+    return "Knossos takes a read of nil for unknown, so it accepts this one. Here, nil means that "
+           "nothing was there.";
 }
 
 Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOptions& options) {

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -50,17 +51,11 @@ rect { fill: var(--bar); } .core rect { fill: var(--core); } .culprit rect { fil
 std::string as_html(std::string_view text) {
     std::string safe;
     for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (c == '&')
-            safe += "&amp;";
-        else if (c == '<')
-            safe += "&lt;";
-        else if (c == '>')
-            safe += "&gt;";
-        else if (c == '"')
-            safe += "&quot;";
+        constexpr std::array entities{"&amp;", "&lt;", "&gt;", "&quot;"};
+        if (const std::size_t at = std::string_view("&<>\"").find(c); at < entities.size())
+            safe += entities[at];
         else
-            safe += byte < 0x20 || byte == 0x7F ? ' ' : c;
+            safe += static_cast<unsigned char>(c) < 0x20 || c == 0x7F ? ' ' : c;
     }
     return safe;
 }

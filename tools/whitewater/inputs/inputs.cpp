@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <map>
 #include <utility>
@@ -11,8 +12,8 @@
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/histories/history.hpp"
-#include "tools/whitewater/inputs/folders.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools {
@@ -28,6 +29,18 @@ bool has_call(std::string_view text) {
         return text.find(part) != std::string_view::npos;
     };
     return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
+}
+
+// Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
+bool is_named_like_a_recording(const std::string& file) {
+    constexpr std::array<std::string_view, 8> endings = {".edn", ".json", ".jsonl", ".ndjson",
+                                                         ".log", ".txt",  ".out",   ".trace"};
+    const std::string name = std::filesystem::path(file).filename().string() + '.';
+    if (name == "results.edn.") return false;
+    return name.find('.') + 1 == name.size() ||
+           std::any_of(endings.begin(), endings.end(), [&name](std::string_view ending) {
+               return name.find(std::string(ending) + '.') != std::string::npos;
+           });
 }
 
 // A folder also holds settings, results, and sources, which may be JSON or EDN, too. But a history

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -23,16 +24,16 @@ Diagnostic system_error_of(const std::string& name, const char* what) {
 
 }  // namespace
 
-Result<Bytes> read_file(const std::string& name) {
+Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
     std::FILE* file = std::fopen(name.c_str(), "rb");
     if (file == nullptr) return system_error_of(name, "cannot open the file");
     Bytes bytes;
     std::error_code unknown_size;  // of a pipe, for example
     const auto size = std::filesystem::file_size(name, unknown_size);
-    if (!unknown_size) bytes.reserve(size);
+    if (!unknown_size) bytes.reserve(std::min<std::uint64_t>(size, most));
     std::uint8_t block[1 << 16];
     std::size_t got = 0;
-    while ((got = std::fread(block, 1, sizeof block, file)) > 0)
+    while (bytes.size() <= most && (got = std::fread(block, 1, sizeof block, file)) > 0)
         bytes.insert(bytes.end(), block, block + got);
     const bool failed = std::ferror(file) != 0;
     const Diagnostic why = failed ? system_error_of(name, "cannot read the file") : Diagnostic();

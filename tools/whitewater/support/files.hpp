@@ -1,6 +1,7 @@
 // Reads and writes whole files, and reports errors.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -10,7 +11,8 @@
 namespace whitewater::tools {
 
 // Returns the contents of a file, or an error that names it.
-Result<Bytes> read_file(const std::string& name);
+// Stops reading soon after `most` bytes, so that a file without an end does no harm.
+Result<Bytes> read_file(const std::string& name, std::uint64_t most = UINT64_MAX);
 
 // Replaces a whole file. If that fails, the old file stays, standard error says why, the exit code
 // will not be 0, and the result is false.

@@ -20,4 +20,9 @@ Result<Words> entries_of(const std::string& folder);
 // files would be missing.
 Result<Words> files_below(const std::string& folder, std::string_view extension);
 
+// Returns the files in the folder and below it, without litter, and each only once if links lead to
+// it. They are sorted, with 9 before 10. Jepsen saves each history up to three times, so a folder
+// with its history.edn, history.txt, or jepsen.log stands for the first of these that isn't empty.
+Result<Words> files_in_folder(const std::string& folder);
+
 }  // namespace whitewater::tools

@@ -4,12 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <cstdlib>
-#include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <string_view>
 #include <system_error>
@@ -124,17 +120,9 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
 }
 
 Result<std::string> read_scenario_text(const ScenarioFile& file) {
-    std::ifstream in(file.path, std::ios::binary);
-    if (!in) return about(file.path, fmt::format("cannot open the file: {}", std::strerror(errno)));
-    std::string text;
-    std::array<char, 65'536> block{};
-    while (in && text.size() <= scenarios::max_scenario_bytes) {
-        in.read(block.data(), block.size());
-        text.append(block.data(), static_cast<std::size_t>(in.gcount()));
-    }
-    if (in.bad())
-        return about(file.path, fmt::format("cannot read the file: {}", std::strerror(errno)));
-    return text;
+    const Result<Bytes> bytes = read_file(file.path, scenarios::max_scenario_bytes);
+    if (!bytes) return bytes.errors();
+    return std::string(as_text(bytes.value()));
 }
 
 Words paths_of(const std::vector<ScenarioFile>& files) {

@@ -1,15 +1,12 @@
 // Reads, parses, and checks scenario files.
 #include "tools/whitewater/support/load.hpp"
 
-#include <fmt/format.h>
-
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <iterator>
 #include <string>
-#include <utility>
 
 #include "sim/trace/json.hpp"
 

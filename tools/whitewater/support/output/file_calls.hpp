@@ -1,25 +1,27 @@
 // The system calls that write files. Tests replace them to simulate a full disk or a power failure.
 #pragma once
 
-#include <sys/types.h>
+#include <fcntl.h>
+#include <unistd.h>
 
-#include <cstddef>
+#include <cstdio>
 #include <functional>
 
 namespace whitewater::tools {
 
-// Each function returns and sets errno like the system call of that name.
+// Each function returns and sets errno like the system call of that name, which is its default.
 struct FileCalls {
-    FileCalls();  // uses the system's
-
-    std::function<int(const char* path, int flags, mode_t mode)> open;
-    std::function<ssize_t(int descriptor, const void* bytes, std::size_t size)> write;
-    std::function<int(int descriptor)> fsync;
-    std::function<int(int descriptor)> close;
-    std::function<int(const char* from, const char* to)> rename;
+    std::function<int(const char* path, int flags, mode_t mode)> open = ::open;
+    std::function<ssize_t(int descriptor, const void* bytes, std::size_t size)> write = ::write;
+    std::function<int(int descriptor)> fsync = ::fsync;
+    std::function<int(int descriptor)> close = ::close;
+    std::function<int(const char* from, const char* to)> rename = ::rename;
 };
 
 // Returns the calls that FileWriter uses.
-FileCalls& file_calls();
+inline FileCalls& file_calls() {
+    static FileCalls calls;
+    return calls;
+}
 
 }  // namespace whitewater::tools
