@@ -64,22 +64,13 @@ std::string encoded(const Responder& responder, const kv::Answer& answer, const 
 }  // namespace
 
 Status status_of(const kv::Answer& answer) {
-    switch (answer.failure) {
-        case kv::Failure::missing_key:
-            return errors::key_not_found;
-        case kv::Failure::past_revision:
-            return errors::compacted;
-        case kv::Failure::future_revision:
-            return errors::future_revision;
-        case kv::Failure::large_answer:
-            return errors::large_answer;
-        case kv::Failure::costly_conditions:
-            return errors::costly;
-        case kv::Failure::lost_answer:
-            return errors::lost_answer;
-        case kv::Failure::none:
-            break;
-    }
+    using enum kv::Failure;
+    const std::pair<kv::Failure, const Status&> statuses[] = {
+        {missing_key, errors::key_not_found},       {past_revision, errors::compacted},
+        {future_revision, errors::future_revision}, {large_answer, errors::large_answer},
+        {costly_conditions, errors::costly},        {lost_answer, errors::lost_answer}};
+    for (const auto& [failure, status] : statuses)
+        if (answer.failure == failure) return status;
     return {};
 }
 

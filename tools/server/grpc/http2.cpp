@@ -4,7 +4,6 @@
 #include <nghttp2/nghttp2.h>
 
 #include <array>
-#include <memory>
 
 #include "sim/base/check.hpp"
 #include "tools/server/net/connection.hpp"

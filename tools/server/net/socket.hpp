@@ -1,9 +1,7 @@
 // The inside of a connection. Only the sources of this folder include it, because Asio is large.
 #pragma once
 
-#include <array>
 #include <optional>
-#include <utility>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
