@@ -119,6 +119,7 @@ sim::Schema trace_schema() {
     add_kinds(schema.kinds);
     add_details(schema.details);
     std::vector<std::string> messages;
+    messages.reserve(raft::message_kind_count);
     for (int kind = 0; kind < raft::message_kind_count; ++kind)
         messages.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
     set_words(schema, "message", std::move(messages));

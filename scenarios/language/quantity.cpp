@@ -61,7 +61,7 @@ constexpr Unit duration_units[] = {{"us", 0}, {"ms", 3}, {"s", 6}};
 constexpr struct {
     std::string_view name;
     std::uint64_t bytes;
-} size_units[] = {{"MiB", 1024 * 1024}, {"KiB", 1024}, {"B", 1}};
+} size_units[] = {{"MiB", std::uint64_t{1024} * 1024}, {"KiB", 1024}, {"B", 1}};
 
 constexpr std::uint64_t largest_size = 1024ULL * 1024 * 1024;
 

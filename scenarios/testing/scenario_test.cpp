@@ -55,7 +55,7 @@ std::string seed_of(scenarios::RunId run) {
 
 std::string describe(const Scenario& scenario, const RunResult& result, const std::string& name,
                      PropertyExecutor& executor) {
-    const std::string text = finding_text(scenario, result);
+    std::string text = finding_text(scenario, result);
     if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided) return text;
     return text + save_counterexample(scenario, result, name, executor);
 }

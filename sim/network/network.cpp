@@ -24,10 +24,10 @@ bool happens(Key message, Draw draw, Ratio share) {
 }  // namespace
 
 Network::Network(std::uint64_t seed, const NetworkSettings& settings,
-                 const std::vector<std::string>& message_kinds)
+                 std::vector<std::string> message_kinds)
     : key_(Key(seed).with("network")),
       settings_(settings),
-      message_kinds_(message_kinds),
+      message_kinds_(std::move(message_kinds)),
       link_numbers_(std::size_t{max_addresses} * max_addresses, 0) {}
 
 Network::~Network() = default;

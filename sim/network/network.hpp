@@ -40,7 +40,7 @@ struct Fate {
 class Network {
   public:
     Network(std::uint64_t seed, const NetworkSettings& settings,
-            const std::vector<std::string>& message_kinds);
+            std::vector<std::string> message_kinds);
     ~Network();
     Network(const Network&) = delete;
 

@@ -38,7 +38,9 @@ bool is_text_trace(ByteView bytes) {
     const std::string_view text = content_of(bytes);
     if (!text.starts_with("{")) return false;
     const std::string_view line = text.substr(0, text.find('\n'));
-    const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+    const auto has = [line](std::string_view part) {
+        return line.find(part) != std::string_view::npos;
+    };
     return has(R"("format":"whitewater-trace")") || has(R"("format": "whitewater-trace")");
 }
 

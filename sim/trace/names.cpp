@@ -27,13 +27,10 @@ bool is_usable(std::string_view word) {
 
 }  // namespace
 
-WordList::WordList(const std::vector<std::string>& words) : words_(words) {
+WordList::WordList(std::vector<std::string> words) : words_(std::move(words)) {
     for (std::size_t i = 0; i < words_.size(); ++i) {
-        if (!is_usable(words_[i])) {
-            words_[i].clear();
-        } else if (!numbers_.emplace(words_[i], i).second) {
-            words_[i].clear();  // the first one keeps the word
-        }
+        // If a word occurs twice, the first one keeps it.
+        if (!is_usable(words_[i]) || !numbers_.emplace(words_[i], i).second) words_[i].clear();
     }
 }
 

@@ -19,7 +19,7 @@ namespace whitewater::sim {
 class WordList {
   public:
     WordList() = default;
-    explicit WordList(const std::vector<std::string>& words);
+    explicit WordList(std::vector<std::string> words);
 
     // Returns an empty view if the number has no word.
     std::string_view word(std::uint64_t number) const;

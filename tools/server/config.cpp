@@ -40,7 +40,9 @@ std::string plain(std::string_view text) {
 // Returns a remark on a character of the line that looks right and isn't, or an empty text.
 std::string_view lookalike_in(std::string_view line) {
     line = line.substr(0, line.find(" #"));
-    const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+    const auto has = [line](std::string_view part) {
+        return line.find(part) != std::string_view::npos;
+    };
     if (has("“") || has("”") || has("‘") || has("’"))
         return "has smart quotes, but YAML needs straight ones";
     if (has("\u00A0")) return "has a no-break space, but YAML needs a plain one";

@@ -85,10 +85,10 @@ class OriginTracer {
         for (std::size_t i = 1; i < parts.items.size() && is_undecided(); ++i)
             link(parts.items[i - 1], parts.items[i], item);
         if (!is_undecided()) return;
-        const Phase reads_from = parts.items.back();
+        const Phase source = parts.items.back();
         require(parts.items.front(), item);
-        origins_.reads_from[item] = reads_from;
-        if (info.effect == Effect::swap) link(reads_from, item, item);
+        origins_.reads_from[item] = source;
+        if (info.effect == Effect::swap) link(source, item, item);
     }
 
     // Records that `phase` comes directly after `before`, or else `reader` could not have seen what

@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t max_reappearances = 8;
 // Limits on the search for the values that the key can have held.
 constexpr std::size_t max_held = 100;
-constexpr std::size_t max_rounds = 10;
+constexpr std::size_t max_reappearance_rounds = 10;
 
 // The evidence of the key's operations about one value, until the culprit returned.
 class Reappearances {
@@ -138,7 +138,7 @@ class Reappearances {
         const std::optional<Value> first = value_at_absence(absent);
         if (!first) return std::nullopt;
         std::vector<Value> held = {*first};
-        for (std::size_t round = 0; round < max_rounds; ++round) {
+        for (std::size_t round = 0; round < max_reappearance_rounds; ++round) {
             const std::size_t before = held.size();
             for (const Operation* operation : all_) {
                 if (!may_have_taken_effect(*operation) || !is_between(*operation, absent, present))

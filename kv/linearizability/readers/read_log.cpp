@@ -92,7 +92,9 @@ Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
     if (file == files.end()) return error;
     for_each_line(file->text, [&](std::string_view line, int number) -> Problem {
         if (number < error.place.line) return std::nullopt;
-        const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+        const auto has = [line](std::string_view part) {
+            return line.find(part) != std::string_view::npos;
+        };
         if (has("\u201C") || has("\u201D"))
             error.message += "; this line has smart quotes, which should be \"";
         else if (has("\u00A0"))

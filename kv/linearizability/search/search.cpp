@@ -15,9 +15,9 @@ namespace {
 
 class Search {
   public:
-    Search(KeyHistory& history, MismatchRule rule, const SearchBudget& budget)
+    Search(KeyHistory& history, MismatchRule rule, SearchBudget budget)
         : history_(history),
-          budget_(budget),
+          budget_(std::move(budget)),
           twins_(number_twins(history)),
           current_(history, twins_, rule),
           lookahead_(history, twins_) {}
@@ -156,6 +156,7 @@ std::vector<Item> renumbered(const std::vector<Item>& order, const KeyHistory& r
         number_of[item] = in_whole;
     }
     std::vector<Item> result;
+    result.reserve(order.size());
     for (const Item item : order) result.push_back(number_of[item]);
     return result;
 }

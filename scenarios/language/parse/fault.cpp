@@ -53,7 +53,7 @@ Heal parse_heal(Cursor& line) {
 
 Release parse_release(Cursor& line) {
     if (is_complete(line)) return {};
-    const MessageKind kind = line.word<MessageKind>();
+    const auto kind = line.word<MessageKind>();
     if (value_for<ReplyAnswer>(line.peek().text))
         line.fail_here("'release' can't select by the answer; let 'hold' do that");
     return {kind, parse_links(line, {})};

@@ -199,7 +199,7 @@ class SelectorParser {
         const std::vector<std::string> names = scope.node_names();
         std::vector<std::string_view> candidates(names.begin(), names.end());
         for (const std::string_view word : words_for<Pick>()) candidates.push_back(word);
-        candidates.push_back("except");
+        candidates.emplace_back("except");
         candidates.insert(candidates.end(), follow_.begin(), follow_.end());
         const std::string guess = did_you_mean(token.text, candidates);
         line_.fail(token.at, fmt::format("no node called '{}' here{} known: {}", token.text,

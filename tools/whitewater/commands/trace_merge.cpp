@@ -33,7 +33,7 @@ Result<Words> journals_in(const Words& paths) {
             continue;
         }
         const Result<Words> journals = files_below(path, ".journal");
-        if (!journals) return journals;
+        if (!journals) return journals.errors();
         names.insert(names.end(), journals.value().begin(), journals.value().end());
         if (journals.value().empty())
             return about(
