@@ -186,8 +186,8 @@ ww_raft tapped_functions(ww_raft functions) {
 
 kv::ConsensusFactory tapped_guest(const GuestRaft& guest, const CallTap& tap) {
     const ww_raft& real = guest.adapter().functions();
-    const std::shared_ptr<GuestTap> owner(
-        new GuestTap{real, tap, GuestRaft(tapped_functions(real))});
+    const auto owner =
+        std::make_shared<GuestTap>(GuestTap{real, tap, GuestRaft(tapped_functions(real))});
     current_tap = owner.get();
     return [owner, create = owner->tapped.factory()](const raft::Settings& settings) {
         return create(settings);

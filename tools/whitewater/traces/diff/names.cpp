@@ -34,10 +34,10 @@ enum Part : std::uint32_t {
     details_part = 512,
 };
 
-// What identifies an event of each of these kinds.
+// The fields that identify an event of each of these kinds.
 struct Identity {
     std::array<std::string_view, 7> kinds;
-    std::uint32_t by = 0;      // the fields that identify the event
+    std::uint32_t by = 0;      // these fields
     std::uint32_t noise = 0;   // fields that only count, and so are ignored
     std::string_view alias{};  // shared by kinds that are different outcomes of the same action
 };
