@@ -18,13 +18,10 @@ constexpr std::string_view cannot_connect = "cannot connect: ";
 
 class Channel::Session final : private Http2::Events {
   public:
-    explicit Session(Channel& channel)
-        : channel_(channel),
-          connection_(channel.loop_, channel.target_),
-          timer_(channel.loop_, [this] { expire(); }) {
-        connection_.start({.received = [this](ByteView bytes) { receive(bytes); },
-                           .closed = [this](const std::string& why) { fail(why); },
-                           .writable = [this] { settle(); }});
+    explicit Session(Channel& channel) : channel_(channel) {
+        connection_->start({.received = [this](ByteView bytes) { receive(bytes); },
+                            .closed = [this](const std::string& why) { fail(why); },
+                            .writable = [this] { settle(); }});
     }
 
     bool takes_calls() const { return !has_failed_ && http2_.takes_requests(); }
@@ -43,7 +40,7 @@ class Channel::Session final : private Http2::Events {
                                            with_prefix(call.request));
         open_[id] = {std::move(respond), steady_now() + target.patience};
         timer_.set(open_.begin()->second.deadline);
-        http2_.flush(connection_);
+        http2_.flush(*connection_);
     }
 
   private:
@@ -87,7 +84,7 @@ class Channel::Session final : private Http2::Events {
     }
 
     void expire() {
-        if (!connection_.has_opened()) return fail("no answer in time");
+        if (!connection_->has_opened()) return fail("no answer in time");
         while (!open_.empty() && open_.begin()->second.deadline <= steady_now()) {
             const StreamId id = open_.begin()->first;
             open_[id].status = {Code::deadline_exceeded, "no answer in time"};
@@ -101,7 +98,7 @@ class Channel::Session final : private Http2::Events {
     void fail(const std::string& why) {
         has_failed_ = true;
         const std::string_view what =
-            connection_.has_opened() ? "the connection was lost: " : cannot_connect;
+            connection_->has_opened() ? "the connection was lost: " : cannot_connect;
         while (!open_.empty()) {
             open_.begin()->second.status = {Code::unavailable, std::string(what) + why};
             on_close(open_.begin()->first);
@@ -112,7 +109,7 @@ class Channel::Session final : private Http2::Events {
 
     // Sends what it can, and reports the calls that have ended.
     void settle() {
-        if (!has_failed_) http2_.flush(connection_);
+        if (!has_failed_) http2_.flush(*connection_);
         for (OpenCall& call : std::exchange(ended_, {})) {
             std::string& bytes = call.response;
             const bool is_whole =
@@ -124,8 +121,8 @@ class Channel::Session final : private Http2::Events {
     }
 
     Channel& channel_;
-    Connection connection_;
-    Timer timer_;
+    std::shared_ptr<Connection> connection_ = Connection::to(channel_.loop_, channel_.target_);
+    Timer timer_{channel_.loop_, [this] { expire(); }};
     std::map<StreamId, OpenCall> open_;  // so also by deadline
     std::vector<OpenCall> ended_;
     bool has_failed_ = false;

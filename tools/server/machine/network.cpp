@@ -20,9 +20,9 @@ struct Network::Link {
 
     bool is_open() const { return connection && connection->has_opened(); }
 
-    std::optional<Connection> connection;
-    Start told;       // last, on this connection
-    Bytes objection;  // as much of it as has arrived
+    std::shared_ptr<Connection> connection;  // null until it dials again
+    Start told;                              // last, on this connection
+    Bytes objection;                         // as much of it as has arrived
     Timer redial;
 };
 
@@ -90,8 +90,8 @@ void Network::start(Progress recovered) {
 
 void Network::dial(NodeId peer) {
     Link& link = *links_[peer];
-    link.connection.emplace(loop_, Connection::Target{settings_.servers[peer.value - 1],
-                                                      settings_.dialing, settings_.patience});
+    link.connection = Connection::to(
+        loop_, {settings_.servers[peer.value - 1], settings_.dialing, settings_.patience});
     const auto closed = [&link, peer](const std::string& why) {
         log(Level::warning, "no connection to a peer", {{"peer", name_of(peer)}, {"reason", why}});
         link.connection.reset();

@@ -13,10 +13,11 @@
 
 namespace whitewater::server {
 
-// A socket that never blocks. Destroying the object closes it, and ends all calls of its handlers.
+// A socket that never blocks. Dropping the last pointer to it closes it, and ends all calls of its
+// handlers.
 class Connection {
   public:
-    // Only the event loop calls these. They may destroy the connection.
+    // Only the event loop calls these. They may drop the connection.
     struct Handlers {
         std::function<void(ByteView)> received;
         std::function<void(const std::string& why)> closed;
@@ -28,22 +29,17 @@ class Connection {
         // The connection fails if the other machine acknowledges nothing for this long.
         Duration patience;
     };
-    class Socket;
 
-    explicit Connection(std::shared_ptr<Socket> socket) : socket_(std::move(socket)) {}
-    Connection(EventLoop& loop, const Target& target);
-    ~Connection();
-    Connection(const Connection&) = delete;
+    // Returns a connection that dials when it is started.
+    static std::shared_ptr<Connection> to(EventLoop& loop, const Target& target);
+    virtual ~Connection() = default;
 
-    void start(Handlers handlers);
+    virtual void start(Handlers handlers) = 0;
     // Queues a copy of the bytes. Everything that was queued in one turn of the loop leaves at
     // once.
-    void send(ByteView bytes);
-    std::size_t unsent() const;
-    bool has_opened() const;  // false: none of its bytes can have arrived
-
-  private:
-    std::shared_ptr<Socket> socket_;
+    virtual void send(ByteView bytes) = 0;
+    virtual std::size_t unsent() const = 0;
+    virtual bool has_opened() const = 0;  // false: none of its bytes can have arrived
 };
 
 // One accepted connection, and the protocol that is spoken on it.
@@ -81,10 +77,14 @@ class Listener {
     void for_each(const std::function<void(Visitor&)>& act);
 
   private:
-    struct Visit;
+    struct Visit {
+        std::shared_ptr<Connection> connection;
+        std::unique_ptr<Visitor> visitor;
+        LocalTime began = steady_now();
+    };
     struct Acceptor;
 
-    void admit(std::shared_ptr<Connection::Socket> socket);
+    void admit(const std::shared_ptr<Connection>& connection);
     void remove_idlers();
 
     Settings settings_;
