@@ -4,6 +4,11 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <thread>
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
+
 #include "raft/storage/saved_files.hpp"
 #include "raft/storage/storage.hpp"
 #include "sim/base/hash.hpp"
@@ -53,17 +58,11 @@ std::filesystem::path synced_file(const DataDirectory& directory) {
 Disk::Disk(EventLoop& loop, DataDirectory& directory, std::uint64_t segment_size)
     : loop_(loop), directory_(directory), synced_(synced_file(directory), O_RDWR | O_CREAT) {
     for (const char* name : file_names) files_.emplace_back(directory.folder(), name, segment_size);
-    thread_ = std::thread([this] { run_syncs(); });
+    thread_ = std::make_unique<boost::asio::thread_pool>(1);
 }
 
 Disk::~Disk() {
     *is_alive_ = false;
-    {
-        const std::lock_guard lock(mutex_);
-        is_closing_ = true;
-    }
-    has_work_.notify_one();
-    thread_.join();
 }
 
 void Disk::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
@@ -72,12 +71,15 @@ void Disk::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
 }
 
 void Disk::sync(std::uint8_t file, Synced synced) {
-    {
-        const std::lock_guard lock(mutex_);
-        waiting_.push_back(
-            {files_.at(file).take_unsynced(), file == log_file ? log_end_ : 0, std::move(synced)});
-    }
-    has_work_.notify_one();
+    Sync job{files_.at(file).take_unsynced(), file == log_file ? log_end_ : 0, std::move(synced)};
+    boost::asio::post(*thread_, [this, job = std::move(job)]() mutable {
+        const std::string error = perform(job);
+        loop_.post([this, is_alive = is_alive_, done = std::move(job), error] {
+            if (!*is_alive) return;
+            sync_times_.add(steady_now() - done.began);
+            done.synced(error);
+        });
+    });
 }
 
 // The manifest comes first, so that no reader begins in a segment that is gone.
@@ -103,23 +105,6 @@ Bytes Disk::read(std::uint8_t file) const {
 }
 
 // -- The thread -----------------------------------------------------------------------------------
-
-void Disk::run_syncs() {
-    for (;;) {
-        std::unique_lock lock(mutex_);
-        has_work_.wait(lock, [this] { return is_closing_ || !waiting_.empty(); });
-        if (is_closing_) return;
-        Sync sync = std::move(waiting_.front());
-        waiting_.pop_front();
-        lock.unlock();
-        std::string error = perform(sync);
-        loop_.post([this, is_alive = is_alive_, sync = std::move(sync), error] {
-            if (!*is_alive) return;
-            sync_times_.add(steady_now() - sync.began);
-            sync.synced(error);
-        });
-    }
-}
 
 // Damage to the last records of a log looks like a write that a crash has torn. The file `synced`
 // tells the two apart. It isn't synced itself, so after a power failure it may say too little.

@@ -1,16 +1,16 @@
 // The real disk of a server. Its files hold the same bytes as those of a simulated one.
 #pragma once
 
-#include <condition_variable>
-#include <deque>
 #include <future>
-#include <mutex>
-#include <thread>
 
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/server/disk/segmented_file.hpp"
 #include "tools/server/net/event_loop.hpp"
 #include "tools/server/report/histogram.hpp"
+
+namespace boost::asio {
+class thread_pool;
+}
 
 namespace whitewater::server {
 
@@ -47,7 +47,6 @@ class Disk {
         LocalTime began = steady_now();
     };
 
-    void run_syncs();
     std::string perform(const Sync& sync) const;
     std::uint64_t synced_log_end() const;
 
@@ -59,12 +58,8 @@ class Disk {
     Histogram sync_times_;
     std::future<void> freeing_;  // the space of discarded segments
     std::shared_ptr<bool> is_alive_ = std::make_shared<bool>(true);
-
-    std::mutex mutex_;  // for the next two
-    std::deque<Sync> waiting_;
-    bool is_closing_ = false;
-    std::condition_variable has_work_;
-    std::thread thread_;
+    // One thread, so syncs end in their order. It is last, because it uses the members above.
+    std::unique_ptr<boost::asio::thread_pool> thread_;
 };
 
 }  // namespace whitewater::server
