@@ -5,13 +5,6 @@
 
 namespace whitewater::server {
 
-struct Gateway::Slot {
-    Slot(const Host& host, NodeId address) : machine(host, address) {}
-
-    RealMachine machine;
-    kv::Client* client = nullptr;
-};
-
 // A session ignores numbers that it has seen before. So each start of the program has its own 2^40.
 // A copy of the folder repeats a start, and a repeated number would get the answer of the earlier
 // command. So it begins at a random one of them.
@@ -24,11 +17,9 @@ Gateway::Gateway(const Host& host, const Config& config, const Manifest& manifes
                 .sequence = manifest.starts << 40U | random_number() >> 25U},
       operations_(settings_.sequence) {}
 
-Gateway::~Gateway() = default;
-
 void Gateway::add_slot() {
     const auto number = static_cast<std::uint32_t>(slots_.size());
-    Slot& slot = *slots_.emplace_back(std::make_unique<Slot>(host_, sim::client_of(self_, number)));
+    Slot& slot = slots_.emplace_back(host_, sim::client_of(self_, number));
     kv::ClientListener& listener = *this;
     auto client = std::make_unique<kv::Client>(slot.machine, listener, settings_);
     slot.client = client.get();
@@ -50,7 +41,7 @@ void Gateway::submit(const kv::Transaction& transaction, Duration timeout, Done 
         idle_.push_back(number);
         done(result);
     };
-    Slot& slot = *slots_[number];
+    Slot& slot = slots_[number];
     slot.machine.call([&] {
         if (leader_ != nobody) slot.client->follow(leader_);
         slot.client->submit(std::move(task));
@@ -59,13 +50,13 @@ void Gateway::submit(const kv::Transaction& transaction, Duration timeout, Done 
 
 void Gateway::deliver(const Envelope& envelope, ByteView bytes) {
     const std::uint32_t number = sim::number_of_client(envelope.to);
-    if (number < slots_.size()) slots_[number]->machine.deliver(envelope, bytes);
+    if (number < slots_.size()) slots_[number].machine.deliver(envelope, bytes);
 }
 
 void Gateway::follow(NodeId leader) {
     leader_ = leader;
     if (leader == nobody) return;
-    for (const auto& slot : slots_) slot->machine.call([&] { slot->client->follow(leader); });
+    for (Slot& slot : slots_) slot.machine.call([&] { slot.client->follow(leader); });
 }
 
 // `trace merge` puts these two events into the words of a history.

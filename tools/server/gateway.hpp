@@ -1,6 +1,8 @@
 // Takes transactions to the leader, wherever it is, with the simulator's own kv::Client.
 #pragma once
 
+#include <deque>
+
 #include "kv/client.hpp"
 #include "kv/transactions/transaction.hpp"
 #include "tools/server/config.hpp"
@@ -17,7 +19,6 @@ class Gateway final : private kv::ClientListener {
     using Done = std::function<void(const kv::OperationResult&)>;
 
     Gateway(const Host& host, const Config& config, const Manifest& manifest);
-    ~Gateway() override;
 
     // Calls `done` later, with an encoded kv::Answer as the value. REQUIRES: open() < max_open.
     void submit(const kv::Transaction& transaction, Duration timeout, Done done);
@@ -28,7 +29,12 @@ class Gateway final : private kv::ClientListener {
     std::size_t open() const { return slots_.size() - idle_.size(); }
 
   private:
-    struct Slot;
+    struct Slot {
+        Slot(const Host& host, NodeId address) : machine(host, address) {}
+
+        RealMachine machine;
+        kv::Client* client = nullptr;
+    };
 
     void add_slot();
     void on_invoke(NodeId client, const kv::Task& task) override;
@@ -39,7 +45,7 @@ class Gateway final : private kv::ClientListener {
     kv::ClientSettings settings_;
     std::uint64_t operations_;  // numbered on from those of earlier starts
     NodeId leader_;
-    std::vector<std::unique_ptr<Slot>> slots_;
+    std::deque<Slot> slots_;
     std::vector<std::uint32_t> idle_;  // the last one is used next
 };
 

@@ -7,16 +7,7 @@
 namespace whitewater::server {
 
 Member::Member(const Host& host, const Config& config, DataDirectory& directory, Handlers handlers)
-    : host_(host),
-      config_(config),
-      directory_(directory),
-      handlers_(std::move(handlers)),
-      emitter_(host.tracer.timeline()),
-      restart_(host.loop, [this] { try_to_restart(); }),
-      schedule_(config, directory.manifest().server),
-      compact_(host.loop, [this] { compact(); }),
-      machine_(host, directory.manifest().server, [this](const std::string& why) { halted(why); }) {
-}
+    : host_(host), config_(config), directory_(directory), handlers_(std::move(handlers)) {}
 
 void Member::start() {
     auto disk = std::make_unique<Disk>(host_.loop, directory_, Disk::usual_segment_size);

@@ -57,19 +57,21 @@ class Member final : private kv::ReplicaListener {
     const Config& config_;
     DataDirectory& directory_;
     Handlers handlers_;
-    kv::TraceEmitter emitter_;
+    kv::TraceEmitter emitter_{host_.tracer.timeline()};
     kv::ServerView view_;
     LocalTime election_due_;
     std::map<NodeId, raft::Index> matches_;  // of the followers, while it leads
     std::uint64_t snapshots_ = 0;
     std::uint64_t leaders_ = 0;
     std::string halt_reason_;
-    Timer restart_;
-    SnapshotSchedule schedule_;
+    Timer restart_{host_.loop, [this] { try_to_restart(); }};
+    SnapshotSchedule schedule_{config_, directory_.manifest().server};
     std::optional<LocalTime> snapshot_due_;
-    Timer compact_;
+    Timer compact_{host_.loop, [this] { compact(); }};
     kv::Replica* replica_ = nullptr;
-    RealMachine machine_;  // last, because its replica reports to the members above
+    // It is last, because its replica reports to the members above.
+    RealMachine machine_{host_, directory_.manifest().server,
+                         [this](const std::string& why) { halted(why); }};
 };
 
 }  // namespace whitewater::server

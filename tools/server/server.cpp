@@ -29,12 +29,6 @@ sim::JournalHeader header_of(const Config& config, const Manifest& manifest) {
                 to_text(config.heartbeat), config.snapshot_every)};
 }
 
-std::vector<Address> peer_addresses(const Config& config) {
-    std::vector<Address> addresses;
-    for (const ServerConfig& server : config.servers) addresses.push_back(server.peer);
-    return addresses;
-}
-
 }  // namespace
 
 Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certificates& certificates)
@@ -43,8 +37,7 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
       directory_(config[self].data, config.id(), self),
       tracer_(directory_.path(), header_of(config, directory_.manifest()), config.journal),
       network_(loop, directory_,
-               {peer_addresses(config), certificates.for_peers, certificates.to_peers,
-                std::max(config.election.max, seconds(1)),
+               {config, certificates.for_peers, certificates.to_peers,
                 [this](const Envelope& envelope, ByteView bytes) { deliver(envelope, bytes); }}),
       host_{loop, tracer_,
             [this](const Envelope& envelope, ByteView bytes) { network_.send(envelope, bytes); }},
@@ -59,8 +52,7 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
                EtcdService::screen, &loop},
       clients_(loop,
                {config[self].client, certificates.for_clients, room_for_clients(),
-                [this](Connection& c) { return std::make_unique<ServerSession>(service_, &c); }}),
-      shutdown_(loop, [this] { go_on_shutting_down(); }) {
+                [this](Connection& c) { return std::make_unique<ServerSession>(service_, &c); }}) {
     if (const std::optional<Address>& address = config[self].metrics)
         scrapers_.emplace(loop, Listener::Settings{*address, nullptr, 32, [this](Connection& c) {
                                                        return std::make_unique<MetricsVisitor>(

@@ -49,7 +49,7 @@ class Server {
     std::optional<Listener> scrapers_;
     std::optional<LocalTime> shutdown_began_;
     bool is_idle_ = false;
-    Timer shutdown_;
+    Timer shutdown_{loop_, [this] { go_on_shutting_down(); }};
 };
 
 }  // namespace whitewater::server

@@ -27,16 +27,14 @@ struct Network::Link {
 };
 
 // A connection from another server. It counts only as long as that server's start is the latest.
-class Network::Caller final : public Visitor {
+class Network::Caller final : public PeerSession {
   public:
     Caller(Network& network, Connection& connection)
-        : network_(network),
-          connection_(connection),
-          session_({[this](const Greeting& greeting) { return network_.accepts(greeting); },
-                    [this](const Envelope& on, ByteView bytes) { take(on, bytes); }}) {}
+        : PeerSession({[&network](const Greeting& greeting) { return network.accepts(greeting); },
+                       [this](const Envelope& on, ByteView bytes) { take(on, bytes); }}),
+          network_(network),
+          connection_(connection) {}
 
-    bool receive(ByteView bytes) override { return session_.receive(bytes); }
-    bool is_known() const override { return session_.is_known(); }
     // The connection isn't closed at once, so that the objection can leave.
     bool is_stuck() const override { return refused_ && steady_now() - *refused_ > seconds(1); }
 
@@ -51,7 +49,8 @@ class Network::Caller final : public Visitor {
             return;
         }
         if (token_ && token_ != network_.starts_.latest_of(peer).token) return refuse(peer);
-        network_.receive(envelope, bytes);
+        if (sim::server_of(envelope.to) == network_.self() && !network_.blocked_.contains(peer))
+            network_.settings_.deliver(envelope, bytes);
     }
 
     void refuse(NodeId peer) {
@@ -62,7 +61,6 @@ class Network::Caller final : public Visitor {
 
     Network& network_;
     Connection& connection_;
-    PeerSession session_;
     std::optional<std::uint64_t> token_;  // none: the peer has an earlier version
     std::optional<LocalTime> refused_;
 };
@@ -72,7 +70,7 @@ Network::Network(EventLoop& loop, DataDirectory& directory, Settings settings)
       directory_(directory),
       starts_(directory),
       settings_(std::move(settings)),
-      listener_(loop, {settings_.servers.at(self().value - 1), settings_.accepting,
+      listener_(loop, {settings_.config[self()].peer, settings_.accepting,
                        std::size_t{2} * max_nodes, [this](Connection& connection) {
                            return std::make_unique<Caller>(*this, connection);
                        }}) {}
@@ -81,8 +79,7 @@ Network::~Network() = default;
 
 void Network::start(Progress recovered) {
     starts_.begin(recovered);
-    const auto count = static_cast<std::uint32_t>(settings_.servers.size());
-    for (const NodeId peer : NodeSet::first(count) - NodeSet::of(self())) {
+    for (const NodeId peer : settings_.config.members() - NodeSet::of(self())) {
         links_[peer] = std::make_unique<Link>(*this, peer);
         dial(peer);
     }
@@ -90,8 +87,9 @@ void Network::start(Progress recovered) {
 
 void Network::dial(NodeId peer) {
     Link& link = *links_[peer];
+    const Config& config = settings_.config;
     link.connection = Connection::to(
-        loop_, {settings_.servers[peer.value - 1], settings_.dialing, settings_.patience});
+        loop_, {config[peer].peer, settings_.dialing, std::max(config.election.max, seconds(1))});
     const auto closed = [&link, peer](const std::string& why) {
         log(Level::warning, "no connection to a peer", {{"peer", name_of(peer)}, {"reason", why}});
         link.connection.reset();
@@ -162,11 +160,6 @@ bool Network::accepts(const Greeting& greeting) {
     }
     log(Level::info, "a peer has connected", {{"peer", name_of(greeting.from)}});
     return true;
-}
-
-void Network::receive(const Envelope& envelope, ByteView bytes) const {
-    if (sim::server_of(envelope.to) == self() && !blocked_.contains(sim::server_of(envelope.from)))
-        settings_.deliver(envelope, bytes);
 }
 
 void Network::send(const Envelope& envelope, ByteView bytes) {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <map>
-#include <vector>
 
+#include "tools/server/config.hpp"
 #include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/report/metrics.hpp"
@@ -13,10 +13,9 @@ namespace whitewater::server {
 class Network {
   public:
     struct Settings {
-        std::vector<Address> servers;  // n1 comes first
+        const Config& config;
         Tls accepting;
         Tls dialing;
-        Duration patience;  // see Connection::Target
         std::function<void(const Envelope&, ByteView)> deliver;
     };
 
@@ -46,7 +45,6 @@ class Network {
     void tell(Link& link, std::span<const Start> starts);
     void hear_objection(Link& link, ByteView bytes);
     bool accepts(const Greeting& greeting);
-    void receive(const Envelope& envelope, ByteView bytes) const;
     void send_locally(const Envelope& envelope, ByteView bytes);
 
     EventLoop& loop_;

@@ -34,7 +34,7 @@ Bytes encode(const Greeting& greeting);
 Bytes encode(const Envelope& envelope, std::size_t size);
 
 // Reads what another server sends. Accepts any bytes.
-class PeerSession final : public Visitor {
+class PeerSession : public Visitor {
   public:
     struct Handlers {
         std::function<bool(const Greeting&)> greeted;  // returns false to refuse it
