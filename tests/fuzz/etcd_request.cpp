@@ -24,6 +24,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     CHECK(kv::decode_answer(encode(answer)) == answer);
     const bool has_failed = answer.failure != kv::Failure::none;
     if (only_reads || has_failed) CHECK(keys.hash() == before);
-    if (!has_failed) CHECK(!encode_response(method, transaction, answer, {1, 1, 1}).empty());
+    if (!has_failed) CHECK(!encode_response(method, transaction, answer, {}).empty());
     return 0;
 }

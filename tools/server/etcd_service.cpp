@@ -11,13 +11,6 @@ namespace whitewater::server {
 
 namespace {
 
-void fill(etcd::Header& header, const Responder& responder, const kv::Store* store) {
-    header.set_cluster_id(responder.cluster);
-    header.set_member_id(responder.member);
-    header.set_raft_term(responder.term);
-    if (store != nullptr) header.set_revision(store->keys().revision());
-}
-
 std::string url_of(const Address& address, const std::optional<TlsFiles>& tls) {
     return (tls ? "https://" : "http://") + to_text(address);
 }
@@ -132,11 +125,17 @@ Status EtcdService::admit(const KvRequest& request, const Call& call) const {
 
 void EtcdService::respond(const Request& request, const kv::Answer& answer) const {
     if (answer.failure != kv::Failure::none) return request.respond(status_of(answer), "");
-    request.respond({}, encode_response(request.method, request.transaction, answer, responder()));
+    request.respond({}, encode_response(request.method, request.transaction, answer, header()));
 }
 
-Responder EtcdService::responder() const {
-    return {config_.id(), member_.id().value, member_.state().term.value};
+etcd::Header EtcdService::header() const {
+    etcd::Header result;
+    result.set_cluster_id(config_.id());
+    result.set_member_id(member_.id().value);
+    result.set_raft_term(member_.state().term.value);
+    if (const kv::Store* const store = member_.store())
+        result.set_revision(store->keys().revision());
+    return result;
 }
 
 // Health checks ask for the alarms. There never are any, because a full store takes puts again as
@@ -148,7 +147,7 @@ void EtcdService::serve_alarm(const Call& call, const Respond& respond) const {
     if (request.action() == 1)
         return respond({Code::unimplemented, "this server can't raise alarms"}, "");
     etcd::AlarmResponse response;
-    fill(*response.mutable_header(), responder(), member_.store());
+    *response.mutable_header() = header();
     respond({}, response.SerializeAsString());
 }
 
@@ -156,7 +155,7 @@ void EtcdService::serve_alarm(const Call& call, const Respond& respond) const {
 std::string EtcdService::status() const {
     const kv::ServerState& state = member_.state();
     etcd::StatusResponse response;
-    fill(*response.mutable_header(), responder(), member_.store());
+    *response.mutable_header() = header();
     response.set_version(fmt::format("3.4.0{}{}", version_mark, WHITEWATER_VERSION));
     response.set_leader(state.leader.value);
     response.set_raft_term(state.term.value);
@@ -174,7 +173,7 @@ std::string EtcdService::status() const {
 
 std::string EtcdService::members() const {
     etcd::MemberListResponse response;
-    fill(*response.mutable_header(), responder(), member_.store());
+    *response.mutable_header() = header();
     for (const NodeId id : config_.members()) {
         etcd::Member& member = *response.add_members();
         member.set_id(id.value);

@@ -41,7 +41,7 @@ class EtcdService {
     void serve_alarm(const Call& call, const Respond& respond) const;
     std::string status() const;
     std::string members() const;
-    Responder responder() const;
+    etcd::Header header() const;
 
     const Config& config_;
     const Member& member_;

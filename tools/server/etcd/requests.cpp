@@ -170,17 +170,10 @@ class Translator {
 }  // namespace
 
 std::variant<KvRequest, Status> decode_request(KvMethod method, std::string_view bytes) {
-    switch (method) {
-        case KvMethod::range:
-            return Translator().translate<etcd::RangeRequest>(bytes);
-        case KvMethod::put:
-            return Translator().translate<etcd::PutRequest>(bytes);
-        case KvMethod::delete_range:
-            return Translator().translate<etcd::DeleteRangeRequest>(bytes);
-        case KvMethod::txn:
-            break;
-    }
-    return Translator().translate<etcd::TxnRequest>(bytes);
+    constexpr std::array by_method{
+        &Translator::translate<etcd::RangeRequest>, &Translator::translate<etcd::PutRequest>,
+        &Translator::translate<etcd::DeleteRangeRequest>, &Translator::translate<etcd::TxnRequest>};
+    return std::invoke(by_method.at(static_cast<std::size_t>(method)), Translator(), bytes);
 }
 
 }  // namespace whitewater::server

@@ -51,13 +51,11 @@ void fill(etcd::TxnResponse& response, const kv::Transaction& transaction,
 }
 
 template <class Response, class... Parts>
-std::string encoded(const Responder& responder, const kv::Answer& answer, const Parts&... parts) {
+std::string encoded(const etcd::Header& header, const kv::Answer& answer, const Parts&... parts) {
     Response response;
     fill(response, parts..., answer);
+    *response.mutable_header() = header;
     response.mutable_header()->set_revision(answer.revision);
-    response.mutable_header()->set_cluster_id(responder.cluster);
-    response.mutable_header()->set_member_id(responder.member);
-    response.mutable_header()->set_raft_term(responder.term);
     return response.SerializeAsString();
 }
 
@@ -75,18 +73,18 @@ Status status_of(const kv::Answer& answer) {
 }
 
 std::string encode_response(KvMethod method, const kv::Transaction& transaction,
-                            const kv::Answer& answer, const Responder& responder) {
+                            const kv::Answer& answer, const etcd::Header& header) {
     switch (method) {
         case KvMethod::range:
-            return encoded<etcd::RangeResponse>(responder, answer.parts.at(0));
+            return encoded<etcd::RangeResponse>(header, answer.parts.at(0));
         case KvMethod::put:
-            return encoded<etcd::PutResponse>(responder, answer.parts.at(0));
+            return encoded<etcd::PutResponse>(header, answer.parts.at(0));
         case KvMethod::delete_range:
-            return encoded<etcd::DeleteRangeResponse>(responder, answer.parts.at(0));
+            return encoded<etcd::DeleteRangeResponse>(header, answer.parts.at(0));
         case KvMethod::txn:
             break;
     }
-    return encoded<etcd::TxnResponse>(responder, answer, transaction);
+    return encoded<etcd::TxnResponse>(header, answer, transaction);
 }
 
 }  // namespace whitewater::server

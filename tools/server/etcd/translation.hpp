@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "kv/transactions/transaction.hpp"
+#include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/methods.hpp"
 #include "tools/server/grpc/call.hpp"
 
@@ -18,18 +19,12 @@ struct KvRequest {
 // Returns the error with which etcd refuses the request, if it does. Accepts any bytes.
 std::variant<KvRequest, Status> decode_request(KvMethod method, std::string_view bytes);
 
-// The parts of a response's header that don't come from the store.
-struct Responder {
-    std::uint64_t cluster = 0;
-    std::uint64_t member = 0;
-    std::uint64_t term = 0;
-};
-
 // Returns the error of an answer that has failed, and ok for any other.
 Status status_of(const kv::Answer& answer);
+// Takes the revision from `answer`, and the rest of the response's header from `header`.
 // REQUIRES: `answer` is that of `transaction`, which decode_request() made for `method`, and it has
 // not failed.
 std::string encode_response(KvMethod method, const kv::Transaction& transaction,
-                            const kv::Answer& answer, const Responder& responder);
+                            const kv::Answer& answer, const etcd::Header& header);
 
 }  // namespace whitewater::server
