@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -23,13 +24,6 @@ namespace {
 std::string_view trimmed(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
     return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
-
-std::string in_lower_case(std::string_view text) {
-    std::string result(text);
-    for (char& letter : result)
-        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-    return result;
 }
 
 struct Amount {
@@ -58,7 +52,7 @@ std::uint64_t bytes_in(std::string_view unit) {
 
 scenarios::Quantity<std::uint64_t> read_bytes(std::string_view text) {
     const auto [number, name] = split(text);
-    const std::uint64_t unit = bytes_in(in_lower_case(name));
+    const std::uint64_t unit = bytes_in(boost::to_lower_copy(name));
     const std::size_t point = number.find('.');
     const std::string digits = point == std::string::npos ? "0" : number.substr(point + 1);
     const auto whole = scenarios::read_count(number.substr(0, point)).value;
@@ -85,18 +79,18 @@ scenarios::Quantity<std::uint64_t> read_number(std::string_view text) {
 }
 
 bool is_on(std::string_view text) {
-    const std::string word = in_lower_case(text);
+    const std::string word = boost::to_lower_copy(std::string(text));
     return word == "on" || word == "true" || word == "yes";
 }
 
 bool is_off(std::string_view text) {
-    const std::string word = in_lower_case(text);
+    const std::string word = boost::to_lower_copy(std::string(text));
     return word == "off" || word == "false" || word == "no" || word == "none" || word == "0";
 }
 
 Endpoint read_url(std::string_view text) {
     text = trimmed(text);
-    const std::string lower = in_lower_case(text);
+    const std::string lower = boost::to_lower_copy(std::string(text));
     Scheme scheme = Scheme::none;
     if (lower.starts_with("http://")) scheme = Scheme::http;
     if (lower.starts_with("https://")) scheme = Scheme::https;

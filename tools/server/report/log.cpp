@@ -4,20 +4,17 @@
 #include <fmt/chrono.h>
 
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "tools/server/net/event_loop.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 
-void log(Level level, std::string_view event, std::initializer_list<LogField> fields) {
+void log(Level level, std::string_view event, const nlohmann::ordered_json& fields) {
     constexpr std::array levels{"info", "warning", "error"};
     nlohmann::ordered_json object{{"level", levels.at(static_cast<std::size_t>(level))},
                                   {"event", event}};
-    for (const LogField& field : fields)
-        std::visit([&](const auto& value) { object[std::string(field.first)] = value; },
-                   field.second);
+    object.update(fields);
     const std::string text = object.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
 
     static std::map<std::string, LocalTime> recent;

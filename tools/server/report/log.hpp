@@ -2,19 +2,16 @@
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
-#include <string>
+#include <nlohmann/json.hpp>
 #include <string_view>
-#include <utility>
-#include <variant>
 
 namespace whitewater::server {
 
 enum class Level : std::uint8_t { info, warning, error };
-using LogField = std::pair<std::string_view, std::variant<std::string, std::uint64_t>>;
 
 // Writes {"time":"2025-01-31T12:00:00.000000Z","level":"info","event":...} with these fields. A
 // line that repeats one of the last ten seconds is left out.
-void log(Level level, std::string_view event, std::initializer_list<LogField> fields = {});
+void log(Level level, std::string_view event,
+         const nlohmann::ordered_json& fields = nlohmann::ordered_json::object());
 
 }  // namespace whitewater::server
