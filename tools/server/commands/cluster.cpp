@@ -22,8 +22,8 @@ std::string role_of(NodeId server, const LocalCluster::State& state) {
     if (!state.process) return "down";
     if (state.is_paused) return "paused";
     if (!state.has_answered) return "silent";
-    if (state.leader == nobody) return "no leader";
-    return state.leader == server ? "leader" : "follower";
+    if (state.leader() == nobody) return "no leader";
+    return state.leader() == server ? "leader" : "follower";
 }
 
 int status(const LocalCluster& cluster, NodeSet) {
@@ -38,8 +38,9 @@ int status(const LocalCluster& cluster, NodeSet) {
         };
         const bool is_plain = state.problem.empty() || state.problem.ends_with("no leader");
         text += fmt::format(
-            row, name_of(server), role_of(server, state), cell(state.term), cell(state.applied),
-            cell(state.revision), state.process ? std::to_string(*state.process) : "-",
+            row, name_of(server), role_of(server, state), cell(state.answer.raft_term()),
+            cell(state.answer.raft_applied_index()), cell(state.answer.header().revision()),
+            state.process ? std::to_string(*state.process) : "-",
             to_text(cluster.config()[server].client) + (is_plain ? "" : "  " + state.problem));
     }
     if (const NodeSet side = cluster.partition(); !side.is_empty())

@@ -43,7 +43,8 @@ struct Targets {
 
     std::vector<Connection::Target> servers;
     Source source = Source::endpoints;
-    std::uint64_t cluster = 0;  // of the file
+    std::uint64_t cluster = 0;            // of the file
+    std::optional<TlsFiles> usual_tls{};  // applies unless the options name other files
 
     // Returns an error if this answer to Status shows that the user didn't mean its server. Another
     // store may listen at an address that the user hasn't typed, and must not be written to.

@@ -11,7 +11,6 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/server/disk/data_directory.hpp"
-#include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/methods.hpp"
 #include "tools/whitewater/support/files.hpp"
 
@@ -29,13 +28,8 @@ bool is_paused(pid_t process) {
 }
 
 void fill(LocalCluster::State& state, const Status& status, const std::string& bytes) {
-    etcd::StatusResponse response;
-    state.has_answered = status.code == Code::ok && response.ParseFromString(bytes);
-    state.leader = node(static_cast<std::uint32_t>(response.leader()));
-    state.term = response.raft_term();
-    state.applied = response.raft_applied_index();
-    state.revision = response.header().revision();
-    state.problem = response.errors().empty() ? status.message : response.errors(0);
+    state.has_answered = status.code == Code::ok && state.answer.ParseFromString(bytes);
+    state.problem = state.answer.errors().empty() ? status.message : state.answer.errors(0);
 }
 
 }  // namespace
@@ -62,8 +56,7 @@ NodeSet LocalCluster::running() const {
 }
 
 LocalCluster::States LocalCluster::states() const {
-    const std::optional<TlsFiles>& files = config_.client_tls;
-    const Result<Tls> tls = files ? load_tls(as_client(*files), TlsRole::client) : Tls();
+    const Result<Tls> tls = load_tls(as_client(config_.client_tls), TlsRole::client);
     EventLoop loop;
     std::list<Channel> channels;
     States states;
@@ -88,7 +81,8 @@ LocalCluster::States LocalCluster::states() const {
 NodeId LocalCluster::leader_in(const States& states) {
     NodeId leader;
     for (const auto& [server, state] : states)
-        if (state.leader == server && (leader == nobody || state.term > states.at(leader).term))
+        if (state.leader() == server &&
+            (leader == nobody || state.answer.raft_term() > states.at(leader).answer.raft_term()))
             leader = server;
     return leader;
 }

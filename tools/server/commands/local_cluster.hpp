@@ -4,6 +4,7 @@
 #include <sys/types.h>
 
 #include "tools/server/commands/commands.hpp"
+#include "tools/server/etcd/api.pb.h"
 
 namespace whitewater::server {
 
@@ -15,11 +16,10 @@ class LocalCluster {
         std::optional<pid_t> process;  // nullopt: it is down
         bool is_paused = false;
         bool has_answered = false;  // the rest is from its answer
-        NodeId leader{};
-        std::uint64_t term = 0;
-        std::uint64_t applied = 0;
-        std::int64_t revision = 0;
+        etcd::StatusResponse answer{};
         std::string problem{};
+
+        NodeId leader() const { return node(static_cast<std::uint32_t>(answer.leader())); }
     };
     using States = std::map<NodeId, State>;
 

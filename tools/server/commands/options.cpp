@@ -16,41 +16,35 @@ using tools::text_of;
 
 namespace {
 
-struct Endpoints {
-    std::vector<Address> addresses;
-    std::optional<TlsFiles> tls;
-    Targets::Source source = Targets::Source::endpoints;
-    std::uint64_t cluster = 0;
-};
-
-Result<Endpoints> endpoints_in(const std::string& list) {
-    Endpoints endpoints;
+Result<Targets> endpoints_in(const std::string& list) {
+    Targets targets;
     std::istringstream words(list + ",");
     for (std::string word; std::getline(words, word, ',');) {
         const auto [scheme, address] = read_url(word);
-        if (scheme == Scheme::https) endpoints.tls.emplace();
+        if (scheme == Scheme::https) targets.usual_tls.emplace();
         if (!address)
             return about("--endpoints",
                          fmt::format("expected a host and a port, such as 127.0.0.1:2379, but "
                                      "found '{}'",
                                      word));
-        endpoints.addresses.push_back(*address);
+        targets.servers.push_back({*address});
     }
-    return endpoints;
+    return targets;
 }
 
-Result<Endpoints> endpoints_of(const Parsed& parsed) {
+// Returns servers that have only their addresses so far.
+Result<Targets> endpoints_of(const Parsed& parsed) {
     if (parsed.options.count("endpoints") != 0) return endpoints_in(text_of(parsed, "endpoints"));
     const std::string file = file_of(parsed, "config");
     if (parsed.options["config"].defaulted() && !std::filesystem::exists(file))
-        return Endpoints{{{"127.0.0.1", 2379}}, {}, Targets::Source::usual_port};
+        return Targets{{Connection::Target{{"127.0.0.1", 2379}}}, Targets::Source::usual_port};
     const Result<Config> config = load_config(file);
     if (!config) return config.errors();
-    Endpoints endpoints{{}, config.value().client_tls, Targets::Source::file, config.value().id()};
+    Targets targets{
+        {}, Targets::Source::file, config.value().id(), as_client(config.value().client_tls)};
     for (const ServerConfig& each : config.value().servers)
-        endpoints.addresses.push_back(each.client);
-    if (endpoints.tls) endpoints.tls = as_client(*endpoints.tls);
-    return endpoints;
+        targets.servers.push_back({each.client});
+    return targets;
 }
 
 }  // namespace
@@ -130,19 +124,17 @@ Result<Targets> targets_of(const Parsed& parsed) {
     std::vector<Diagnostic> errors;
     const Duration timeout = duration_of(parsed, "timeout", errors);
     if (!errors.empty()) return errors;
-    const Result<Endpoints> endpoints = endpoints_of(parsed);
-    if (!endpoints) return endpoints.errors();
+    Result<Targets> targets = endpoints_of(parsed);
+    if (!targets) return targets;
     const TlsFiles given{file_of(parsed, "cert"), file_of(parsed, "key"),
                          file_of(parsed, "cacert")};
     if (given.certificate.empty() != given.key.empty())
         return about("--cert", "a certificate and its --key belong together");
     const bool is_given = !given.authority.empty() || !given.certificate.empty();
-    const std::optional<TlsFiles> files = is_given ? given : endpoints.value().tls;
-    const Result<Tls> tls = files ? load_tls(*files, TlsRole::client) : Tls();
+    const Result<Tls> tls = load_tls(is_given ? given : targets.value().usual_tls, TlsRole::client);
     if (!tls) return tls.errors();
-    Targets targets{{}, endpoints.value().source, endpoints.value().cluster};
-    for (const Address& address : endpoints.value().addresses)
-        targets.servers.push_back({address, tls.value(), timeout});
+    for (Connection::Target& server : targets.value().servers)
+        server = {server.address, tls.value(), timeout};
     return targets;
 }
 

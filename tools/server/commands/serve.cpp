@@ -18,12 +18,9 @@ using tools::text_of;
 namespace {
 
 Result<Server::Certificates> certificates_of(const Config& config) {
-    const auto load = [](const std::optional<TlsFiles>& files, TlsRole role) {
-        return files ? load_tls(*files, role) : Tls();
-    };
-    const std::array loaded{load(config.client_tls, TlsRole::server),
-                            load(config.peer_tls, TlsRole::server),
-                            load(config.peer_tls, TlsRole::client)};
+    const std::array loaded{load_tls(config.client_tls, TlsRole::server),
+                            load_tls(config.peer_tls, TlsRole::server),
+                            load_tls(config.peer_tls, TlsRole::client)};
     for (const Result<Tls>& each : loaded)
         if (!each) return each.errors();
     return Server::Certificates{loaded[0].value(), loaded[1].value(), loaded[2].value()};

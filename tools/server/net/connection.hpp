@@ -25,9 +25,9 @@ class Connection {
     };
     struct Target {
         Address address;
-        Tls tls;
+        Tls tls{};
         // The connection fails if the other machine acknowledges nothing for this long.
-        Duration patience;
+        Duration patience{};
     };
 
     // Returns a connection that dials when it is started.

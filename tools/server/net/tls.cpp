@@ -32,7 +32,8 @@ Diagnostic unusable(const std::string& file, const char* what) {
 
 }  // namespace
 
-Result<Tls> load_tls(const TlsFiles& files, TlsRole role) {
+Result<Tls> load_tls(const std::optional<TlsFiles>& files, TlsRole role) {
+    if (!files) return Tls();
     const bool is_server = role == TlsRole::server;
     const Tls tls(SSL_CTX_new(is_server ? TLS_server_method() : TLS_client_method()), SSL_CTX_free);
     SSL_CTX* const context = tls.get();
@@ -40,17 +41,18 @@ Result<Tls> load_tls(const TlsFiles& files, TlsRole role) {
     SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context, 0);
-    if (!files.certificate.empty()) {
-        if (SSL_CTX_use_certificate_chain_file(context, files.certificate.c_str()) != 1)
-            return unusable(files.certificate, "a certificate");
-        if (SSL_CTX_use_PrivateKey_file(context, files.key.c_str(), SSL_FILETYPE_PEM) != 1 ||
+    if (!files->certificate.empty()) {
+        if (SSL_CTX_use_certificate_chain_file(context, files->certificate.c_str()) != 1)
+            return unusable(files->certificate, "a certificate");
+        if (SSL_CTX_use_PrivateKey_file(context, files->key.c_str(), SSL_FILETYPE_PEM) != 1 ||
             SSL_CTX_check_private_key(context) != 1)
-            return unusable(files.key, "the key of the certificate");
+            return unusable(files->key, "the key of the certificate");
     }
-    if (!files.authority.empty() && SSL_CTX_load_verify_file(context, files.authority.c_str()) != 1)
-        return unusable(files.authority, "the certificate of an authority");
-    if (files.authority.empty() && !is_server) SSL_CTX_set_default_verify_paths(context);
-    if (!files.authority.empty() || !is_server)
+    if (!files->authority.empty() &&
+        SSL_CTX_load_verify_file(context, files->authority.c_str()) != 1)
+        return unusable(files->authority, "the certificate of an authority");
+    if (files->authority.empty() && !is_server) SSL_CTX_set_default_verify_paths(context);
+    if (!files->authority.empty() || !is_server)
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
     // The trusted certificate need not be a root.
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "sim/base/result.hpp"
@@ -22,8 +23,8 @@ struct TlsFiles {
 
 // Returns the files with which a client on a server's own machine can talk to it: it trusts the
 // server's certificate, and shows the same one if that is necessary.
-inline TlsFiles as_client(const TlsFiles& server) {
-    if (server.authority.empty()) return {"", "", server.certificate};
+inline std::optional<TlsFiles> as_client(const std::optional<TlsFiles>& server) {
+    if (server && server->authority.empty()) return TlsFiles{"", "", server->certificate};
     return server;
 }
 
@@ -32,7 +33,7 @@ enum class TlsRole : std::uint8_t { server, client };
 // The settings of OpenSSL for one role. Null means no TLS.
 using Tls = std::shared_ptr<ssl_ctx_st>;
 
-// Returns an error that names the file if one can't be used.
-Result<Tls> load_tls(const TlsFiles& files, TlsRole role);
+// Returns an error that names the file if one can't be used. Without `files`, returns null.
+Result<Tls> load_tls(const std::optional<TlsFiles>& files, TlsRole role);
 
 }  // namespace whitewater::server
