@@ -111,9 +111,12 @@ int perform(const Parsed& parsed, KvMethod method, const google::protobuf::Messa
         .perform(response);
 }
 
-// Returns the exit code if the command ends here.
-std::optional<int> parse(const Words& words, const tools::Help& help, std::size_t operands,
+// Adds the exit codes to the help. Returns the exit code if the command ends here.
+std::optional<int> parse(const Words& words, tools::Help help, std::size_t operands,
                          Parsed& parsed) {
+    help.about +=
+        "\nExit codes: 0 done, 1 no such key, 2 bad input, 4 not done, 8 the outcome is unknown.\n";
+    help.needs_file = false;
     po::options_description options("options");
     if (operands == 1) options.add_options()("prefix", "mean all keys that begin with KEY");
     add_target_options(options);
@@ -138,19 +141,12 @@ Message for_keys(const Parsed& parsed) {
     return message;
 }
 
-constexpr std::string_view exit_codes =
-    "Exit codes: 0 done, 1 no such key, 2 bad input, 4 not done, 8 the outcome is unknown.\n";
-
-tools::Help help_of(const char* usage, std::string_view about) {
-    return {usage, fmt::format("{}\n{}", about, exit_codes), false};
-}
-
 }  // namespace
 
 int key_put_command(const Words& words) {
-    const tools::Help help = help_of("usage: whitewater put [OPTION]... KEY VALUE",
-                                     "Writes a key of a real cluster. If VALUE is -, it comes from "
-                                     "standard input. After --, words may begin with a dash.");
+    const tools::Help help{"usage: whitewater put [OPTION]... KEY VALUE",
+                           "Writes a key of a real cluster. If VALUE is -, it comes from "
+                           "standard input. After --, words may begin with a dash."};
     Parsed parsed;
     if (const auto code = parse(words, help, 2, parsed)) return *code;
     etcd::PutRequest request;
@@ -165,10 +161,10 @@ int key_put_command(const Words& words) {
 }
 
 int key_get_command(const Words& words) {
-    const tools::Help help =
-        help_of("usage: whitewater get [OPTION]... KEY",
-                "Prints the value of a key of a real cluster. The read is linearizable. With "
-                "--prefix, it prints a line for each key: the key, a tab, and the value.");
+    const tools::Help help{
+        "usage: whitewater get [OPTION]... KEY",
+        "Prints the value of a key of a real cluster. The read is linearizable. With "
+        "--prefix, it prints a line for each key: the key, a tab, and the value."};
     Parsed parsed;
     if (const auto code = parse(words, help, 1, parsed)) return *code;
     etcd::RangeResponse response;
@@ -187,9 +183,9 @@ int key_get_command(const Words& words) {
 }
 
 int key_delete_command(const Words& words) {
-    const tools::Help help =
-        help_of("usage: whitewater delete [OPTION]... KEY",
-                "Deletes a key of a real cluster. It is no error if the key doesn't exist.");
+    const tools::Help help{
+        "usage: whitewater delete [OPTION]... KEY",
+        "Deletes a key of a real cluster. It is no error if the key doesn't exist."};
     Parsed parsed;
     if (const auto code = parse(words, help, 1, parsed)) return *code;
     etcd::DeleteRangeResponse response;

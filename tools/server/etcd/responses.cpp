@@ -74,17 +74,11 @@ Status status_of(const kv::Answer& answer) {
 
 std::string encode_response(KvMethod method, const kv::Transaction& transaction,
                             const kv::Answer& answer, const etcd::Header& header) {
-    switch (method) {
-        case KvMethod::range:
-            return encoded<etcd::RangeResponse>(header, answer.parts.at(0));
-        case KvMethod::put:
-            return encoded<etcd::PutResponse>(header, answer.parts.at(0));
-        case KvMethod::delete_range:
-            return encoded<etcd::DeleteRangeResponse>(header, answer.parts.at(0));
-        case KvMethod::txn:
-            break;
-    }
-    return encoded<etcd::TxnResponse>(header, answer, transaction);
+    if (method == KvMethod::txn) return encoded<etcd::TxnResponse>(header, answer, transaction);
+    const kv::Answer& only = answer.parts.at(0);
+    if (method == KvMethod::range) return encoded<etcd::RangeResponse>(header, only);
+    if (method == KvMethod::put) return encoded<etcd::PutResponse>(header, only);
+    return encoded<etcd::DeleteRangeResponse>(header, only);
 }
 
 }  // namespace whitewater::server
