@@ -8,17 +8,13 @@ namespace whitewater::scenarios {
 Draft draft_of(const Scenario& scenario) {
     Draft draft;
     draft.setup = scenario.setup;
-    Duration pause;
     for (const Step& step : scenario.steps) {
         const auto* wait = std::get_if<Wait>(&step.action);
-        if (wait != nullptr && step.depth == 0) {
-            pause = pause + wait->lasting;
-            continue;
-        }
-        draft.steps.push_back({pause, step.action, step.depth});
-        pause = {};
+        if (wait != nullptr && step.depth == 0)
+            draft.rest = draft.rest + wait->lasting;
+        else
+            draft.steps.push_back({std::exchange(draft.rest, {}), step.action, step.depth});
     }
-    draft.rest = pause;
     return draft;
 }
 

@@ -49,164 +49,135 @@ bool is_repair(const FaultStep& step) {
 }
 
 // Collects variants of one step.
-class StepVariants {
-  public:
-    StepVariants(const Draft& draft, std::size_t step) : draft_(draft), step_(step) {}
+struct StepVariants {
+    const Draft& draft;
+    std::size_t step;
+    std::vector<Draft> drafts{};
 
-    std::vector<Draft> drafts() { return std::move(drafts_); }
-
-    // Simplifies each kind of step that has something to simplify.
-    void simplify(const FaultStep& fault) {
-        if (fault.lasting) change<FaultStep>([](FaultStep& f) { f.lasting.reset(); });
-        if (fault.is_precaution && !is_repair(fault))
-            change<FaultStep>([](FaultStep& f) { f.is_precaution = false; });
-        simplify_nodes(fault);
-        if (const auto* on = std::get_if<OnMachines>(&fault.fault))
-            if (const auto* crash = std::get_if<Crash>(&on->fault)) simplify_crash(*crash);
-        if (const auto* on = std::get_if<OnLinks>(&fault.fault)) simplify_links(*on);
-        if (const auto* partition = std::get_if<Partition>(&fault.fault))
-            for (const Selector& group : partition->groups)
-                if (group.items.size() == 1) become(Isolate{group, std::nullopt});
-    }
-    void simplify(const ClientOperation& operation) {
-        if (operation.via) change<ClientOperation>([](ClientOperation& o) { o.via.reset(); });
-        if (operation.kind != OperationKind::put && operation.kind != OperationKind::get)
-            change<ClientOperation>([](ClientOperation& o) {
-                o.kind = OperationKind::put;
-                o.expected.clear();
-                if (o.value.empty()) o.value = std::string(1, '0');
-            });
-    }
-    void simplify(const Administration& request) {
-        if (request.lasting) change<Administration>([](Administration& r) { r.lasting.reset(); });
-    }
-    void simplify(const Elect& elect) {
-        if (elect.within) change<Elect>([](Elect& e) { e.within.reset(); });
-    }
-    void simplify(const Load& load) {
-        if (load.is_precaution) change<Load>([](Load& l) { l.is_precaution = false; });
-        if (load.keys > 1) change<Load>([](Load& l) { l.keys = 1; });
-        if (load.mix.size() > 1)
-            for (std::size_t i = 0; i < load.mix.size(); ++i)
-                change<Load>([i](Load& l) {
-                    const Ratio share = l.mix[i].share;
-                    l.mix.erase(l.mix.begin() + static_cast<std::ptrdiff_t>(i));
-                    l.mix.front().share.ppm += share.ppm;
-                });
-    }
-    void simplify(const Chaos& chaos) {
-        if (chaos.clauses.size() > 1)
-            for (std::size_t i = 0; i < chaos.clauses.size(); ++i)
-                change<Chaos>([i](Chaos& c) {
-                    c.clauses.erase(c.clauses.begin() + static_cast<std::ptrdiff_t>(i));
-                });
-    }
-    template <class Other>
-    void simplify(const Other&) {}
-
-    // Rounds everything that has an amount.
-    void round(const FaultStep& fault) {
-        if (fault.lasting)
-            for (const Duration lasting : rounder(*fault.lasting))
-                if (lasting > Duration{})
-                    change<FaultStep>([lasting](FaultStep& f) { f.lasting = lasting; });
-        if (const auto* on = std::get_if<OnMachines>(&fault.fault))
-            round_fault<OnMachines>(on->fault);
-        if (const auto* on = std::get_if<OnLinks>(&fault.fault)) round_fault<OnLinks>(on->fault);
-    }
-    void round(const Chaos& chaos) { shorten(chaos); }
-    void round(const Load& load) { shorten(load); }
-    void round(const Administration& request) { shorten(request); }
-    template <class Other>
-    void round(const Other&) {}
-
-  private:
+    // Returns the step if it is of this kind, or null.
     template <class Kind>
-    void shorten(const Kind& step) {
-        const std::optional<Duration> before = step.lasting;
-        for (const Duration lasting : rounder(before.value_or(Duration{})))
-            if (lasting > Duration{} && lasting < before)
-                change<Kind>([lasting](Kind& shorter) { shorter.lasting = lasting; });
-    }
-    // Adds a draft in which `edit` has changed the step.
-    template <class Kind, class Edit>
-    void change(Edit edit) {
-        drafts_.push_back(draft_);
-        edit(std::get<Kind>(drafts_.back().steps[step_].action));
-    }
-    template <class Fault>
-    void become(Fault fault) {
-        change<FaultStep>([&fault](FaultStep& f) { f.fault = std::move(fault); });
+    const Kind* as() const {
+        return std::get_if<Kind>(&draft.steps[step].action);
     }
 
-    void simplify_nodes(const FaultStep& fault) {
-        const std::vector<const Selector*> selectors = selectors_of(fault);
-        for (std::size_t s = 0; s < selectors.size(); ++s)
-            for (std::size_t i = 0;
-                 selectors[s]->items.size() > 1 && i < selectors[s]->items.size(); ++i)
-                change<FaultStep>([s, i](FaultStep& f) {
-                    std::vector<SelectorItem>& items = selectors_of(f)[s]->items;
-                    items.erase(items.begin() + static_cast<std::ptrdiff_t>(i));
-                });
-    }
-    void simplify_crash(const Crash& crash) {
-        const auto edit = [this](auto simplified) {
-            change<FaultStep>([&simplified](FaultStep& f) {
-                simplified(std::get<Crash>(std::get<OnMachines>(f.fault).fault));
-            });
-        };
-        if (crash.at) edit([](Crash& c) { c.at.reset(); });
-        if (crash.style) edit([](Crash& c) { c.style.reset(); });
-    }
-    void simplify_links(const OnLinks& on) {
-        const bool is_one_node = on.links.from.items.size() == 1;
-        if (std::holds_alternative<Cut>(on.fault) && is_one_node)
-            become(Isolate{on.links.from, std::nullopt});
-        const auto* rule = std::get_if<MessageRule>(&on.fault);
-        if (rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100)))
-            change<FaultStep>([](FaultStep& f) {
-                std::get<MessageRule>(std::get<OnLinks>(f.fault).fault).share = Ratio::percent(100);
-            });
+    // Adds a copy of the draft. Returns its step, which the caller then changes.
+    template <class Kind>
+    Kind& add() {
+        return std::get<Kind>(drafts.emplace_back(draft).steps[step].action);
     }
 
-    template <class On, class Fault>
-    void round_fault(const Fault& fault) {
-        for (const std::int64_t unit : {100'000, 10'000, 1'000, 100}) {
-            Fault rounder_fault = fault;
-            round_amounts(rounder_fault, unit);
-            if (!(rounder_fault == fault))
-                change<FaultStep>(
-                    [&](FaultStep& f) { std::get<On>(f.fault).fault = rounder_fault; });
-        }
+    // Does the same, but returns the fault of the step.
+    template <class On>
+    decltype(On::fault)& add_fault() {
+        return std::get<On>(add<FaultStep>().fault).fault;
     }
-
-    const Draft& draft_;
-    std::size_t step_;
-    std::vector<Draft> drafts_;
 };
+
+template <class Item>
+void erase_at(std::vector<Item>& items, std::size_t index) {
+    items.erase(items.begin() + static_cast<std::ptrdiff_t>(index));
+}
+
+void simplify_fault(const FaultStep& fault, StepVariants& variants) {
+    if (fault.lasting) variants.add<FaultStep>().lasting.reset();
+    if (fault.is_precaution && !is_repair(fault)) variants.add<FaultStep>().is_precaution = false;
+
+    const std::vector<const Selector*> selectors = selectors_of(fault);
+    for (std::size_t s = 0; s < selectors.size(); ++s)
+        if (const std::size_t count = selectors[s]->items.size(); count > 1)
+            for (std::size_t i = 0; i < count; ++i)
+                erase_at(selectors_of(variants.add<FaultStep>())[s]->items, i);
+
+    if (const auto* on = std::get_if<OnMachines>(&fault.fault))
+        if (const auto* crash = std::get_if<Crash>(&on->fault)) {
+            if (crash->at) std::get<Crash>(variants.add_fault<OnMachines>()).at.reset();
+            if (crash->style) std::get<Crash>(variants.add_fault<OnMachines>()).style.reset();
+        }
+    if (const auto* on = std::get_if<OnLinks>(&fault.fault)) {
+        if (std::holds_alternative<Cut>(on->fault) && on->links.from.items.size() == 1)
+            variants.add<FaultStep>().fault = Isolate{on->links.from, std::nullopt};
+        const auto* rule = std::get_if<MessageRule>(&on->fault);
+        if (rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100)))
+            std::get<MessageRule>(variants.add_fault<OnLinks>()).share = Ratio::percent(100);
+    }
+    if (const auto* partition = std::get_if<Partition>(&fault.fault))
+        for (const Selector& group : partition->groups)
+            if (group.items.size() == 1)
+                variants.add<FaultStep>().fault = Isolate{group, std::nullopt};
+}
+
+void simplify_operation(const ClientOperation& operation, StepVariants& variants) {
+    if (operation.via) variants.add<ClientOperation>().via.reset();
+    if (operation.kind == OperationKind::put || operation.kind == OperationKind::get) return;
+    auto& put = variants.add<ClientOperation>();
+    put.kind = OperationKind::put;
+    put.expected.clear();
+    if (put.value.empty()) put.value = std::string(1, '0');
+}
+
+void simplify_load(const Load& load, StepVariants& variants) {
+    if (load.is_precaution) variants.add<Load>().is_precaution = false;
+    if (load.keys > 1) variants.add<Load>().keys = 1;
+    for (std::size_t i = 0; load.mix.size() > 1 && i < load.mix.size(); ++i) {
+        std::vector<Load::Share>& mix = variants.add<Load>().mix;
+        erase_at(mix, i);
+        mix.front().share.ppm += load.mix[i].share.ppm;
+    }
+}
+
+template <class On>
+void round_fault(const On& on, StepVariants& variants) {
+    for (const std::int64_t unit : {100'000, 10'000, 1'000, 100}) {
+        auto rounded = on.fault;
+        round_amounts(rounded, unit);
+        if (!(rounded == on.fault)) variants.add_fault<On>() = rounded;
+    }
+}
+
+template <class Kind>
+void shorten_step(const Kind& step, StepVariants& variants) {
+    const std::optional<Duration> before = step.lasting;
+    for (const Duration lasting : rounder(before.value_or(Duration{})))
+        if (lasting > Duration{} && lasting < before) variants.add<Kind>().lasting = lasting;
+}
 
 }  // namespace
 
 std::vector<Draft> with_simpler_step(const Draft& draft, std::size_t step) {
-    StepVariants variants(draft, step);
-    std::visit([&variants](const auto& action) { variants.simplify(action); },
-               draft.steps[step].action);
-    return variants.drafts();
+    StepVariants variants{draft, step};
+    if (const auto* fault = variants.as<FaultStep>()) simplify_fault(*fault, variants);
+    if (const auto* call = variants.as<ClientOperation>()) simplify_operation(*call, variants);
+    if (const auto* load = variants.as<Load>()) simplify_load(*load, variants);
+    if (const auto* request = variants.as<Administration>(); request && request->lasting)
+        variants.add<Administration>().lasting.reset();
+    if (const auto* elect = variants.as<Elect>(); elect && elect->within)
+        variants.add<Elect>().within.reset();
+    if (const auto* chaos = variants.as<Chaos>(); chaos && chaos->clauses.size() > 1)
+        for (std::size_t i = 0; i < chaos->clauses.size(); ++i)
+            erase_at(variants.add<Chaos>().clauses, i);
+    return std::move(variants.drafts);
 }
 
 std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step) {
-    std::vector<Draft> drafts;
+    StepVariants variants{draft, step};
     const bool is_rest = step == draft.steps.size();
     for (const Duration pause : rounder(is_rest ? draft.rest : draft.steps[step].after)) {
-        drafts.push_back(draft);
-        (is_rest ? drafts.back().rest : drafts.back().steps[step].after) = pause;
+        Draft& rounded = variants.drafts.emplace_back(draft);
+        (is_rest ? rounded.rest : rounded.steps[step].after) = pause;
     }
-    if (is_rest) return drafts;
-    StepVariants variants(draft, step);
-    std::visit([&variants](const auto& action) { variants.round(action); },
-               draft.steps[step].action);
-    for (Draft& variant : variants.drafts()) drafts.push_back(std::move(variant));
-    return drafts;
+    if (is_rest) return std::move(variants.drafts);
+
+    // Rounds everything that has an amount.
+    if (const auto* fault = variants.as<FaultStep>()) {
+        for (const Duration lasting : rounder(fault->lasting.value_or(Duration{})))
+            if (lasting > Duration{}) variants.add<FaultStep>().lasting = lasting;
+        if (const auto* on = std::get_if<OnMachines>(&fault->fault)) round_fault(*on, variants);
+        if (const auto* on = std::get_if<OnLinks>(&fault->fault)) round_fault(*on, variants);
+    }
+    if (const auto* chaos = variants.as<Chaos>()) shorten_step(*chaos, variants);
+    if (const auto* load = variants.as<Load>()) shorten_step(*load, variants);
+    if (const auto* request = variants.as<Administration>()) shorten_step(*request, variants);
+    return std::move(variants.drafts);
 }
 
 std::vector<Draft> with_plain_values(const Draft& draft) {
