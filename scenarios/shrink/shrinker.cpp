@@ -82,16 +82,13 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
     write_phase(0);
-    while (simplify(few_seeds)) {
-    }
+    simplify(few_seeds);
     write_plainly(Loads::written_out);
     do {
-        while (simplify(few_seeds)) {
-        }
+        simplify(few_seeds);
     } while (write_phase(many_seeds) || write_phase(most_seeds_without_phase));
     make_readable();
-    while (simplify(many_seeds)) {
-    }
+    simplify(many_seeds);
     prefer_small_seed();
     write_repairs();
     drop_cautions();
@@ -111,6 +108,7 @@ void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     best_.finding = result.findings.front();
     best_.events = result.figures.records;
     has_forgetful_start_ = has_forgetful_start(result);
+    has_improved_ = true;
     if (report_) report_(best_);
 }
 
@@ -210,19 +208,29 @@ void Shrinker::drop_cautions() {
         adopt_first(without_caution(draft(), i), 0);
 }
 
-// Returns whether it has found a simpler scenario.
-bool Shrinker::simplify(std::uint64_t other_seeds) {
-    bool is_simpler = remove_steps(0);
-    if (remove_steps(other_seeds)) is_simpler = true;
-    while (adopt_first(with_fewer_machines(draft()), many_seeds)) is_simpler = true;
-    while (adopt_first(with_default_settings(draft()), other_seeds)) is_simpler = true;
-    if (simplify_steps(other_seeds)) is_simpler = true;
-    return is_simpler;
+// Tries all simplifications, again and again until none of them succeeds.
+void Shrinker::simplify(std::uint64_t other_seeds) {
+    const auto exhaust = [this](std::uint64_t seeds, auto variants_of, auto... step) {
+        while (adopt_first(variants_of(draft(), step...), seeds)) {
+        }
+    };
+    do {
+        has_improved_ = false;
+        remove_steps(0);
+        remove_steps(other_seeds);
+        exhaust(many_seeds, with_fewer_machines);
+        exhaust(other_seeds, with_default_settings);
+        for (std::size_t i = 0; i < draft().steps.size(); ++i)
+            exhaust(other_seeds, with_simpler_step, i);
+        for (std::size_t i = 0; i <= draft().steps.size(); ++i)
+            exhaust(other_seeds, with_rounder_times, i);
+        exhaust(other_seeds, with_plain_values);
+        exhaust(other_seeds, with_plain_keys);
+    } while (has_improved_);
 }
 
 // Removes halves, quarters, and so on, down to single steps, from the end to the beginning.
-bool Shrinker::remove_steps(std::uint64_t other_seeds) {
-    bool is_shorter = false;
+void Shrinker::remove_steps(std::uint64_t other_seeds) {
     for (std::size_t size = std::max<std::size_t>(best_.scenario.steps.size() / 2, 1); size > 0;
          size /= 2) {
         std::size_t end = draft().steps.size();  // all steps from here on have been tried
@@ -236,25 +244,9 @@ bool Shrinker::remove_steps(std::uint64_t other_seeds) {
                 shorter.push_back(without_steps(current, first, last));
             }
             const auto found = adopt_first(shorter, other_seeds);
-            if (found) is_shorter = true;
             end -= std::min(end, size * (found ? *found + 1 : shorter.size()));
         }
     }
-    return is_shorter;
-}
-
-bool Shrinker::simplify_steps(std::uint64_t other_seeds) {
-    bool is_simpler = false;
-    const auto apply = [&](auto variants) {
-        while (adopt_first(variants(), other_seeds)) is_simpler = true;
-    };
-    for (std::size_t i = 0; i < draft().steps.size(); ++i)
-        apply([&] { return with_simpler_step(draft(), i); });
-    for (std::size_t i = 0; i <= draft().steps.size(); ++i)
-        apply([&] { return with_rounder_times(draft(), i); });
-    apply([&] { return with_plain_values(draft()); });
-    apply([&] { return with_plain_keys(draft()); });
-    return is_simpler;
 }
 
 // Adds what costs time in every run, but makes the scenario look like one that somebody wrote.

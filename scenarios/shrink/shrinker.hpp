@@ -67,9 +67,8 @@ class Shrinker {
     bool write_phase(std::uint64_t other_seeds);
     void write_repairs();
     void drop_cautions();
-    bool simplify(std::uint64_t other_seeds);
-    bool remove_steps(std::uint64_t other_seeds);
-    bool simplify_steps(std::uint64_t other_seeds);
+    void simplify(std::uint64_t other_seeds);
+    void remove_steps(std::uint64_t other_seeds);
     void make_readable();
     void prefer_small_seed();
 
@@ -86,6 +85,7 @@ class Shrinker {
     Report report_;
     Shrunk best_;
     bool has_forgetful_start_ = false;  // in the run of `best_`
+    bool has_improved_ = false;         // in this round of simplify()
     std::uint64_t most_events_ = 0;     // of a run that counts as simpler
     std::set<std::uint64_t> tried_;     // hashes of the scenarios that were run, with their seeds
 };
