@@ -188,15 +188,13 @@ void LivenessPhase::stop_removed_servers() {
         ever_stopped_.insert(id);
         cluster_.world().inject(sim::OnMachines{NodeSet::of(id), Crash{}});
     }
-    restart_stopped(applies_changes_late(cluster_) ? wanted | needed : wanted);
-}
 
-// A stopped server is wanted again if it is added, or if a new leader undoes or ignores its
-// removal.
-void LivenessPhase::restart_stopped(NodeSet wanted) {
-    const NodeSet returning = (stopped_ & wanted) - cluster_.up();
+    // A stopped server is wanted again if it is added, or if a new leader undoes or ignores its
+    // removal.
+    const NodeSet welcome = applies_changes_late(cluster_) ? wanted | needed : wanted;
+    const NodeSet returning = (stopped_ & welcome) - cluster_.up();
     if (!returning.is_empty()) cluster_.world().inject(sim::OnMachines{returning, Restart{}});
-    stopped_ = stopped_ - wanted;
+    stopped_ = stopped_ - welcome;
 }
 
 NodeSet LivenessPhase::missing_members() const {

@@ -66,7 +66,6 @@ class LivenessPhase {
     NodeSet choose_core();
     void widen_core();
     void prepare(const Setup& setup);
-    void restart_stopped(NodeSet wanted);
 
     kv::Cluster& cluster_;
     Administrator& administrator_;

@@ -40,28 +40,24 @@ bool RecoveryClients::lack_only_reads() const {
 void RecoveryClients::write(Worker& worker) {
     if (std::exchange(worker.is_done, false)) worker.has_written = false;
     ++worker.attempt;
-    kv::Task task;
-    task.op = operation_id(worker, "closing write");
-    task.patience = patience_of(worker);
-    task.request =
-        kv::Request::put("closing", fmt::format("closing{}.{}", worker.ordinal, worker.attempt));
-    task.done = [this, &worker](const kv::OperationResult& result) {
-        if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
-        worker.has_written = true;
-        read(worker);
-    };
-    cluster_.submit(worker.ordinal, std::move(task));
+    const std::string value = fmt::format("closing{}.{}", worker.ordinal, worker.attempt);
+    submit(worker, kv::Request::put("closing", value));
 }
 
-void RecoveryClients::read(Worker& worker) {
+// A read follows a write that was answered. After any failure, the client starts over.
+void RecoveryClients::submit(Worker& worker, kv::Request request) {
+    const bool is_read = request.kind == kv::OperationKind::get;
+    const Key key = is_read ? Key(seed_).with("closing read") : Key(seed_).with("closing write");
     kv::Task task;
-    task.op = operation_id(worker, "closing read");
-    task.request = kv::Request::get("closing");
-    task.timeout = read_timeout_;
+    task.op = {key.with(worker.ordinal).with(worker.attempt).bits() | 1};
+    task.request = std::move(request);
+    if (is_read) task.timeout = read_timeout_;
     task.patience = patience_of(worker);
-    task.done = [this, &worker](const kv::OperationResult& result) {
+    task.done = [this, &worker, is_read](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
-        finish(worker);
+        if (is_read) return finish(worker);
+        worker.has_written = true;
+        submit(worker, kv::Request::get("closing"));
     };
     cluster_.submit(worker.ordinal, std::move(task));
 }
@@ -78,10 +74,6 @@ void RecoveryClients::finish(Worker& worker) {
 std::int64_t RecoveryClients::patience_of(const Worker& worker) const {
     if (patience_ == Patience::usual) return 1;
     return std::int64_t{1} << std::min<std::uint64_t>(worker.attempt - 1, 3);
-}
-
-OperationId RecoveryClients::operation_id(const Worker& worker, const char* name) const {
-    return {Key(seed_).with(name).with(worker.ordinal).with(worker.attempt).bits() | 1};
 }
 
 }  // namespace whitewater::scenarios

@@ -38,10 +38,9 @@ class RecoveryClients {
     };
 
     void write(Worker& worker);
-    void read(Worker& worker);
+    void submit(Worker& worker, kv::Request request);
     void finish(Worker& worker);
     std::int64_t patience_of(const Worker& worker) const;
-    OperationId operation_id(const Worker& worker, const char* name) const;
 
     kv::Cluster& cluster_;
     std::uint64_t seed_;
