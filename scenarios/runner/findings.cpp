@@ -136,20 +136,14 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
                                       findings.front().name, findings.front().sentence);
     trace.findings.clear();
     for (const Finding& each : findings) {
-        trace.findings.push_back({name_of(each.verdict),
-                                  each.name,
-                                  each.id,
-                                  each.sentence,
-                                  each.at,
-                                  each.event,
-                                  static_cast<std::uint64_t>(each.where.line),
-                                  each.servers,
-                                  {},
-                                  each.events,
-                                  each.operations,
-                                  std::string(gravity_of(each))});
+        std::vector<sim::TraceFinding::Entry> entries;
+        entries.reserve(each.entries.size());
         for (const raft::EntryId entry : each.entries)
-            trace.findings.back().entries.push_back({entry.index.value, entry.term.value});
+            entries.push_back({entry.index.value, entry.term.value});
+        trace.findings.push_back({name_of(each.verdict), each.name, each.id, each.sentence, each.at,
+                                  each.event, static_cast<std::uint64_t>(each.where.line),
+                                  each.servers, std::move(entries), each.events, each.operations,
+                                  std::string(gravity_of(each))});
     }
 }
 
@@ -158,25 +152,19 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
     for (const sim::TraceFinding& each : trace.findings) {
         const std::optional<Verdict> verdict = verdict_named(each.verdict);
         if (!verdict) continue;
-        findings.push_back({*verdict,
-                            each.name,
-                            each.sentence,
-                            raft::old_signature(each.id),
-                            each.at,
-                            each.event,
-                            {},
-                            each.id,
-                            each.servers,
-                            {},
-                            each.events,
-                            each.operations});
+        Finding& finding = findings.emplace_back(make_finding(*verdict, each.id, each.sentence));
+        finding.name = each.name;
+        finding.at = each.at;
+        finding.event = each.event;
+        finding.where.line = static_cast<int>(each.line);
+        finding.servers = each.servers;
+        finding.events = each.events;
+        finding.operations = each.operations;
         const std::optional<raft::Check> check = raft::check_named(each.name);
-        findings.back().gravity =
-            raft::gravity_named(each.gravity)
-                .value_or(check ? check_row(*check).gravity : raft::Gravity{});
-        findings.back().where.line = static_cast<int>(each.line);
+        finding.gravity = raft::gravity_named(each.gravity)
+                              .value_or(check ? check_row(*check).gravity : raft::Gravity{});
         for (const sim::TraceFinding::Entry entry : each.entries)
-            findings.back().entries.push_back({{entry.term}, {entry.index}});
+            finding.entries.push_back({{entry.term}, {entry.index}});
     }
     return findings;
 }

@@ -92,7 +92,7 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
         case Pick::voters:
             return voters;
         case Pick::rest:
-            return context.rest == Rest::skipped ? NodeSet() : servers - context.named;
+            return servers - context.named;
         case Pick::majority:
             return sim::choose_nodes(voters, majority, context.key);
         case Pick::minority:
@@ -135,14 +135,13 @@ std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
     const std::vector<const Selector*>& line, Key key) const {
     Context context;
     context.allowed = cluster_.servers() | cluster_.clients();
-    context.rest = Rest::skipped;
+    context.named = context.allowed;  // so `rest` matches nothing in this first pass
     NodeSet named;
     for (std::size_t i = 0; i < line.size(); ++i) {
         context.key = key.with(i);
         named = named | nodes_of(*line[i], context);
         if (!line[i]->except.empty()) named = named | union_of(line[i]->except, context);
     }
-    context.rest = Rest::chosen;
     context.named = named;
     std::vector<NodeSet> chosen;
     for (std::size_t i = 0; i < line.size(); ++i) {

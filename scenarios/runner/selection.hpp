@@ -35,11 +35,9 @@ class Selection {
                                                          Key key) const;
 
   private:
-    enum class Rest { skipped, chosen };
     struct Context {
         NodeSet allowed;  // all nodes that `except` doesn't exclude
         NodeSet named;    // all nodes that the line names, not counting `rest`
-        Rest rest{};
         Key key{0};
     };
 

@@ -32,13 +32,10 @@ void MessageCounts::watch(const Condition& condition) {
     const auto* count = std::get_if<MessageCount>(&condition.test);
     if (count == nullptr) return;
     last_answer_ = std::max(last_answer_, count->answer);
-    if (!count->since_name.empty()) {
+    if (!count->since_name.empty())
         at_named_[count->since_name] = {};
-        return;
-    }
-    if (at_.contains(count->since.us)) return;
-    at_[count->since.us] = {};
-    cluster_.world().call_at(count->since, *this, static_cast<std::uint64_t>(count->since.us));
+    else if (at_.try_emplace(count->since.us).second)
+        cluster_.world().call_at(count->since, *this, static_cast<std::uint64_t>(count->since.us));
 }
 
 void MessageCounts::act(std::uint64_t microseconds) {

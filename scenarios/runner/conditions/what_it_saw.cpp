@@ -44,28 +44,26 @@ std::string convergence(const kv::Cluster& cluster) {
     if (cluster.is_converged()) return "all running nodes agree";
     if (!cluster.lasting_leader()) return "a membership change is not complete";
     const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
-    const auto differs = [&](auto value_of) {
+    using View = kv::ServerView;
+    const auto differs = [&](auto field) {
         for (const NodeId id : cluster.converging_members())
-            if (value_of(cluster.view(id)) != value_of(model)) return true;
+            if (cluster.view(id).*field != model.*field) return true;
         return false;
     };
-    const auto compared = [&cluster](const char* format, auto value_of) {
+    const auto compared = [&cluster](const char* format, auto field) {
         return describe_each(cluster.converging_members(), [&](NodeId id) {
-            return NodePredicate::has(
-                fmt::format(fmt::runtime(format), value_of(cluster.view(id))));
+            const std::uint64_t value = (cluster.view(id).*field).value;
+            return NodePredicate::has(fmt::format(fmt::runtime(format), value));
         });
     };
-    const auto term = [](const kv::ServerView& view) { return view.term.value; };
-    const auto last = [](const kv::ServerView& view) { return view.last.value; };
-    const auto committed = [](const kv::ServerView& view) { return view.committed.value; };
-    const auto applied = [](const kv::ServerView& view) { return view.applied.value; };
-    if (differs(term)) return compared("term {}", term);
-    if (differs(last)) return compared("{} log entries", last);
-    if (differs(committed) || model.committed != model.last)
-        return compared("committed {} entries", committed) +
-               fmt::format(" of {}", model.last.value);
-    if (differs(applied) || model.applied != model.last)
-        return compared("applied {} entries", applied) + fmt::format(" of {}", model.last.value);
+    const std::string of_all = fmt::format(" of {}", model.last.value);
+
+    if (differs(&View::term)) return compared("term {}", &View::term);
+    if (differs(&View::last)) return compared("{} log entries", &View::last);
+    if (differs(&View::committed) || model.committed != model.last)
+        return compared("committed {} entries", &View::committed) + of_all;
+    if (differs(&View::applied) || model.applied != model.last)
+        return compared("applied {} entries", &View::applied) + of_all;
     return "the stores differ although all nodes applied the same number of entries";
 }
 

@@ -62,7 +62,8 @@ std::vector<FaultCounts::Idle> FaultCounts::never_fired() const {
     };
     std::set<std::pair<int, std::string_view>> done;
     for (const Injected& fault : steps_)
-        if (has_fired(fault)) done.insert(step_of(fault));
+        if (fault.ordinal != 0 && cluster_.world().fired(fault.ordinal) > 0)
+            done.insert(step_of(fault));
     std::vector<Idle> idle;
     for (const Injected& fault : steps_)
         if (!fault.is_precaution && done.insert(step_of(fault)).second)

@@ -51,10 +51,6 @@ class FaultCounts {
     std::vector<Idle> never_fired() const;
 
   private:
-    bool has_fired(const Injected& fault) const {
-        return fault.ordinal != 0 && cluster_.world().fired(fault.ordinal) > 0;
-    }
-
     const kv::Cluster& cluster_;
     std::vector<Injected> steps_;
     std::vector<std::string> needless_;

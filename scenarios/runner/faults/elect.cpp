@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "raft/configuration.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 
@@ -244,17 +245,14 @@ std::string Campaign::log_ends(NodeSet ahead) const {
         own.index == raft::Index{} ? "its log is empty" : "its log ends " + place(own);
     while (!ahead.is_empty()) {
         const raft::EntryId last = last_entry(cluster_.view(ahead.lowest()));
-        NodeSet same;
-        for (const NodeId id : ahead)
-            if (last_entry(cluster_.view(id)) == last) same.insert(id);
-        ahead = ahead - same;
-        std::string owners;
-        for (const NodeId id : same) {
-            const bool is_last = (same - NodeSet::first(id.value)).is_empty();
-            owners += (owners.empty() ? "" : is_last ? " and " : ", ") + name_of(id) + "'s";
+        std::vector<std::string> owners;
+        for (const NodeId id : NodeSet(ahead)) {
+            if (last_entry(cluster_.view(id)) != last) continue;
+            owners.push_back(name_of(id) + "'s");
+            ahead.erase(id);
         }
-        text += fmt::format(", {}{} {}", owners, own.index == raft::Index{} ? " ends" : "",
-                            place(last));
+        text += fmt::format(", {}{} {}", kv::joined(owners),
+                            own.index == raft::Index{} ? " ends" : "", place(last));
     }
     return text;
 }
