@@ -13,11 +13,6 @@ std::size_t index_of(const Step& step, const Scenario& scenario) {
     return static_cast<std::size_t>(&step - scenario.steps.data());
 }
 
-bool is_precaution(const Step& step) {
-    const auto* load = std::get_if<Load>(&step.action);
-    return load != nullptr && load->is_precaution;
-}
-
 // Returns true if the step says what should become of an operation, asks one node on purpose, or
 // looks at what clients wrote.
 bool looks_at_operations(const Step& step) {
@@ -97,8 +92,9 @@ std::vector<EmptyStep> StepRunner::empty_steps() const {
     std::vector<EmptyStep> empty = administrator_.empty_steps();
     for (const auto& [index, reason] : inputs.missing()) {
         const Step& step = scenario_.steps[index];
-        if (is_precaution(step)) continue;
-        const bool is_load = std::holds_alternative<Load>(step.action);
+        const auto* load = std::get_if<Load>(&step.action);
+        const bool is_load = load != nullptr;
+        if (is_load && load->is_precaution) continue;
         empty.push_back(
             {fmt::format("'{}' {} nothing", step.text, is_load ? "achieved" : "checked"), reason,
              step.at, is_load ? "no_success" : "no_input", step.text});

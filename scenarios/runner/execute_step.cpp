@@ -218,7 +218,7 @@ void StepRunner::execute(const Load& load, const Step& step) {
     settings.operations = load.operations;
     settings.tag = fmt::format("{}v", loads_.empty() ? "" : std::to_string(loads_.size() + 1));
     settings.on_failure = [this, number = loads_.size()] { note_failure(number); };
-    load_records_.push_back({&step, &load, ""});
+    load_records_.push_back({&step, load.lasting.has_value() || load.operations.has_value(), ""});
     loads_.push_back(std::make_unique<kv::Workload>(cluster_, std::move(settings)));
 }
 

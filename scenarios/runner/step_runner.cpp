@@ -192,29 +192,27 @@ void StepRunner::check_ending(const Awaiting& awaiting) {
 void StepRunner::check_watches() {
     if (watches_.empty()) return;
     const Time now = cluster_.world().now();
-    if (cluster_.changes() != checked_changes_) check_each_watch(now);
+    if (cluster_.changes() != checked_changes_)
+        for (ActiveWatch& active : watches_)
+            if (!is_kept(active)) break;
     // The next steps, which may change everything, are not a part of `for 1s`.
     std::erase_if(watches_, [now](const ActiveWatch& active) { return active.until <= now; });
 }
 
-void StepRunner::check_each_watch(Time now) {
-    for (ActiveWatch& active : watches_) {
-        const Watch& watch = *active.watch;
-        const bool holds = conditions().holds(watch.condition, active.key);
-        const bool wanted = watch.demand == Watch::Demand::always;
-        if (holds == wanted) {
-            if (active.had_input) continue;
-            const std::string missing =
-                missing_input(conditions(), watch.condition, watch.demand, active.key);
-            active.had_input = missing.empty();
-            note_input(*active.step, missing);
-            continue;
-        }
-        const char* name = wanted ? "always" : "never";
-        fail(Verdict::expectation, *active.step, name,
-             why_unmet(*active.step, active.key, "was violated", now));
-        return;
+bool StepRunner::is_kept(ActiveWatch& active) {
+    const Watch& watch = *active.watch;
+    const bool wanted = watch.demand == Watch::Demand::always;
+    if (conditions().holds(watch.condition, active.key) != wanted) {
+        fail(Verdict::expectation, *active.step, wanted ? "always" : "never",
+             why_unmet(*active.step, active.key, "was violated", cluster_.world().now()));
+        return false;
     }
+    if (active.had_input) return true;
+    const std::string missing =
+        missing_input(conditions(), watch.condition, watch.demand, active.key);
+    active.had_input = missing.empty();
+    note_input(*active.step, missing);
+    return true;
 }
 
 Time StepRunner::wakes_at() const {
@@ -227,21 +225,13 @@ Time StepRunner::wakes_at() const {
     return next;
 }
 
-namespace {
-
-bool ends_by_itself(const Load& load) {
-    return load.lasting.has_value() || load.operations.has_value();
-}
-
-}  // namespace
-
 bool StepRunner::is_over() const {
     if (!sequence_.is_over()) return false;
     if (!std::holds_alternative<Nothing>(cursor_)) return false;
     if (scenario_.setup.liveness == LivenessScope::off) return true;
     if (open_operations_ > 0 || administrator_.has_timed_requests()) return false;
     for (std::size_t i = 0; i < loads_.size(); ++i)
-        if (ends_by_itself(*load_records_[i].load) && !loads_[i]->is_done()) return false;
+        if (load_records_[i].ends_by_itself && !loads_[i]->is_done()) return false;
     return std::all_of(chaos_runs_.begin(), chaos_runs_.end(),
                        [](const auto& chaos) { return chaos->is_over(); });
 }

@@ -100,7 +100,7 @@ class StepRunner {
     // Where a load comes from, and its outcome.
     struct LoadRecord {
         const Step* step = nullptr;
-        const Load* load = nullptr;
+        bool ends_by_itself = false;
         std::string failure;  // what the first operation met if it failed
     };
 
@@ -128,7 +128,8 @@ class StepRunner {
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     void check_watches();
-    void check_each_watch(Time now);
+    // Returns false, and fails the run, if the watch is violated now.
+    bool is_kept(ActiveWatch& active);
     void note_input(const Step& step, const std::string& missing);
     void note_failure(std::size_t load);
     std::string why_empty(std::size_t load) const;
