@@ -3,15 +3,14 @@
 
 namespace whitewater::scenarios {
 
-namespace {
-
-// Lets the leader send `count` writes to these servers.
 void write_to(NodeSet group, std::uint32_t count, Script& script) {
     script.confine(group);
     for (; count > 0; --count) script.write(script.position.leader, Script::Answer::ignored);
     script.wait(script.setup().raft.heartbeat + script.trip() * 2);
     script.position.replicate(group);
 }
+
+namespace {
 
 void elect_among(NodeSet group, NodeId candidate, Script& script) {
     script.confine(group | NodeSet::of(candidate));

@@ -21,6 +21,8 @@ void play_game(Script& script);
 // Plays this many terms from the script's position on.
 void play_terms(Script& script, std::uint32_t count);
 
+// Lets the leader send `count` writes to these servers.
+void write_to(NodeSet group, std::uint32_t count, Script& script);
 // Lets the leader serve a write, and then asks the one before it for a read.
 void read_from_the_past(Script& script);
 

@@ -16,7 +16,8 @@ class TermOfGame {
         // A correct Raft refuses a hopeless candidate, and a broken one may not.
         const bool is_hopeless = script_.tries("hopeless candidates", 4);
         if (candidate == position_.leader) script_.reboot(alone);
-        if (!is_hopeless && !can_win(candidate)) catch_up(candidate);
+        if (!is_hopeless && !can_win(candidate))  // so it first catches up
+            write_to(script_.reached() | leader() | alone, 0, script_);
         const std::uint32_t size =
             position_.majority_for(candidate) - (script_.tries("too few voters", 8) ? 1 : 0);
         NodeSet voters = alone;
@@ -79,12 +80,6 @@ class TermOfGame {
                 rivals.insert(id);
         }
         return script_.one_of(rivals.is_empty() || draws["any"].one_in(5) ? others : rivals);
-    }
-
-    void catch_up(NodeId id) {
-        script_.confine(script_.reached() | leader() | NodeSet::of(id));
-        script_.wait(script_.setup().raft.heartbeat + script_.trip() * 2);
-        position_.replicate(script_.reached());
     }
 
     NodeSet audience() {
