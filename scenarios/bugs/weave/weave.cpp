@@ -207,16 +207,12 @@ Edit locate(const Change& change, std::string_view source) {
     if (find(found + 1) != tokens.end())
         throw std::runtime_error(change.place + ": error: " + change.source +
                                  " has this text more than once: add lines of context");
-    Edit edit{&change, 0, 0, 0};
     const auto at = [&](std::size_t i) { return found + static_cast<std::ptrdiff_t>(i); };
-    if (count > 0) {
-        edit.begin = at(first)->begin;
-        edit.end = at(first + count - 1)->begin + at(first + count - 1)->text.size();
-    } else {  // right behind the context, or right before it
-        edit.begin = first > 0 ? at(first - 1)->begin + at(first - 1)->text.size() : found->begin;
-        edit.end = edit.begin;
-    }
-    return edit;
+    const auto end_of = [&](std::size_t i) { return at(i)->begin + at(i)->text.size(); };
+    if (count > 0) return {&change, 0, at(first)->begin, end_of(first + count - 1)};
+    // An insertion goes right behind the context, or right before it.
+    const std::size_t gap = first > 0 ? end_of(first - 1) : found->begin;
+    return {&change, 0, gap, gap};
 }
 
 class Weaver {
@@ -299,22 +295,20 @@ std::string table_of(const std::vector<std::string>& names) {
 void weave_all(const fs::path& project, const fs::path& output, std::vector<fs::path> files) {
     std::sort(files.begin(), files.end());
     std::vector<std::string> names;
-    std::vector<Change> changes;
+    std::map<std::string, std::vector<Change>> by_source;
     for (const fs::path& file : files) {
         if (file.extension() == ".bug" && file.stem() != guards)
             names.push_back(file.stem().string());
-        for (Change& change : changes_of(file)) changes.push_back(std::move(change));
+        for (const Change& change : changes_of(file)) by_source[change.source].push_back(change);
     }
-    std::map<std::string, std::vector<const Change*>> by_source;
-    for (const Change& change : changes) by_source[change.source].push_back(&change);
     std::string outdated;
     for (const auto& [path, touching] : by_source) {
         const std::string source = read(project / path);
         std::vector<Edit> edits;
-        for (const Change* change : touching) {
-            const auto name = std::find(names.begin(), names.end(), change->bug);
+        for (const Change& change : touching) {
+            const auto name = std::find(names.begin(), names.end(), change.bug);
             try {
-                edits.push_back(locate(*change, source));
+                edits.push_back(locate(change, source));
                 if (name != names.end())
                     edits.back().number = static_cast<int>(name - names.begin()) + 1;
             } catch (const std::runtime_error& error) {
