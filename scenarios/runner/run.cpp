@@ -116,11 +116,7 @@ class Run {
             if (has_failed()) return;
             if (steps_.failure().has_value()) return add_of_step(*steps_.failure());
             if (steps_.is_over() || is_finished()) return;
-            if (cluster_.world().now() >= limit)
-                return add(
-                    Verdict::liveness, "limit.reached",
-                    fmt::format("the steps did not finish within the limit of {} because {}: {}",
-                                to_text(limit), steps_.what_is_running(), describe(cluster_)));
+            if (cluster_.world().now() >= limit) return add_limit_exceeded(limit);
             advance(std::min(steps_.wakes_at(), limit));
         }
     }
@@ -234,6 +230,12 @@ class Run {
         add(Verdict::interrupted, "interrupted.by_user",
             fmt::format("interrupted at {}", to_text(cluster_.world().now())));
         return true;
+    }
+
+    void add_limit_exceeded(Time limit) {
+        add(Verdict::liveness, "limit.reached",
+            fmt::format("the steps did not finish within the limit of {} because {}: {}",
+                        to_text(limit), steps_.what_is_running(), describe(cluster_)));
     }
 
     void add(Verdict verdict, std::string id, std::string sentence) {
