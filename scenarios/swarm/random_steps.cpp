@@ -19,8 +19,9 @@ class FaultDraw {
     FaultDraw(const Draws& draws, const Setup& setup)
         : draws_(draws), setup_(setup), timeout_(setup.raft.election.min) {}
 
-    // Returns steps that take about this long.
-    std::string steps(Duration lasting) {
+    // Returns steps that take about this long. `all` are the draws of the whole scenario.
+    std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
+        add_requests(all, swarm);
         add_machine_faults();
         if (setup_.raft.reads == ReadMode::lease)
             add_lease_faults();
@@ -36,7 +37,7 @@ class FaultDraw {
         return text + fmt::format("wait {}\n", to_text(lasting));
     }
 
-    // `all` are the draws of the whole scenario.
+  private:
     void add_requests(const Draws& all, const Swarm& swarm) {
         if (uses(Feature::membership, all, swarm)) add_churn(swarm);
         const bool demotes = draws_["demotes"].one_in(2) &&
@@ -51,7 +52,6 @@ class FaultDraw {
             add("snapshot", 4, "snapshot " + some_nodes("snapshot"));
     }
 
-  private:
     // Adds the clause to one of `rarity` phases.
     void add(std::string_view name, std::uint64_t rarity, const std::string& fault) {
         const Draws draws = draws_[name];
@@ -230,25 +230,19 @@ std::string reads_at_followers(const Setup& setup) {
 std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm) {
     if (draws["idle"].one_in(100) && setup.clients > 0 && setup.raft.heartbeat >= milliseconds(20))
         return "load c1 put 50% get 50% on 1 keys every 60s for 130s just in case\nwait 130s\n";
+    enum class Phase { quiet, faulty };
     std::string text;
     Duration total;
-    const auto next_length = [&](const Draws& phase) {
+    const auto add_phase = [&](const Draws& phase, Phase kind) {
         const Duration lasting = two_digits(setup.raft.election.min * phase.between(8, 30));
         total = total + lasting;
-        return lasting;
+        text += kind == Phase::quiet ? fmt::format("wait {}\n", to_text(lasting))
+                                     : FaultDraw(phase, setup).steps(draws, swarm, lasting);
     };
-    const auto add_quiet_phase = [&](const Draws& phase) {
-        text += fmt::format("wait {}\n", to_text(next_length(phase)));
-    };
-    const auto add_faults = [&](const Draws& phase) {
-        FaultDraw faults(phase, setup);
-        faults.add_requests(draws, swarm);
-        text += faults.steps(next_length(phase));
-    };
-    if (draws["quiet start"].one_in(4)) add_quiet_phase(draws["quiet start"]);
-    add_faults(draws["first"]);
-    if (draws["quiet"].one_in(4)) add_quiet_phase(draws["quiet"]);
-    if (draws["second"].one_in(3)) add_faults(draws["second"]);
+    if (draws["quiet start"].one_in(4)) add_phase(draws["quiet start"], Phase::quiet);
+    add_phase(draws["first"], Phase::faulty);
+    if (draws["quiet"].one_in(4)) add_phase(draws["quiet"], Phase::quiet);
+    if (draws["second"].one_in(3)) add_phase(draws["second"], Phase::faulty);
     return (swarm.base.steps.empty() ? reads_at_followers(setup) + long_log(setup, swarm) : "") +
            random_load(draws["load"], setup, two_digits(total)) + text;
 }
