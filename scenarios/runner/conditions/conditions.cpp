@@ -274,13 +274,12 @@ std::string describe(const kv::Cluster& cluster) {
     for (const NodeId id : cluster.servers()) {
         const kv::ServerView& view = cluster.view(id);
         if (!text.empty()) text += "; ";
-        if (!view.is_up) {
-            text += fmt::format("{} down", name_of(id));
-            continue;
-        }
-        text += fmt::format("{} {} in term {} (log {}, committed {}, applied {})", name_of(id),
-                            raft::name_of(view.role), view.term.value, view.last.value,
-                            view.committed.value, view.applied.value);
+        if (view.is_up)
+            text += fmt::format("{} {} in term {} (log {}, committed {}, applied {})", name_of(id),
+                                raft::name_of(view.role), view.term.value, view.last.value,
+                                view.committed.value, view.applied.value);
+        else
+            text += name_of(id) + " down";
     }
     if (cluster.configuration() != raft::Configuration(cluster.servers()))
         text += "; members " + describe(cluster.configuration());
