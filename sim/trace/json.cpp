@@ -19,22 +19,33 @@ namespace {
 
 constexpr std::size_t piece_size = std::size_t{64} * 1024;
 
-// Appends the lines of a trace.
+// Returns the first fact or text that belongs to event `seq` or a later one.
+template <class Row>
+auto first_from(const std::vector<Row>& rows, Seq seq) {
+    return std::partition_point(rows.begin(), rows.end(),
+                                [&](const Row& row) { return row.seq < seq; });
+}
+
+// Appends the lines of a trace in their order, from event `first` on.
 class LineWriter {
   public:
-    LineWriter(const Trace& trace, std::string& out)
-        : trace_(trace), names_(trace.schema), out_(out) {}
+    LineWriter(const Trace& trace, Seq first, std::string& out)
+        : trace_(trace),
+          names_(trace.schema),
+          out_(out),
+          fact_(first_from(trace.facts, first)),
+          text_(first_from(trace.texts, first)) {}
 
-    // Appends the facts of event 0, the beginning of the run, if there are any.
-    void beginning(std::size_t& fact) {
-        if (fact == trace_.facts.size() || trace_.facts[fact].seq != 0) return;
+    // Appends a line with the facts of event 0, the beginning of the run, if there are any.
+    void beginning() {
+        if (!has_fact_of(0)) return;
         out_ += "{\"seq\":0";
-        facts_of(0, fact);
-        out_ += '}';
+        facts_of(0);
+        out_ += "}\n";
     }
 
-    // Appends one event. Advances `fact` and `text` past the facts and the text of the event.
-    void event(const Record& record, std::size_t& fact, std::size_t& text) {
+    // Appends the next event, without a newline.
+    void event(const Record& record) {
         out_ += "{\"seq\":";
         append_number(out_, record.seq);
         out_ += ",\"t\":";
@@ -55,8 +66,9 @@ class LineWriter {
         column(names.a, record.a);
         column(names.b, record.b);
         details(trace_.details_of(record.seq));
-        text_of(record.seq, text);
-        facts_of(record.seq, fact);
+        if (text_ != trace_.texts.end() && text_->seq == record.seq)
+            append_string(out_ += ",\"text\":", text_++->text);
+        facts_of(record.seq);
         out_ += '}';
     }
 
@@ -125,20 +137,15 @@ class LineWriter {
         }
         out_ += ']';
     }
-    void text_of(Seq seq, std::size_t& text) {
-        if (text == trace_.texts.size() || trace_.texts[text].seq != seq) return;
-        key("text");
-        append_string(out_, trace_.texts[text++].text);
-    }
-    void facts_of(Seq seq, std::size_t& fact) {
-        const std::vector<Fact>& facts = trace_.facts;
-        if (fact == facts.size() || facts[fact].seq != seq) return;
-        out_ += ",\"set\":";
-        char separator = '[';
-        for (; fact < facts.size() && facts[fact].seq == seq; ++fact) {
-            out_ += separator;
-            append_fact(facts[fact]);
-            separator = ',';
+    bool has_fact_of(Seq seq) const { return fact_ != trace_.facts.end() && fact_->seq == seq; }
+
+    void facts_of(Seq seq) {
+        if (!has_fact_of(seq)) return;
+        out_ += ",\"set\":[";
+        append_fact(*fact_++);
+        while (has_fact_of(seq)) {
+            out_ += ',';
+            append_fact(*fact_++);
         }
         out_ += ']';
     }
@@ -158,15 +165,9 @@ class LineWriter {
     const Trace& trace_;
     Names names_;
     std::string& out_;
+    std::vector<Fact>::const_iterator fact_;           // the next one
+    std::vector<Trace::TextOf>::const_iterator text_;  // the next one
 };
-
-// Returns the position of the first fact or text that belongs to event `seq` or a later one.
-template <class Row>
-std::size_t first_from(const std::vector<Row>& rows, Seq seq) {
-    const auto found = std::partition_point(rows.begin(), rows.end(),
-                                            [&](const Row& row) { return row.seq < seq; });
-    return static_cast<std::size_t>(found - rows.begin());
-}
 
 }  // namespace
 
@@ -175,15 +176,10 @@ void write_jsonl(const Trace& trace, const TextOut& out) {
     CHECK(!broken, "{}", *broken);
     std::string piece = header_json(trace);
     piece += '\n';
-    LineWriter lines(trace, piece);
-    std::size_t fact = 0;
-    std::size_t text = 0;
-    if (!trace.facts.empty() && trace.facts.front().seq == 0) {
-        lines.beginning(fact);
-        piece += '\n';
-    }
+    LineWriter lines(trace, 0, piece);
+    lines.beginning();
     for (const Record& record : trace.records) {
-        lines.event(record, fact, text);
+        lines.event(record);
         piece += '\n';
         if (piece.size() >= piece_size) {
             out(piece);
@@ -202,9 +198,7 @@ std::string to_jsonl(const Trace& trace) {
 std::string event_json(const Trace& trace, Seq seq) {
     CHECK(seq >= 1 && seq <= trace.records.size(), "there is no event {}", seq);
     std::string line;
-    std::size_t fact = first_from(trace.facts, seq);
-    std::size_t text = first_from(trace.texts, seq);
-    LineWriter(trace, line).event(trace.records[seq - 1], fact, text);
+    LineWriter(trace, seq, line).event(trace.records[seq - 1]);
     return line;
 }
 
