@@ -103,10 +103,10 @@ void append_finding(std::string& out, const TraceFinding& finding) {
 class FieldReader {
   public:
     std::string string(const Json& object, const char* key) {
-        return read(object, key, string_in, std::string());
+        return required(string_in(member(object, key)), key);
     }
     std::uint64_t number(const Json& object, const char* key) {
-        return read(object, key, number_in, std::uint64_t{0});
+        return required(number_in(member(object, key)), key);
     }
     std::string optional_string(const Json& object, const char* key) {
         return object.contains(key) ? string(object, key) : std::string();
@@ -122,13 +122,16 @@ class FieldReader {
     }
     std::vector<std::string> strings(const Json& object, const char* key) {
         std::vector<std::string> result;
-        for (const Json& item : list(object, key)) {
-            std::optional<std::string> text = string_in(item);
-            if (!text) report(key);
-            result.push_back(text.value_or(std::string()));
-        }
+        for (const Json& item : list(object, key)) result.push_back(required(string_in(item), key));
         return result;
     }
+    // Returns the value. If there is none, reports `key` and returns an empty one.
+    template <class Value>
+    Value required(std::optional<Value> value, const char* key) {
+        if (!value) report(key);
+        return std::move(value).value_or(Value());
+    }
+
     void report(const char* key) {
         if (bad_key_.empty()) bad_key_ = key;
     }
@@ -136,13 +139,10 @@ class FieldReader {
     const std::string& bad_key() const { return bad_key_; }
 
   private:
-    template <class Parse, class Value>
-    Value read(const Json& object, const char* key, Parse parse, Value otherwise) {
-        if (const auto found = object.find(key); found != object.end()) {
-            if (auto value = parse(*found)) return *value;
-        }
-        report(key);
-        return otherwise;
+    // Returns an empty list if the key is missing, which is neither a string nor a number.
+    const Json& member(const Json& object, const char* key) const {
+        const auto found = object.find(key);
+        return found == object.end() ? empty_list_ : *found;
     }
 
     std::string bad_key_;
@@ -179,11 +179,8 @@ Schema schema_in(const Json& header, FieldReader& fields) {
     for (const Json& list : fields.list(*found, "labels"))
         schema.labels.push_back({fields.string(list, "name"), fields.strings(list, "words")});
     schema.fields = fields.strings(*found, "fields");
-    for (const Json& row : fields.optional_list(*found, "details")) {
-        const std::optional<Schema::DetailRow> detail = detail_row_in(row);
-        if (!detail) fields.report("details");
-        schema.details.push_back(detail.value_or(Schema::DetailRow{}));
-    }
+    for (const Json& row : fields.optional_list(*found, "details"))
+        schema.details.push_back(fields.required(detail_row_in(row), "details"));
     return schema;
 }
 
@@ -196,10 +193,6 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
                          .event = fields.number(json, "event"),
                          .line = fields.number(json, "line")};
     finding.gravity = fields.optional_string(json, "gravity");
-    const auto number = [&fields](const Json& item) {
-        if (!number_in(item)) fields.report("findings");
-        return number_in(item).value_or(0);
-    };
     for (const Json& name : fields.optional_list(json, "servers")) {
         finding.servers.push_back(address_named(string_in(name).value_or("")).value_or(nobody));
         if (!is_node(finding.servers.back())) fields.report("servers");
@@ -207,9 +200,9 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
     for (const Json& entry : fields.optional_list(json, "entries"))
         finding.entries.push_back({fields.number(entry, "index"), fields.number(entry, "term")});
     for (const Json& event : fields.optional_list(json, "events"))
-        finding.events.push_back(number(event));
+        finding.events.push_back(fields.required(number_in(event), "findings"));
     for (const Json& op : fields.optional_list(json, "operations"))
-        finding.operations.push_back({number(op)});
+        finding.operations.push_back({fields.required(number_in(op), "findings")});
     return finding;
 }
 

@@ -21,32 +21,28 @@ using Broken = std::optional<std::string>;
 
 constexpr Time last_time{(std::int64_t{1} << 53) - 1};
 
-Broken in_record(const Record& record, Seq expected, Time previous) {
-    if (record.seq != expected)
-        return fmt::format("event {} has the number {}", expected, record.seq);
-    if (record.cause >= record.seq)
-        return fmt::format("event {} names the later event {} as its cause", record.seq,
-                           record.cause);
-    if (record.msg > record.seq)
-        return fmt::format("event {} is about message {}, which is not yet sent", record.seq,
-                           record.msg);
-    if (record.time < previous)
-        return fmt::format("time goes back at event {}: {}us after {}us", record.seq,
-                           record.time.us, previous.us);
-    if (record.time > last_time)
-        return fmt::format("event {} is at {}us, which is too late for a trace", record.seq,
-                           record.time.us);
-    if (!is_address(record.node) || !is_address(record.peer))
-        return fmt::format("event {} is at address {} with peer {}: there are only 1..63, 65..127",
-                           record.seq, record.node.value, record.peer.value);
-    return {};
-}
-
 Broken in_records(const Trace& trace) {
     Seq expected = 0;
     Time previous{0};
     for (const Record& record : trace.records) {
-        if (Broken broken = in_record(record, ++expected, previous)) return broken;
+        if (record.seq != ++expected)
+            return fmt::format("event {} has the number {}", expected, record.seq);
+        if (record.cause >= record.seq)
+            return fmt::format("event {} names the later event {} as its cause", record.seq,
+                               record.cause);
+        if (record.msg > record.seq)
+            return fmt::format("event {} is about message {}, which is not yet sent", record.seq,
+                               record.msg);
+        if (record.time < previous)
+            return fmt::format("time goes back at event {}: {}us after {}us", record.seq,
+                               record.time.us, previous.us);
+        if (record.time > last_time)
+            return fmt::format("event {} is at {}us, which is too late for a trace", record.seq,
+                               record.time.us);
+        if (!is_address(record.node) || !is_address(record.peer))
+            return fmt::format(
+                "event {} is at address {} with peer {}: there are only 1..63, 65..127", record.seq,
+                record.node.value, record.peer.value);
         previous = record.time;
     }
     return {};
@@ -110,7 +106,10 @@ Broken in_details(const Trace& trace, const Names& names) {
     return {};
 }
 
-Broken in_detail_rows(const Schema& schema, const Names& names) {
+Broken in_schema(const Schema& schema, const Names& names) {
+    for (std::size_t i = 1; i < schema.kinds.size(); ++i)
+        if (schema.kinds[i].kind <= schema.kinds[i - 1].kind)
+            return fmt::format("the schema lists kind '{}' out of order", schema.kinds[i].name);
     int previous = -1;
     for (const Schema::DetailRow& row : schema.details) {
         const int key = static_cast<int>(row.key);
@@ -122,20 +121,11 @@ Broken in_detail_rows(const Schema& schema, const Names& names) {
     return {};
 }
 
-Broken in_schema(const Schema& schema) {
-    for (std::size_t i = 1; i < schema.kinds.size(); ++i) {
-        if (schema.kinds[i].kind <= schema.kinds[i - 1].kind)
-            return fmt::format("the schema lists kind '{}' out of order", schema.kinds[i].name);
-    }
-    return {};
-}
-
 }  // namespace
 
 std::optional<std::string> violated_invariant(const Trace& trace) {
-    if (Broken broken = in_schema(trace.schema)) return broken;
     const Names names(trace.schema);
-    if (Broken broken = in_detail_rows(trace.schema, names)) return broken;
+    if (Broken broken = in_schema(trace.schema, names)) return broken;
     if (Broken broken = in_records(trace)) return broken;
     if (Broken broken = in_details(trace, names)) return broken;
     if (Broken broken = in_facts(trace)) return broken;

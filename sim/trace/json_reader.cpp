@@ -1,5 +1,6 @@
 // Reads a trace from JSON Lines.
 #include <algorithm>
+#include <tuple>
 
 #include "sim/trace/header.hpp"
 #include "sim/trace/invariants.hpp"
@@ -245,18 +246,14 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
         if (Problem problem = reader.read(json); !problem.empty()) return error(problem);
     }
     const TraceHeader& claims = header.value();
-    const auto check_count = [&](const char* what, std::uint64_t claimed, std::size_t found) {
-        return claimed == found ? Problem()
-                                : fmt::format(
-                                      "the header says {} {}, but the file ends after "
-                                      "{}: it is cut off",
-                                      claimed, what, found);
-    };
-    for (const Problem& problem : {check_count("events", claims.events, trace.records.size()),
-                                   check_count("facts", claims.facts, trace.facts.size()),
-                                   check_count("texts", claims.texts, trace.texts.size())}) {
-        if (!problem.empty()) return error(problem);
-    }
+    for (const auto& [what, claimed, found] :
+         {std::tuple("events", claims.events, trace.records.size()),
+          std::tuple("facts", claims.facts, trace.facts.size()),
+          std::tuple("texts", claims.texts, trace.texts.size())})
+        if (claimed != found)
+            return error(
+                fmt::format("the header says {} {}, but the file ends after {}: it is cut off",
+                            claimed, what, found));
     if (const auto broken = violated_in_file(trace))
         return Diagnostic{Place{file, 0, 0, 1}, *broken, {}};
     if (claims.format < trace_format_version) upgrade(trace);

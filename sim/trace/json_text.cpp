@@ -1,6 +1,8 @@
 // Writes numbers and strings by hand, which is faster than nlohmann::json, but reads with it.
 #include "sim/trace/json_text.hpp"
 
+#include <fmt/format.h>
+
 #include <charconv>
 
 #include "sim/base/utf8.hpp"
@@ -12,9 +14,8 @@ namespace {
 constexpr char hex_digits[] = "0123456789abcdef";
 
 void append_decimal(std::string& out, std::uint64_t value) {
-    char digits[20];
-    const auto [end, error] = std::to_chars(digits, digits + sizeof digits, value);
-    out.append(digits, end);
+    const fmt::format_int digits(value);
+    out.append(digits.data(), digits.size());
 }
 
 void append_two_digits(std::string& out, unsigned char byte) {
@@ -30,10 +31,6 @@ void append_escaped(std::string& out, char c) {
         out += short_forms[found];
     else
         append_two_digits(out += "u00", static_cast<unsigned char>(c));
-}
-
-bool needs_escape(char c) {
-    return static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
 }
 
 // Reads a hexadecimal number. Returns nullopt if `digits` has anything else.
@@ -77,7 +74,7 @@ void append_string(std::string& out, std::string_view text) {
     }
     out += '"';
     for (const char c : text) {
-        if (needs_escape(c))
+        if (static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\')
             append_escaped(out, c);
         else
             out += c;

@@ -26,14 +26,6 @@ void read_configuration(std::string_view text, DetailList& details) {
         .add(learners_key, addresses_in(text.substr(voters.size())));
 }
 
-void upgrade_schema(Schema& schema) {
-    schema.details = simulator_schema().details;
-    schema.details.push_back({voters_key, "voters", DetailType::nodes});
-    schema.details.push_back({old_voters_key, "old_voters", DetailType::nodes});
-    schema.details.push_back({learners_key, "learners", DetailType::nodes});
-    upgrade_script_schema(schema);
-}
-
 }  // namespace
 
 NodeSet addresses_in(std::string_view text) {
@@ -44,7 +36,12 @@ NodeSet addresses_in(std::string_view text) {
 }
 
 void upgrade(Trace& trace) {
-    upgrade_schema(trace.schema);
+    std::vector<Schema::DetailRow>& rows = trace.schema.details;
+    rows = simulator_schema().details;
+    rows.push_back({voters_key, "voters", DetailType::nodes});
+    rows.push_back({old_voters_key, "old_voters", DetailType::nodes});
+    rows.push_back({learners_key, "learners", DetailType::nodes});
+    upgrade_script_schema(trace.schema);
     DetailList details;
     for (const Trace::TextOf& each : trace.texts) {
         Record& event = trace.records[each.seq - 1];
