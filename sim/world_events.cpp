@@ -6,23 +6,17 @@ namespace whitewater::sim {
 void World::State::execute(const Event& event) {
     switch (event.kind) {
         case EventKind::deliver:
-            deliver(event);
-            break;
+            return deliver(event);
         case EventKind::sync_done:
-            end_sync(event);
-            break;
+            return end_sync(event);
         case EventKind::timer:
-            fire_timer(event);
-            break;
+            return fire_timer(event);
         case EventKind::catch_up:
-            catch_up(event);
-            break;
+            return catch_up(event);
         case EventKind::call:
-            call_actor(event);
-            break;
+            return call_actor(event);
         case EventKind::undo:
-            undo_on_time(event);
-            break;
+            return undo_on_time(event);
     }
 }
 

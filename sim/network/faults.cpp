@@ -93,16 +93,13 @@ bool Network::ActiveFault::is_hold() const {
 }
 
 bool Network::ActiveFault::is_void() const {
-    const auto no_link = [this](NodeSet from, NodeSet to) {
-        return (from - healed).is_empty() || (to - healed).is_empty();
-    };
     if (const auto* partition = std::get_if<Partition>(&fault)) {
         for (const NodeId from : members(*partition) - healed)
             if (!(unreachable(*partition, from) - healed).is_empty()) return false;
         return true;
     }
     const auto& on = std::get<OnLinks>(fault);
-    return no_link(on.from, on.to) ||
+    return (on.from - healed).is_empty() || (on.to - healed).is_empty() ||
            std::any_of(released.begin(), released.end(), [&on](const Release& release) {
                return covers(release, on.message_kind, on.from, on.to);
            });
@@ -133,10 +130,8 @@ void Network::free_held(Condition condition, Change& change) {
 
 template <class Condition>
 void Network::end_where(Condition condition, Change& change) {
-    for (const auto& active : active_faults_) {
-        if (!condition(*active)) continue;
-        change.ended.push_back({active->ordinal, active->matched});
-    }
+    for (const auto& active : active_faults_)
+        if (condition(*active)) change.ended.push_back({active->ordinal, active->matched});
     const auto holder_ended = [&](const Held& held) {
         const auto ended = std::lower_bound(
             change.ended.begin(), change.ended.end(), held.holder,
