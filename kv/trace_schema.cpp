@@ -86,14 +86,14 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(leader, "leader", Type::node);
 }
 
-// Sets the words of a label list, and adds the list if it doesn't exist.
-void set_words(sim::Schema& schema, const char* name, std::vector<std::string> words) {
-    for (sim::Schema::LabelList& list : schema.labels)
-        if (list.name == name) {
-            list.words = std::move(words);
-            return;
-        }
-    schema.labels.push_back({name, std::move(words)});
+// Returns the names of the first `count` values of an enum.
+template <class Enum>
+std::vector<std::string> names_up_to(int count) {
+    std::vector<std::string> names;
+    names.reserve(static_cast<std::size_t>(count));
+    for (int value = 0; value < count; ++value)
+        names.emplace_back(raft::name_of(static_cast<Enum>(value)));
+    return names;
 }
 
 }  // namespace
@@ -118,41 +118,39 @@ sim::Schema trace_schema() {
     sim::Schema schema = sim::simulator_schema();
     add_kinds(schema.kinds);
     add_details(schema.details);
-    std::vector<std::string> messages;
-    messages.reserve(raft::message_kind_count);
-    for (int kind = 0; kind < raft::message_kind_count; ++kind)
-        messages.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
-    set_words(schema, "message", std::move(messages));
-    set_words(schema, "file", {"meta", "log", "snapshot"});
-    std::vector<std::string> roles;
-    for (int role = 0; role <= static_cast<int>(raft::Role::learner); ++role)
-        roles.emplace_back(raft::name_of(static_cast<raft::Role>(role)));
-    set_words(schema, "role", std::move(roles));
-    set_words(schema, "reason",
-              {"malformed", "stale_term", "stale_reply", "not_a_member", "sticky", "rival_leader",
-               "contradicts_commit"});
-    set_words(schema, "entry", {"noop", "command", "configuration"});
-    set_words(schema, "effect",
-              {"nothing", "executed", "duplicate", "outdated", "opened", "expired"});
-    set_words(schema, "evidence",
-              {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
-               "votes_received", "acks_sent", "matches", "configurations", "changes"});
-    set_words(schema, "operation", {"get", "put", "delete", "append", "cas"});
-    set_words(schema, "result",
-              {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none",
-               "refused", "timeout"});
-    set_words(schema, "step",
-              {"other", "closing", "round", "wait", "at", "await", "elect", "let", "expect",
-               "watch", "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"});
-    set_words(
-        schema, "request",
-        {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot"});
-    set_words(schema, "outcome",
-              {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired"});
-    set_words(schema, "refusal",
-              {"none", "stale_term", "already_voted", "log_behind", "before_joining",
-               "log_too_short", "conflict"});
-    set_words(schema, "check", {raft::check_names().begin(), raft::check_names().end()});
+    for (sim::Schema::LabelList& list : schema.labels) {
+        if (list.name == "message")
+            list.words = names_up_to<raft::MessageKind>(raft::message_kind_count);
+        if (list.name == "file") list.words = {"meta", "log", "snapshot"};
+    }
+    constexpr int role_count = static_cast<int>(raft::Role::learner) + 1;
+    const std::vector<sim::Schema::LabelList> labels = {
+        {"role", names_up_to<raft::Role>(role_count)},
+        {"reason",
+         {"malformed", "stale_term", "stale_reply", "not_a_member", "sticky", "rival_leader",
+          "contradicts_commit"}},
+        {"entry", {"noop", "command", "configuration"}},
+        {"effect", {"nothing", "executed", "duplicate", "outdated", "opened", "expired"}},
+        {"evidence",
+         {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
+          "votes_received", "acks_sent", "matches", "configurations", "changes"}},
+        {"operation", {"get", "put", "delete", "append", "cas"}},
+        {"result",
+         {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none", "refused",
+          "timeout"}},
+        {"step",
+         {"other", "closing", "round", "wait", "at", "await", "elect", "let", "expect", "watch",
+          "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"}},
+        {"request",
+         {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot"}},
+        {"outcome",
+         {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired"}},
+        {"refusal",
+         {"none", "stale_term", "already_voted", "log_behind", "before_joining", "log_too_short",
+          "conflict"}},
+        {"check", {raft::check_names().begin(), raft::check_names().end()}},
+    };
+    schema.labels.insert(schema.labels.end(), labels.begin(), labels.end());
     schema.fields = {"up",      "role",      "term",    "vote",  "leader",  "last",
                      "durable", "committed", "applied", "state", "deadline"};
     return schema;
