@@ -81,12 +81,6 @@ void mark_sent_before_save(Call& call) {
     }
 }
 
-Demand demand_of(std::uint64_t bytes) {
-    Demand demand;
-    demand.add(0, bytes);
-    return demand;
-}
-
 Demand demand_of(const ww_save& save) {
     Demand demand;
     const std::uint64_t entries = save.first_index == 0 ? 0 : save.entry_count;
@@ -155,12 +149,13 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     send = [](ww_harness* h, const ww_message* given) {
         const ww_message whole = complete(*given);
-        Demand demand = demand_of(whole.data.size);
+        Demand demand;
+        demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
         Guest::perform(h, "send", demand, [&](Guest& g) { g.send(whole); });
     };
     apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
-        Guest::perform(h, "apply", demand_of(command.size),
+        Guest::perform(h, "apply", {.bytes = command.size},
                        [&](Guest& g) { g.apply(index, view_of(command)); });
     };
     refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
@@ -184,7 +179,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         });
     };
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
-        Guest::perform(h, "restore", demand_of(given.size),
+        Guest::perform(h, "restore", {.bytes = given.size},
                        [&](Guest& g) { g.restore({index}, view_of(given)); });
     };
     report = [](ww_harness* h) {
@@ -199,7 +194,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     log = [](ww_harness* h, const char* line) {
         Guest& g = static_cast<Harness*>(h)->owner;
-        if (line != nullptr && g.harness_->is_in_call && g.admit(demand_of(std::strlen(line))))
+        if (line != nullptr && g.harness_->is_in_call && g.admit({.bytes = std::strlen(line)}))
             g.note(line);
     };
     leave = [](ww_harness* h) {
@@ -210,7 +205,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
         const std::string_view place = given == nullptr ? "" : given;
-        Guest::perform(h, "stall", demand_of(place.size()),
+        Guest::perform(h, "stall", {.bytes = place.size()},
                        [&](Guest& g) { g.stall(duration_us, place); });
     };
 }

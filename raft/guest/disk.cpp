@@ -138,15 +138,11 @@ Entry Disk::encoded(const ww_entry& entry) {
 
 ww_entry Disk::entry_at(Index index) const {
     const Entry entry = log_.at(index);
-    ww_entry result{};
-    result.term = entry.term.value;
-    result.kind = entry.kind == EntryKind::command ? WW_COMMAND
-                  : entry.kind == EntryKind::noop  ? WW_NOOP
-                                                   : WW_CONFIGURATION;
-    result.tag = load_le<std::uint32_t>(entry.command.data());
-    const ByteView data = data_of(entry);
-    result.data = {data.data(), data.size()};
-    return result;
+    const std::uint32_t kind = entry.kind == EntryKind::command ? WW_COMMAND
+                               : entry.kind == EntryKind::noop  ? WW_NOOP
+                                                                : WW_CONFIGURATION;
+    return {entry.term.value, kind, load_le<std::uint32_t>(entry.command.data()),
+            bytes_of(data_of(entry))};
 }
 
 }  // namespace whitewater::raft::guest

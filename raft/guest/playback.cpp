@@ -6,22 +6,14 @@
 
 namespace whitewater::raft::guest {
 
-namespace {
-
-// Returns the place of an action in the order of Effects. A status fits anywhere.
-int place_of(const Call::Action& action, int previous) {
-    return std::holds_alternative<Call::Reporting>(action) ? previous
-                                                           : static_cast<int>(action.index());
-}
-
-}  // namespace
-
 // Stops at a blocking save, and at an action that Effects would put before an earlier one.
 void Guest::play() {
-    int place = 0;
+    std::size_t place = 0;
     for (; played_ < call_.actions.size() && !is_blocked(); ++played_) {
         const Call::Action& action = call_.actions[played_];
-        const int needed = place_of(action, place);
+        // The alternatives of an action are in the order of Effects. A status fits anywhere.
+        const std::size_t needed =
+            std::holds_alternative<Call::Reporting>(action) ? place : action.index();
         const bool is_second_restore =
             effects_->restore && std::holds_alternative<Call::Restoring>(action);
         if (needed < place || is_second_restore) return;
