@@ -88,7 +88,8 @@ std::string hint_at_knossos(const Log& log, const Operation& culprit) {
            "nothing was there.";
 }
 
-Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOptions& options) {
+template <StoreModel model>
+Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     const Deadline deadline(options.budget);
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
@@ -123,29 +124,20 @@ Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOpti
 
 using Judge = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
 
-template <StoreModel model>
-Result<LogVerdict> judge_as(const Log& log, const JudgeOptions& options) {
-    return judge_store(log, model, options);
-}
-
 constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
-    {"kv", judge_as<StoreModel::kv>},
-    {"register", judge_as<StoreModel::one_register>},
-    {"cas-register", judge_as<StoreModel::cas_register>},
-    {"append", judge_as<StoreModel::append>},
+    {"kv", judge_store<StoreModel::kv>},
+    {"register", judge_store<StoreModel::one_register>},
+    {"cas-register", judge_store<StoreModel::cas_register>},
+    {"append", judge_store<StoreModel::append>},
     {"mutex", judge_mutex},
     {"queue", judge_queue},
     {"stack", judge_stack},
     {"multi-register", judge_registers},
 }};
 
-// Elle's names for models that we have.
-std::string own_name_of(const std::string& model) {
-    return model == "list-append" || model == "rw-register" ? "multi-register" : model;
-}
-
-Result<LogVerdict> judge_named(const Log& log, const std::string& model,
-                               const JudgeOptions& options) {
+Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOptions& options) {
+    // Elle's names for models that we have.
+    if (model == "list-append" || model == "rw-register") model = "multi-register";
     for (const auto& [name, judge] : judges) {
         if (model != name) continue;
         Result<LogVerdict> verdict = judge(log, options);
@@ -170,7 +162,7 @@ Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
     }
     const Result<std::string> model = suggested_model(log);
     if (!model) return model.errors();
-    return judge_named(log, own_name_of(model.value()), options);
+    return judge_named(log, model.value(), options);
 }
 
 }  // namespace
@@ -186,7 +178,7 @@ Result<LogVerdict> judge_log(const Log& log, const std::string& model,
                              std::chrono::milliseconds budget, TimelineOf timeline_of) {
     const JudgeOptions options{budget, timeline_of};
     Result<LogVerdict> verdict =
-        model.empty() ? judge_unnamed(log, options) : judge_named(log, own_name_of(model), options);
+        model.empty() ? judge_unnamed(log, options) : judge_named(log, model, options);
     if (!verdict) return log.located(verdict.errors().front());
     Timeline& timeline = verdict.value().timeline;
     timeline.title = log.file;

@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <memory>
 #include <system_error>
 
 #include "scenarios/runner/verdict.hpp"
@@ -16,30 +17,21 @@
 
 namespace whitewater::tools {
 
-namespace {
-
-Diagnostic system_error_of(const std::string& name, const char* what) {
-    return about(name, fmt::format("{}: {}", what, std::strerror(errno)));
-}
-
-}  // namespace
-
 Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
-    std::FILE* file = std::fopen(name.c_str(), "rb");
-    if (file == nullptr) return system_error_of(name, "cannot open the file");
+    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(name.c_str(), "rb"),
+                                                               std::fclose);
+    if (file == nullptr)
+        return about(name, fmt::format("cannot open the file: {}", std::strerror(errno)));
     Bytes bytes;
     std::error_code unknown_size;  // of a pipe, for example
     const auto size = std::filesystem::file_size(name, unknown_size);
     if (!unknown_size) bytes.reserve(std::min<std::uint64_t>(size, most));
     std::uint8_t block[1 << 16];
     std::size_t got = 0;
-    while (bytes.size() <= most && (got = std::fread(block, 1, sizeof block, file)) > 0)
+    while (bytes.size() <= most && (got = std::fread(block, 1, sizeof block, file.get())) > 0)
         bytes.insert(bytes.end(), block, block + got);
-    const bool failed = std::ferror(file) != 0;
-    const Diagnostic why = failed ? system_error_of(name, "cannot read the file") : Diagnostic();
-    std::fclose(file);
-    if (failed) return why;
-    return bytes;
+    if (std::ferror(file.get()) == 0) return bytes;
+    return about(name, fmt::format("cannot read the file: {}", std::strerror(errno)));
 }
 
 bool write_file(const std::string& name, std::string_view contents) {

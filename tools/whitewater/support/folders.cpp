@@ -17,26 +17,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::optional<Diagnostic> add_files_below(const std::string& folder, std::string_view extension,
-                                          Words& files) {
-    const Result<Words> entries = entries_of(folder);
-    if (!entries) return entries.errors().front();
-    for (const std::string& path : entries.value()) {
-        std::error_code none;
-        const bool is_folder = fs::is_directory(path, none);
-        if (!is_folder && fs::path(path).extension() != extension) continue;
-        if (is_litter(path))
-            print_err("skipped {}: the system or an editor made it\n", path);
-        else if (!is_folder)
-            files.push_back(path);
-        else if (fs::is_symlink(path, none))  // it may lead in a circle
-            print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
-        else if (auto error = add_files_below(path, extension, files))
-            return error;
-    }
-    return std::nullopt;
-}
-
 // A history.edn alone may be one of several histories that somebody collected.
 std::optional<fs::path> history_of_jepsen(const fs::path& folder) {
     std::vector<fs::path> found;
@@ -85,8 +65,24 @@ Result<Words> entries_of(const std::string& folder) {
 }
 
 Result<Words> files_below(const std::string& folder, std::string_view extension) {
+    const Result<Words> entries = entries_of(folder);
+    if (!entries) return entries.errors();
     Words files;
-    if (const auto error = add_files_below(folder, extension, files)) return *error;
+    for (const std::string& path : entries.value()) {
+        std::error_code none;
+        const bool is_folder = fs::is_directory(path, none);
+        if (!is_folder && fs::path(path).extension() != extension) continue;
+        if (is_litter(path))
+            print_err("skipped {}: the system or an editor made it\n", path);
+        else if (!is_folder)
+            files.push_back(path);
+        else if (fs::is_symlink(path, none))  // it may lead in a circle
+            print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
+        else if (const Result<Words> below = files_below(path, extension))
+            files.insert(files.end(), below.value().begin(), below.value().end());
+        else
+            return below.errors();
+    }
     std::sort(files.begin(), files.end());
     return files;
 }
