@@ -206,13 +206,8 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
     return finding;
 }
 
-struct Counts {
-    std::uint64_t events = 0;
-    std::uint64_t facts = 0;
-    std::uint64_t texts = 0;
-};
-
-std::string header_of(const Trace& trace, Counts counts) {
+// Takes only the numbers of events, facts, and texts from `counts`.
+std::string header_of(const Trace& trace, const TraceHeader& counts) {
     std::string out = fmt::format("{{\"format\":\"{}\",\"version\":{},\"whitewater\":", format_name,
                                   trace_format_version);
     append_string(out, trace.version);
@@ -245,11 +240,11 @@ std::string header_of(const Trace& trace, Counts counts) {
 }  // namespace
 
 std::string header_json(const Trace& trace) {
-    return header_of(trace, {trace.records.size(), trace.facts.size(), trace.texts.size()});
+    return header_of(trace, {{}, trace.records.size(), trace.facts.size(), trace.texts.size()});
 }
 
 std::string header_json(const TraceHeader& head) {
-    return header_of(head.trace, {head.events, head.facts, head.texts});
+    return header_of(head.trace, head);
 }
 
 std::string findings_json(std::vector<TraceFinding> findings, Seq last) {
