@@ -2,6 +2,7 @@
 #include "sim/chaos/draw.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "sim/chaos/choose_nodes.hpp"
@@ -17,17 +18,15 @@ struct OneWayLink {
 
 // Returns `count` of the links between `nodes`, chosen in the same way.
 std::vector<OneWayLink> choose_links(NodeSet nodes, std::uint64_t count, Key key) {
-    std::vector<std::pair<std::uint64_t, std::pair<NodeId, NodeId>>> ranked;
+    std::vector<std::tuple<std::uint64_t, NodeId, NodeId>> ranked;
     for (const NodeId from : nodes)
         for (const NodeId to : nodes)
             if (from != to)
-                ranked.emplace_back(key.with(from.value).with(to.value).bits(),
-                                    std::pair(from, to));
+                ranked.emplace_back(key.with(from.value).with(to.value).bits(), from, to);
     std::sort(ranked.begin(), ranked.end());
     std::vector<OneWayLink> chosen;
-    for (std::size_t i = 0; i < ranked.size() && i < count; ++i)
-        chosen.push_back(
-            {NodeSet::of(ranked[i].second.first), NodeSet::of(ranked[i].second.second)});
+    for (const auto& [bits, from, to] : ranked)
+        if (chosen.size() < count) chosen.push_back({NodeSet::of(from), NodeSet::of(to)});
     return chosen;
 }
 
