@@ -14,11 +14,9 @@ namespace whitewater::tools {
 using namespace linearizability;
 
 std::string as_argument(const std::string& value) {
-    const auto is_plain = [](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-               std::string_view("_.-").find(c) != std::string_view::npos;
-    };
-    if (!value.empty() && std::all_of(value.begin(), value.end(), is_plain)) return value;
+    constexpr std::string_view plain =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-";
+    if (!value.empty() && value.find_first_not_of(plain) == std::string::npos) return value;
     constexpr std::size_t longest = 40;
     const bool is_quotable = value.size() <= longest && printable(value) == value &&
                              value.find('\'') == std::string::npos;

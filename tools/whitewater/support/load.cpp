@@ -33,8 +33,7 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
             continue;
         }
         add(errors, scenarios::override_setup(parsed.value(), settings));
-        const std::vector<Diagnostic> missing = scenarios::missing_features(parsed.value());
-        add(errors, missing);
+        add(errors, scenarios::missing_features(parsed.value()));
         add(warnings, scenarios::warnings_about(parsed.value()));
         loaded.push_back(std::move(parsed.value()));
     }

@@ -19,19 +19,6 @@ bool is_one_file(const std::string& a, const std::string& b) {
     return end_of_links(a) == end_of_links(b);
 }
 
-namespace {
-
-// Returns why there can't be such a file, or "".
-std::string folder_problem(const std::string& name) {
-    std::error_code none;
-    if (fs::is_directory(name, none)) return "this is a folder";
-    const fs::path folder = end_of_links(name).parent_path();
-    return fs::is_directory(folder, none) ? ""
-                                          : fmt::format("there is no folder {}", folder.string());
-}
-
-}  // namespace
-
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
                                       Dash dash) {
     std::vector<Diagnostic> errors;
@@ -50,8 +37,13 @@ std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<Out
                           "cannot write to standard output; name a file (./- if it is called '-')");
             continue;
         }
-        if (const std::string problem = folder_problem(output.name); !problem.empty())
-            add_error(output, fmt::format("cannot write {}: {}", output.name, problem));
+        std::error_code none;
+        const fs::path folder = end_of_links(output.name).parent_path();
+        if (fs::is_directory(output.name, none))
+            add_error(output, fmt::format("cannot write {}: this is a folder", output.name));
+        else if (!fs::is_directory(folder, none))
+            add_error(output, fmt::format("cannot write {}: there is no folder {}", output.name,
+                                          folder.string()));
         for (const std::string& input : inputs)
             if (is_one_file(output.name, input))
                 add_error(output, fmt::format("writing '{}' would overwrite the input '{}'",
