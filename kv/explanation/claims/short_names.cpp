@@ -20,12 +20,17 @@ std::string_view first_short_name(std::string_view text) {
     return {};
 }
 
+// REQUIRES: `part` lies within `whole`.
+std::string_view text_before(std::string_view part, std::string_view whole) {
+    return whole.substr(0, static_cast<std::size_t>(part.data() - whole.data()));
+}
+
 }  // namespace
 
 std::string with_entry_names(std::string_view sentence) {
     std::string text;
     for (std::string_view found; !(found = first_short_name(sentence)).empty();) {
-        const std::string_view before(sentence.data(), found.data());
+        const std::string_view before = text_before(found, sentence);
         const std::size_t middle = found.find('^');
         // "entries 7^3 to 9^4" becomes "entries 7 (term 3) to 9 (term 4)".
         const bool is_range = !text.empty() && before == " to ";
@@ -41,7 +46,7 @@ bool mentions(std::string_view sentence, raft::EntryId entry) {
     const std::string searched = fmt::format("{}^{}", entry.index.value, entry.term.value);
     for (std::string_view found; !(found = first_short_name(sentence)).empty();) {
         if (found == searched) return true;
-        sentence = {found.data() + found.size(), sentence.data() + sentence.size()};
+        sentence.remove_prefix(text_before(found, sentence).size() + found.size());
     }
     return false;
 }
