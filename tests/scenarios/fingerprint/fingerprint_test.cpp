@@ -21,7 +21,14 @@ namespace {
 
 const std::filesystem::path source_dir = testing::project_file("");
 const std::filesystem::path golden_file = source_dir / "tests/golden.txt";
-constexpr std::uint64_t seeds[] = {1, 2, 77};
+
+// Returns only the first seed if WHITEWATER_SEEDS is 1, because a build with sanitizers is slow.
+std::vector<std::uint64_t> seeds() {
+    const char* const count = std::getenv("WHITEWATER_SEEDS");
+    const bool is_short = count != nullptr && std::string_view(count) == "1";
+    if (is_short && std::getenv("WHITEWATER_REWRITE") == nullptr) return {1};
+    return {1, 2, 77};
+}
 
 // Returns the scenario files of the library, sorted by name.
 std::vector<std::filesystem::path> library() {
@@ -43,7 +50,7 @@ std::vector<std::string> fingerprints() {
         const Result<Scenario> scenario = parse(testing::read_file(file), name);
         EXPECT_TRUE(scenario.is_ok()) << name;
         if (!scenario || !missing_features(scenario.value()).empty()) continue;
-        for (const std::uint64_t seed : seeds) {
+        for (const std::uint64_t seed : seeds()) {
             RunOptions options;
             options.seed = seed;
             const RunResult result = run(scenario.value(), options);
@@ -63,8 +70,10 @@ TEST(Fingerprint, IsGoldenForEveryScenarioOfTheLibrary) {
     }
     std::vector<std::string> golden;
     std::istringstream lines(testing::read_file(golden_file));
-    for (std::string line; std::getline(lines, line);)
-        if (!bugs::names().empty() || !line.starts_with("bug")) golden.push_back(line);
+    for (std::string line; std::getline(lines, line);) {
+        if (bugs::names().empty() && line.starts_with("bug")) continue;
+        if (seeds().size() > 1 || line.find(" 1 ") != std::string::npos) golden.push_back(line);
+    }
     EXPECT_EQ(found, golden) << "set WHITEWATER_REWRITE=1 if the behavior was meant to change";
 }
 
