@@ -55,8 +55,7 @@ target_link_libraries(whitewater_main PRIVATE whitewater::tools whitewater::warn
 add_executable(whitewater)
 add_executable(whitewater::whitewater ALIAS whitewater)
 target_link_libraries(whitewater PRIVATE whitewater_main whitewater::planted_bugs whitewater::tools)
-set_target_properties(whitewater PROPERTIES
-  WHITEWATER_LTO ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
 # The program looks for the scenario library in ../share, where it is after an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/whitewater)

@@ -13,4 +13,3 @@ add_executable(benchmarks EXCLUDE_FROM_ALL ${sources} ../support/project_file.cp
 target_compile_definitions(benchmarks PRIVATE WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(benchmarks PRIVATE
   whitewater::scenarios whitewater::trace whitewater::warnings benchmark::benchmark_main)
-set_target_properties(benchmarks PROPERTIES WHITEWATER_LTO ON)

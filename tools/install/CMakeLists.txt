@@ -45,11 +45,6 @@ if(TARGET whitewater-server)
   install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)
 endif()
 
-if(WHITEWATER_LTO)
-  install(SCRIPT strip.cmake COMPONENT linearizability)
-  install(SCRIPT strip.cmake COMPONENT simulator)
-endif()
-
 # What both packages have: the header for adapters, scenarios, example adapters, and the manual
 install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
 install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
@@ -91,7 +86,6 @@ if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL 
     -Wno-ignored-optimization-argument)  # clang-tidy lacks the first
   target_link_libraries(whitewater_portable PRIVATE
     whitewater_main whitewater::planted_bugs whitewater::tools)
-  set_target_properties(whitewater_portable PROPERTIES WHITEWATER_LTO ON)
   # The linker reads these before the shared libraries, which nothing needs then.
   target_link_options(whitewater_portable PRIVATE -static-libstdc++ -static-libgcc
     LINKER:--as-needed,--gc-sections
