@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # What tools/demo, tools/test, and tools/dev/lint share: they run in parts, and print the time of
-# each. They source this file in the project's root folder.
+# each. They source this file right after their `cd` to the project's root folder.
 
-script=tools/${0##*tools/}
+script=$(root=$PWD && cd "$OLDPWD" && realpath --relative-to="$root" "$0")
 timed_parts=()
 failed_parts=()
 
