@@ -9,6 +9,19 @@ using raft::Index;
 using raft::Observation;
 using raft::ObservationKind;
 
+namespace {
+
+ServerState recovered_state(const Observation& said) {
+    ServerState state;
+    state.is_up = true;
+    state.term = said.term;
+    state.vote = said.peer;
+    state.durable = said.entry.index;
+    return state;
+}
+
+}  // namespace
+
 void ServerView::truncate(Index from) {
     log_.truncate(from);
     last = log_.last().index;
@@ -43,11 +56,7 @@ void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& ap
 void ServerView::follow(const Observation& said, const raft::TermRuns& applied_log) {
     switch (said.kind) {
         case ObservationKind::recovered:
-            static_cast<ServerState&>(*this) = ServerState();
-            is_up = true;
-            term = said.term;
-            vote = said.peer;
-            durable = said.entry.index;
+            static_cast<ServerState&>(*this) = recovered_state(said);
             log_.restart({});  // which keeps the runs for load_snapshot()
             inherited_ = {};
             writes_.clear();

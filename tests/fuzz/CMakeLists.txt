@@ -2,9 +2,10 @@
 # test tries a fixed number of inputs. In all other presets, its test replays the corpus.
 option(WHITEWATER_FUZZ "Link the fuzz targets with libFuzzer (clang++ only)" OFF)
 
-# Each builds a group of them, which is also the label of their tests. The server takes long to
-# compile with sanitizers, so CI only replays the corpora of its group.
+# Each builds a group of them, which is also the label of their tests. The command line and the
+# server take long to compile with sanitizers, so CI only replays the corpora of their groups.
 add_custom_target(fuzz_targets)
+add_custom_target(tools_fuzz_targets)
 add_custom_target(server_fuzz_targets)
 
 add_library(replay_main OBJECT replay.cpp)
@@ -54,19 +55,19 @@ whitewater_fuzz(parser RUNS 5000 SHORT_RUNS 1500 SOURCES parser.cpp
   LINKS whitewater::planted_bugs whitewater::scenarios)
 whitewater_fuzz(runner RUNS 500 SHORT_RUNS 300 SOURCES runner.cpp
   LINKS whitewater::planted_bugs whitewater::scenarios)
-whitewater_fuzz(trace RUNS 10000 SHORT_RUNS 80 SOURCES trace.cpp trace_checksums.cpp
+whitewater_fuzz(trace RUNS 10000 GROUP tools_fuzz SOURCES trace.cpp trace_checksums.cpp
   LINKS whitewater::tools)
 whitewater_fuzz(codec RUNS 50000 SHORT_RUNS 5000 SOURCES codec.cpp watched_server.cpp
   LINKS whitewater::kv)
 whitewater_fuzz(recovery RUNS 20000 SHORT_RUNS 1000 SOURCES recovery.cpp storage_harness.cpp
   LINKS whitewater::raft whitewater::sim)
 
-whitewater_fuzz(history RUNS 10000 SHORT_RUNS 4000 SOURCES history.cpp
+whitewater_fuzz(history RUNS 10000 GROUP tools_fuzz SOURCES history.cpp
   LINKS random_history whitewater::tools)
-whitewater_fuzz(server_logs RUNS 5000 SHORT_RUNS 4000 SOURCES server_logs.cpp
+whitewater_fuzz(server_logs RUNS 5000 GROUP tools_fuzz SOURCES server_logs.cpp
   LINKS whitewater::tools)
 
-whitewater_fuzz(journal RUNS 2000 SHORT_RUNS 700 SOURCES journal.cpp
+whitewater_fuzz(journal RUNS 2000 GROUP tools_fuzz SOURCES journal.cpp
   LINKS whitewater::tools)
 
 if(TARGET whitewater::server)
