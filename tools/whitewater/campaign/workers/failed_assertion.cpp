@@ -9,11 +9,11 @@
 #include "sim/base/activity.hpp"
 
 #ifdef NDEBUG  // then <cassert> doesn't declare it
-// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
+// NOLINTNEXTLINE(clang-diagnostic-reserved-identifier,readability-identifier-naming)
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 #endif
 
-extern "C" void __assert_fail(  // NOLINT(bugprone-reserved-identifier)
+extern "C" void __assert_fail(  // NOLINT(clang-diagnostic-reserved-identifier)
     const char* expression, const char* file, unsigned line, const char* function) noexcept {
     whitewater::FailedAssertion& failed = whitewater::activity().assertion;
     const char* const name = function == nullptr ? "?" : function;
