@@ -57,6 +57,13 @@ type Reconfigurer interface {
 	ChangeMembers(target []ww.Member, isJoint bool)
 }
 
+// Changer is a Server with ww.SupportsMembership and ww.PlannedChanges. It needn't be a
+// Reconfigurer.
+type Changer interface {
+	// Change proposes one step. It may fail silently, because Whitewater asks again.
+	Change(step []ww.Change)
+}
+
 // Transferer is a Server with ww.SupportsTransfer.
 type Transferer interface {
 	// Transfer hands the leadership over. It is called until that has happened.
@@ -90,6 +97,9 @@ func Main[S Server](adapter Adapter, start func(*Node) S) {
 
 func checkMethods[S Server](supports ww.Features) error {
 	var server S
+	if supports&ww.PlannedChanges != 0 {
+		supports &^= ww.SupportsMembership // Change takes the place of ChangeMembers
+	}
 	for _, each := range []struct {
 		feature   ww.Features
 		isThere   bool
@@ -98,6 +108,7 @@ func checkMethods[S Server](supports ww.Features) error {
 		{ww.SupportsReads, is[Reader](server), "Read() (uint64, bool)"},
 		{ww.SupportsSnapshots, is[Compacter](server), "Compact(uint64, []byte)"},
 		{ww.SupportsMembership, is[Reconfigurer](server), "ChangeMembers([]ww.Member, bool)"},
+		{ww.PlannedChanges, is[Changer](server), "Change([]ww.Change)"},
 		{ww.SupportsTransfer, is[Transferer](server), "Transfer(uint64)"},
 	} {
 		// If S is an interface, only the first call can tell.

@@ -69,6 +69,8 @@ func (d *driver) request(event ww.Event) {
 		}
 	case ww.ChangeMembers:
 		d.server.(Reconfigurer).ChangeMembers(event.Members())
+	case ww.ChangeStep:
+		d.server.(Changer).Change(event.Changes())
 	case ww.TransferLeadership:
 		d.server.(Transferer).Transfer(event.Peer)
 	case ww.SnapshotTaken:

@@ -84,6 +84,14 @@ func (n *Node) saved(id uint64) {
 // Apply applies a committed command: each one once, and in order. Index 0 is the next one.
 func (n *Node) Apply(index uint64, command []byte) { n.harness.Apply(index, command) }
 
+// AwaitStateMachine blocks this goroutine while a slow state machine works. An adapter with
+// ww.SupportsLateApplying calls it before it applies a command, or a batch of them.
+func (n *Node) AwaitStateMachine() {
+	if delay := n.harness.ApplyDelay(); delay > 0 {
+		time.Sleep(n.clock.toWorld(delay))
+	}
+}
+
 // Restore replaces the applied state by that of a snapshot from another server.
 func (n *Node) Restore(index uint64, state []byte) { n.harness.Restore(index, state) }
 

@@ -95,8 +95,9 @@ type Status struct {
 // Harness takes the actions of the server whose step is running. They take effect in the order of
 // the calls, and a crash can fall between any two.
 type Harness struct {
-	pipe transport
-	out  *writer
+	pipe       transport
+	out        *writer
+	applyDelay time.Duration
 }
 
 // Save writes to disk.
@@ -128,6 +129,11 @@ func (h *Harness) Send(to uint64, m Message) {
 func (h *Harness) Apply(index uint64, command []byte) {
 	h.out.begin('A').numbers(index).bytes(command).end()
 }
+
+// ApplyDelay returns how slow this server's state machine is during the current event: usually 0.
+// A server with SupportsLateApplying lets each batch of committed entries wait that long before it
+// applies them, and goes on meanwhile.
+func (h *Harness) ApplyDelay() time.Duration { return h.applyDelay }
 
 // Refuse says that a proposal or a read will never take effect, and who might accept it.
 func (h *Harness) Refuse(id, leader uint64) { h.out.begin('X').numbers(id, leader).end() }

@@ -76,6 +76,7 @@ const (
 	ChangeMembers                           // take a step towards Members()
 	TransferLeadership                      // to Peer
 	SnapshotTaken                           // Data is the state at the index ID
+	ChangeStep                              // propose Changes() as one entry
 )
 
 // Event is the input of one step.
@@ -91,6 +92,34 @@ type Event struct {
 func (e Event) Members() (target []Member, isJoint bool) {
 	in := reader(e.Data)
 	return in.members(), e.Peer == 1
+}
+
+// ChangeKind says what becomes of a server.
+type ChangeKind uint64
+
+const (
+	AddLearner ChangeKind = iota + 1
+	AddVoter
+	Promote // a learner
+	Demote  // a voter
+	Remove
+)
+
+// Change is the part of a ChangeStep that concerns one server.
+type Change struct {
+	ID   uint64
+	Kind ChangeKind
+}
+
+// Changes returns the step that Whitewater has planned from the members in the latest status. It
+// has exactly one change, unless it needs joint consensus.
+func (e Event) Changes() []Change {
+	in := reader(e.Data)
+	changes := make([]Change, in.number())
+	for i := range changes {
+		changes[i] = Change{in.number(), ChangeKind(in.number())}
+	}
+	return changes
 }
 
 // Go evaluates the calls in a literal or an assignment from left to right.

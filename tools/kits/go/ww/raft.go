@@ -44,6 +44,11 @@ const (
 	NeverCheckQuorum
 	SupportsThreads // package sim sets it
 	SupportsFollowerReads
+	// SupportsLateApplying says that the server goes on while a slow state machine works: see
+	// Harness.ApplyDelay. Otherwise, the whole server waits in Apply.
+	SupportsLateApplying
+	// PlannedChanges asks for the event ChangeStep instead of ChangeMembers.
+	PlannedChanges
 )
 
 // Needs is a set of things that a Raft relies on, so Whitewater doesn't violate them.
@@ -56,6 +61,9 @@ const (
 	NeedsNoDemotion
 	NeedsTwoVoters
 	NeedsSavesFirst
+	// NeedsRetirement is for a leader that doesn't step down when it has lost its vote. Whitewater
+	// then asks it to transfer its leadership.
+	NeedsRetirement
 )
 
 // Settings is a set of the fields of Start that a Raft may or may not obey.
@@ -77,11 +85,20 @@ type Option struct {
 // Quorum says how many votes a candidate needs, and how many copies an entry.
 type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 
+// headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
+// because an older Whitewater refuses a later one.
+func (r Raft) headerVersion() uint64 {
+	if r.Supports >= SupportsLateApplying || r.Needs >= NeedsRetirement {
+		return 4
+	}
+	return 3
+}
+
 func (r Raft) write(out *writer) {
-	const pipeVersion, headerVersion = 1, 3
+	const pipeVersion = 1
 	out.begin('H').numbers(pipeVersion).text(r.Name).text(r.Version)
 	out.numbers(uint64(r.Supports), uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
-	out.flag(r.FirstEntry != nil).numbers(headerVersion, uint64(r.Obeys))
+	out.flag(r.FirstEntry != nil).numbers(r.headerVersion(), uint64(r.Obeys))
 	out.numbers(uint64(r.MinHeartbeatInterval.Milliseconds()), uint64(len(r.Options)))
 	for _, option := range r.Options {
 		out.text(option.Name).text(option.Values)

@@ -33,7 +33,7 @@ func connect() transport {
 // actions, so take the time and all random numbers from Whitewater.
 func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	out := &writer{}
-	h := &Harness{connect(), out}
+	h := &Harness{pipe: connect(), out: out}
 	defer h.Flush() // keeps the actions and the log before a panic
 	servers := map[uint64]Server{}
 	for {
@@ -45,11 +45,15 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			out.begin('I').entry(entry).end()
 		case 'B':
 			number := in.number()
-			servers[number] = start(h, in.start(raft.Options))
+			from := in.start(raft.Options)
+			h.applyDelay = in.time()
+			servers[number] = start(h, from)
 			h.finish(servers[number].Status())
 		case 'E':
 			server := servers[in.number()]
-			server.Step(in.event())
+			event := in.event()
+			h.applyDelay = in.time()
+			server.Step(event)
 			h.finish(server.Status())
 		case 'W':
 			stacks := servers[in.number()].(Threaded).Stacks()

@@ -1,0 +1,33 @@
+// The version of the library that an adapter was built with.
+
+package ww
+
+import (
+	"runtime/debug"
+	"strings"
+)
+
+// checkoutVersion describes the folder of --raft-source. The linker sets it.
+var checkoutVersion string
+
+// VersionOf returns the version of a module that this program was built with, for Raft.Version:
+//
+//	ww.VersionOf("go.etcd.io/raft/v3") // "3.7.0"
+//
+// It returns "" if the program has no such module, as in GOPATH mode.
+func VersionOf(module string) string {
+	info, ok := debug.ReadBuildInfo()
+	if checkoutVersion != "" || !ok {
+		return checkoutVersion
+	}
+	for _, each := range append(info.Deps, &info.Main) {
+		if each.Path != module {
+			continue
+		}
+		if each.Replace != nil {
+			each = each.Replace
+		}
+		return strings.TrimPrefix(each.Version, "v")
+	}
+	return ""
+}
