@@ -3,13 +3,16 @@
 package main
 
 import (
+	"fmt"
+
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
 	"whitewater/ww"
 )
 
-// logStore holds the durable entries. There may be a gap below a snapshot that was installed.
+// logStore holds the durable entries. Unless it is monotonic, there may be a gap below a snapshot
+// that was installed.
 type logStore struct {
 	node        *sim.Node
 	snapshots   *snapshotStore
@@ -33,23 +36,30 @@ func (s *logStore) put(entry raft.Log) {
 	}
 }
 
+func (s *logStore) IsMonotonic() bool { return s.node.Options["log-store"] == "monotonic" }
+
 func (s *logStore) FirstIndex() (uint64, error) { return s.first, nil }
 func (s *logStore) LastIndex() (uint64, error)  { return s.last, nil }
 
 func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
-	if s.entries[index] == nil {
+	found := s.entries[index]
+	if found == nil {
 		return raft.ErrLogNotFound
 	}
-	*entry = *s.entries[index]
+	*entry = *found
 	return nil
 }
 
 func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
-	save := ww.Save{FirstIndex: entries[0].Index}
-	for _, entry := range entries {
-		save.Entries = append(save.Entries, entryOf(entry))
+	first := entries[0].Index
+	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
+		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
+	}
+	save := ww.Save{FirstIndex: first, Entries: make([]ww.Entry, len(entries))}
+	for i, entry := range entries {
+		save.Entries[i] = entryOf(entry)
 	}
 	s.node.Save(save)
 	for _, entry := range entries {
@@ -58,7 +68,7 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	return nil
 }
 
-// DeleteRange removes either entries that a snapshot covers, or a suffix that conflicts.
+// DeleteRange removes entries that a snapshot covers, a suffix that conflicts, or everything.
 func (s *logStore) DeleteRange(from, to uint64) error {
 	if from <= s.first && to <= s.snapshots.saved {
 		s.node.Save(ww.Save{CompactIndex: to})

@@ -1,15 +1,15 @@
 // Connects hashicorp/raft to Whitewater. The library runs unchanged, with all its goroutines.
 //
-// This file starts a server and reads its status. The others implement what the library asks of an
+// This file starts and ends a server. Most others implement what the library asks of an
 // application: stores, a state machine, and a transport.
 package main
 
 import (
-	"slices"
+	"fmt"
+	"os"
 	"strconv"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
@@ -17,14 +17,22 @@ import (
 )
 
 func main() {
+	if errPrivateFields != nil {
+		fmt.Fprintf(os.Stderr, "the adapter doesn't fit hashicorp/raft %s; adapt version.go:\n%v\n",
+			version, errPrivateFields)
+		os.Exit(2)
+	}
 	sim.Main(sim.Adapter{
-		Raft: ww.Raft{Name: "hashicorp/raft", Version: version, FirstEntry: firstEntry,
-			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsMembership |
-				ww.SupportsLearners | ww.SupportsTransfer | ww.AlwaysCheckQuorum | preVote,
-			Obeys: ww.ObeysBatch | ww.ObeysKeep,
-			// The first values are what the library's own transport and stores do.
-			Options: []ww.Option{{Name: "heartbeats", Values: "beside queued"},
-				{Name: "pipeline", Values: "on off"}, {Name: "votes", Values: "two-writes atomic"}}},
+		Raft: ww.Raft{
+			Name:    "hashicorp/raft",
+			Version: version,
+			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsTransfer |
+				ww.SupportsMembership | ww.SupportsLearners | ww.PlannedChanges |
+				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | preVote,
+			Obeys:      ww.ObeysBatch | ww.ObeysKeep,
+			Options:    append(options, newerOptions...),
+			FirstEntry: firstEntry,
+		},
 		Library: raft.NewRaft,
 		// The library has constants, such as its backoff, that only fit timeouts near the default.
 		FixedElectionTimeout: raft.DefaultConfig().ElectionTimeout,
@@ -33,90 +41,59 @@ func main() {
 
 type server struct {
 	*sim.Node
+	*transport
 	raft      *raft.Raft
-	private   private
 	stable    *stableStore
 	log       *logStore
 	snapshots *snapshotStore
 	machine   *machine
-	*transport
+	roster    roster
 
-	isChanging bool // its members
-
-	// Status is called after each turn of a goroutine, so it keeps its lists.
-	servers []raft.Server
-	members []ww.Member // the same ones
-	matches []uint64    // one for each
+	barrierTerm uint64 // the last term in which it has led, and passed a barrier
 }
 
 func start(n *sim.Node) *server {
-	s := &server{Node: n, stable: newStableStore(n), snapshots: newSnapshotStore(n),
-		transport: newTransport(n)}
-	s.log, s.machine = newLogStore(n, s.snapshots), &machine{node: n, snapshots: s.snapshots}
-	config := raft.DefaultConfig()
-	config.LocalID, config.Logger = raft.ServerID(nameOf(n.ID)), hclog.NewNullLogger()
-	if n.IsRecorded {
-		config.Logger = hclog.New(&hclog.LoggerOptions{Output: n, Level: hclog.Info, TimeFormat: " "})
+	s := &server{Node: n}
+	s.transport = newTransport(n)
+	s.stable = newStableStore(n)
+	s.snapshots = newSnapshotStore(n)
+	s.log = newLogStore(n, s.snapshots)
+	s.machine = &machine{server: s}
+
+	config := newConfig(n)
+	if n.Options["barrier"] == "on" {
+		leadership := make(chan bool, 1)
+		config.NotifyCh = leadership
+		go s.passBarriers(leadership)
 	}
-	config.LeaderLeaseTimeout = config.HeartbeatTimeout // a round trip may take half of that
-	config.CommitTimeout = n.HeartbeatInterval / 2      // the library waits up to twice as long
-	config.MaxAppendEntries, config.TrailingLogs = int(min(n.Batch, 1024)), n.Keep
-	config.SnapshotInterval = 1000 * time.Hour // Compact says when
-	config.ShutdownOnRemove = false
-	configure(config, n)
-	var err error
-	s.raft, err = raft.NewRaft(config, s.machine, s.log, s.stable, s.snapshots, s.transport)
-	if err != nil {
-		panic(err)
+	var log raft.LogStore = s.log
+	if n.Options["log-cache"] == "on" {
+		log = must(raft.NewLogCache(512, log))
 	}
-	s.private, s.machine.hasStarted = privateOf(s.raft), true
+	var fsm raft.FSM = s.machine
+	if n.Options["batching-fsm"] == "on" {
+		fsm = batchingMachine{s.machine}
+	}
+	s.raft = must(raft.NewRaft(config, fsm, log, s.stable, s.snapshots, s.transport))
+
+	if config.ShutdownOnRemove {
+		go s.leaveAfterShutdown()
+	}
+	if n.Options["bootstrap"] == "always" {
+		go s.bootstrapAgain()
+	}
+	s.startNewerFeatures()
 	return s
 }
 
-func (s *server) Status() ww.Status {
-	s.followMembers()
-	status := ww.Status{Role: ww.Follower, Term: *s.private.term, Leader: idOf(*s.private.leader),
-		// The library doesn't raise its commit index for a snapshot.
-		CommitIndex: max(*s.private.commitIndex, s.machine.applied),
-		Members:     s.members, MembersIndex: *s.private.membersIndex}
-	switch state := s.raft.State(); {
-	case state == raft.Leader:
-		status.Role, status.MatchIndex = ww.Leader, s.matchIndexes()
-		return status
-	case state == raft.Candidate && s.stable.voteIn(status.Term) == s.ID:
-		status.Role = ww.Candidate
-	case state == raft.Candidate:
-		status.Role = ww.PreCandidate
-	case slices.Contains(status.Members, ww.Member{ID: s.ID}):
-		status.Role = ww.Learner
-	}
-	clear(s.matches)
-	return status
-}
-
-// followMembers relies on the library making a new list for each change.
-func (s *server) followMembers() {
-	servers := s.private.members.Servers
-	if len(servers) == len(s.servers) && (len(servers) == 0 || &servers[0] == &s.servers[0]) {
-		return
-	}
-	known := map[uint64]uint64{}
-	for i, member := range s.members {
-		known[member.ID] = s.matches[i]
-	}
-	s.servers, s.members, s.matches = servers, membersOf(*s.private.members), nil
-	for _, member := range s.members {
-		s.matches = append(s.matches, known[member.ID])
-	}
-}
-
-// matchIndexes remembers those of demoted voters, because the library has none for learners.
-func (s *server) matchIndexes() []uint64 {
-	ofVoters := s.private.matches()
-	for i, each := range s.servers {
-		s.matches[i] = max(s.matches[i], ofVoters[each.ID])
-	}
-	return s.matches
+// leaveAfterShutdown ends the process once the library has shut itself down.
+func (s *server) leaveAfterShutdown() {
+	shutdowns := make(chan raft.Observation, 1)
+	isShutdown := func(o *raft.Observation) bool { return o.Data == raft.Shutdown }
+	s.raft.RegisterObserver(raft.NewObserver(shutdowns, false, isShutdown))
+	<-shutdowns
+	time.Sleep(100 * time.Millisecond) // no process ends at once, so some requests still arrive
+	s.Leave()
 }
 
 // nameOf returns both the ID and the address that the library has for a server.
@@ -124,8 +101,19 @@ func nameOf(id uint64) string { return strconv.Itoa(int(id)) }
 
 // idOf returns 0 for an empty name.
 func idOf[Name ~string | ~[]byte](name Name) (id uint64) {
-	for _, digit := range []byte(name) {
-		id = id*10 + uint64(digit-'0')
+	for i := 0; i < len(name); i++ {
+		id = id*10 + uint64(name[i]-'0')
 	}
 	return id
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
 }

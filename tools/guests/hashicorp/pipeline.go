@@ -1,105 +1,109 @@
-// A connection with many requests in flight. As with TCP, they are handled in order, and their
+// A connection with several requests in flight. As with TCP, they are handled in order, and their
 // replies return in order.
 
 package main
 
 import (
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
 )
 
-// place says where a request stands in which pipeline. Other requests have the zero value.
-type place struct{ From, Incarnation, Pipeline, Position uint64 }
+// greatestDepth is how many requests could be in flight before the library had a setting for it.
+const greatestDepth = 130
 
+// pipelineID is unique in a run. Requests outside of pipelines have the zero value.
+type pipelineID struct{ From, Incarnation, Number uint64 }
+
+// place says where a request stands in which pipeline.
+type place struct {
+	Pipeline pipelineID
+	Position uint64
+}
+
+// pipeline blocks where that of NetworkTransport does. The sender holds one request that has left,
+// and passAnswersOn another, so the channels have no room at the default depth of 2.
 type pipeline struct {
-	transport         *transport
-	to                raft.ServerID
-	next              place
-	inFlight, answers chan raft.AppendFuture
-	closed            chan struct{}
+	transport *transport
+	to        uint64
+	next      place
+	inFlight  chan *future
+	answers   chan raft.AppendFuture
+	closed    chan struct{}
+	isBroken  bool // by a timeout, which closes a real connection
 }
 
 func (t *transport) AppendEntriesPipeline(to raft.ServerID,
 	_ raft.ServerAddress) (raft.AppendPipeline, error) {
-	if t.node.Options["pipeline"] == "off" {
+	depth := defaultDepth
+	switch t.node.Options["pipeline"] {
+	case "off":
 		return nil, raft.ErrPipelineReplicationNotSupported
+	case "deep":
+		depth = greatestDepth
 	}
-	const depth = 128 // as in NetworkTransport
 	t.pipelines++
-	p := &pipeline{t, to, place{t.node.ID, t.node.Incarnation, t.pipelines, 0},
-		make(chan raft.AppendFuture, depth), make(chan raft.AppendFuture, depth), make(chan struct{})}
+	p := &pipeline{
+		transport: t,
+		to:        idOf(to),
+		next:      place{Pipeline: pipelineID{t.node.ID, t.node.Incarnation, t.pipelines}},
+		inFlight:  make(chan *future, depth-2),
+		answers:   make(chan raft.AppendFuture, depth-2),
+		closed:    make(chan struct{}),
+	}
 	go p.passAnswersOn()
 	return p, nil
 }
 
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.answers }
 
+// Close relies on the library calling it from the goroutine that sends.
 func (p *pipeline) Close() error {
+	close(p.inFlight)
 	close(p.closed)
 	return nil
 }
 
 func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	reply *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	f := &future{start: time.Now(), request: request, reply: reply, done: make(chan struct{})}
-	data := envelope(p.next, request)
+	if p.isBroken {
+		return nil, sim.ErrTimeout
+	}
+	f := &future{start: time.Now(), request: request, reply: reply}
+	f.done.Add(1)
+	f.call = p.transport.node.Begin(p.to, appendMessage(p.next, request))
 	p.next.Position++
-	go func() {
-		f.err = p.transport.call(p.to, describeAppend(request), data, reply)
-		close(f.done)
-	}()
 	p.inFlight <- f
 	return f, nil
 }
 
+// passAnswersOn also passes on a call that has failed. The library sees a reply without success.
 func (p *pipeline) passAnswersOn() {
-	for {
+	for f := range p.inFlight {
+		f.err = sim.ErrTimeout
+		if !p.isBroken {
+			f.err = p.transport.await(f.call, f.reply)
+		}
+		p.isBroken = f.err == sim.ErrTimeout
+		f.done.Done()
 		select {
-		case f := <-p.inFlight:
-			_ = f.Error() // the library sees a reply without success
-			select {
-			case p.answers <- f:
-			case <-p.closed:
-			}
+		case p.answers <- f:
 		case <-p.closed:
 			return
 		}
 	}
 }
 
-// awaitTurn returns false if an earlier request is lost, which breaks the connection.
-func (t *transport) awaitTurn(at place) bool {
-	if at.Position == 0 {
-		return true
-	}
-	defer delete(t.turns, at)
-	select {
-	case <-t.turn(at):
-		return true
-	case <-time.After(t.node.ElectionTimeoutMin):
-		return false
-	}
-}
-
-func (t *transport) endTurn(at place) {
-	at.Position++
-	close(t.turn(at))
-}
-
-func (t *transport) turn(at place) chan struct{} {
-	if t.turns[at] == nil {
-		t.turns[at] = make(chan struct{})
-	}
-	return t.turns[at]
-}
-
 type future struct {
 	start   time.Time
 	request *raft.AppendEntriesRequest
 	reply   *raft.AppendEntriesResponse
+	call    sim.Pending
 	err     error
-	done    chan struct{}
+	done    sync.WaitGroup
 }
 
 func (f *future) Start() time.Time                      { return f.start }
@@ -107,6 +111,44 @@ func (f *future) Request() *raft.AppendEntriesRequest   { return f.request }
 func (f *future) Response() *raft.AppendEntriesResponse { return f.reply }
 
 func (f *future) Error() error {
-	<-f.done
+	f.done.Wait()
 	return f.err
+}
+
+// inbox is the receiving end of a pipeline.
+type inbox struct {
+	next    uint64                   // the position whose turn it is
+	waiting map[uint64]chan struct{} // by position
+}
+
+func (t *transport) inboxOf(id pipelineID) *inbox {
+	in := t.inboxes[id]
+	if in == nil {
+		in = &inbox{waiting: map[uint64]chan struct{}{}}
+		t.inboxes[id] = in
+	}
+	return in
+}
+
+// awaitTurn returns false if an earlier request is lost, which breaks the connection.
+func (in *inbox) awaitTurn(position uint64, timeout time.Duration) bool {
+	if position == in.next {
+		return true
+	}
+	turn := make(chan struct{})
+	in.waiting[position] = turn
+	defer delete(in.waiting, position)
+	select {
+	case <-turn:
+		return true
+	case <-time.After(timeout):
+		return false
+	}
+}
+
+func (in *inbox) endTurn() {
+	in.next++
+	if turn := in.waiting[in.next]; turn != nil {
+		close(turn)
+	}
 }

@@ -1,10 +1,9 @@
-// The state machine, whose state Whitewater has, and the store for its snapshots.
+// The store for snapshots.
 
 package main
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -14,53 +13,6 @@ import (
 	"whitewater/sim"
 	"whitewater/ww"
 )
-
-// image is what the state machine writes into a snapshot.
-type image struct {
-	Index uint64
-	State []byte
-}
-
-func (i image) Persist(sink raft.SnapshotSink) error {
-	_, err := sink.Write(sim.Encode(i))
-	return err
-}
-
-func (image) Release() {}
-
-type machine struct {
-	node       *sim.Node
-	snapshots  *snapshotStore
-	applied    uint64
-	hasStarted bool // before that, Whitewater has restored the state itself
-}
-
-func (m *machine) Apply(entry *raft.Log) any {
-	m.applied = entry.Index
-	m.node.Apply(entry.Index, entry.Data)
-	return nil
-}
-
-func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.applied = index }
-
-// Snapshot fails between the saving and the restoring of a leader's snapshot, because Whitewater has
-// no state for an earlier index.
-func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
-	if m.applied < m.snapshots.saved {
-		return nil, errors.New("a newer snapshot is being installed")
-	}
-	return image{m.applied, m.node.State(m.applied)}, nil
-}
-
-func (m *machine) Restore(source io.ReadCloser) error {
-	var restored image
-	data, err := io.ReadAll(source)
-	sim.Decode(data, &restored)
-	if m.applied = restored.Index; m.hasStarted {
-		m.node.Restore(restored.Index, restored.State)
-	}
-	return err
-}
 
 // snapshotStore orders its snapshots as the library's store for files does: the newest is first.
 // Whitewater's disk holds only that one.

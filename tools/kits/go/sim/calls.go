@@ -28,19 +28,37 @@ type calls struct {
 }
 
 // Call sends a request, and waits for its reply. As with TCP, a request is handled at most once,
-// and a lost message shows only as ErrTimeout. One election timeout is a good limit. Of each
-// message, only Kind and Data arrive.
+// and a lost message shows only as ErrTimeout. Use the timeout of your real transport, because a
+// shorter one hides what late replies do. Of each message, only Kind and Data arrive.
 func (n *Node) Call(ctx context.Context, to uint64, request ww.Message,
 	timeout time.Duration) (ww.Message, error) {
+	return n.Begin(to, request).Await(ctx, timeout)
+}
+
+// Pending is a call whose request has been sent.
+type Pending struct {
+	node  *Node
+	call  uint64
+	reply chan ww.Message
+}
+
+// Begin is the first half of Call, and doesn't block. With it, one goroutine can send the requests
+// of a pipeline in order, while another one awaits their replies.
+func (n *Node) Begin(to uint64, request ww.Message) Pending {
 	n.lastCall++
-	call, reply := n.lastCall, make(chan ww.Message, 1)
-	n.waiting[call] = reply
-	defer delete(n.waiting, call)
-	n.transmit(to, header{false, n.Incarnation, call}, request)
+	p := Pending{n, n.lastCall, make(chan ww.Message, 1)}
+	n.waiting[p.call] = p.reply
+	n.transmit(to, header{false, n.Incarnation, p.call}, request)
+	return p
+}
+
+// Await is the second half of Call. Call it at most once.
+func (p Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message, error) {
+	defer delete(p.node.waiting, p.call)
 	timer := time.NewTimer(timeout)
 	defer timer.Stop()
 	select {
-	case message := <-reply:
+	case message := <-p.reply:
 		return message, nil
 	case <-timer.C:
 		return ww.Message{}, ErrTimeout

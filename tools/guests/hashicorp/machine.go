@@ -1,0 +1,103 @@
+// The state machine, whose state Whitewater has.
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+)
+
+type machine struct {
+	server  *server
+	applied uint64
+}
+
+func (m *machine) Apply(entry *raft.Log) any {
+	m.server.AwaitStateMachine()
+	m.apply(entry)
+	return nil
+}
+
+func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.applied = index }
+
+func (m *machine) apply(entry *raft.Log) {
+	m.applied = entry.Index
+	if entry.Type == raft.LogCommand {
+		m.server.Apply(entry.Index, entry.Data)
+	}
+}
+
+type batchingMachine struct{ *machine }
+
+var _ raft.BatchingFSM = batchingMachine{}
+
+func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
+	m.server.AwaitStateMachine()
+	for _, entry := range entries {
+		m.apply(entry)
+	}
+	return make([]any, len(entries))
+}
+
+// image is what the state machine writes into a snapshot.
+type image struct {
+	Index uint64
+	State []byte
+}
+
+func (m *machine) Restore(source io.ReadCloser) error {
+	data, err := io.ReadAll(source)
+	if err != nil {
+		return err
+	}
+	var restored image
+	sim.Decode(data, &restored)
+	m.applied = restored.Index
+	if m.server.raft != nil { // before that, Whitewater has restored the state itself
+		m.server.Restore(restored.Index, restored.State)
+	}
+	return nil
+}
+
+// Snapshot takes a state for each index that the snapshot may get, because Whitewater's states
+// contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
+// 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
+//
+// It fails between the saving and the restoring of a leader's snapshot, because Whitewater has no
+// state for an earlier index.
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
+	s := m.server
+	if m.applied < s.snapshots.saved {
+		return nil, errors.New("a newer snapshot is saved already")
+	}
+	states := statesByIndex{m.applied: s.State(m.applied)}
+	for index := m.applied + 1; index <= *commitIndexOf(s.raft); index++ {
+		entry := s.log.entries[index]
+		if entry == nil || entry.Type == raft.LogCommand {
+			break
+		}
+		if entry.Type == raft.LogBarrier {
+			states[index] = s.State(index)
+		}
+	}
+	return states, nil
+}
+
+type statesByIndex map[uint64][]byte
+
+func (states statesByIndex) Persist(sink raft.SnapshotSink) error {
+	index := sink.(*snapshot).Index
+	state, ok := states[index]
+	if !ok {
+		return fmt.Errorf("there is no state for index %d", index)
+	}
+	_, err := sink.Write(sim.Encode(image{index, state}))
+	return err
+}
+
+func (statesByIndex) Release() {}

@@ -1,0 +1,104 @@
+// Turns the library's requests and responses into messages, and tells the checks what they say.
+
+package main
+
+import (
+	"bytes"
+	"errors"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// encodeRequest ends with the place, if there is one. A snapshot's data may follow instead.
+func encodeRequest(at place, request any) []byte {
+	data := sim.Encode(request)
+	if at != (place{}) {
+		data = append(data, sim.Encode(at)...)
+	}
+	return data
+}
+
+func decodeRequest(message ww.Message) (rpc raft.RPC, at place) {
+	rpc.Command = newRequest(message.Kind)
+	rest := sim.Decode(message.Data, rpc.Command)
+	if message.Kind == ww.InstallSnapshot {
+		rpc.Reader = bytes.NewReader(rest)
+	} else if len(rest) > 0 {
+		sim.Decode(rest, &at)
+	}
+	return rpc, at
+}
+
+// The last byte of a reply says what precedes it.
+const holdsResponse, holdsError = 0, 1
+
+func encodeReply(request any, response raft.RPCResponse) ww.Message {
+	if err := response.Error; err != nil {
+		return ww.Message{Kind: ww.PlainMessage, Data: append([]byte(err.Error()), holdsError)}
+	}
+	reply := describeReply(request, response.Response)
+	reply.Data = append(sim.Encode(response.Response), holdsResponse)
+	return reply
+}
+
+func decodeReply(data []byte, response any) error {
+	if last := len(data) - 1; data[last] == holdsError {
+		return errors.New(string(data[:last]))
+	}
+	sim.Decode(data, response)
+	return nil
+}
+
+func isHeartbeat(request any) bool {
+	a, ok := request.(*raft.AppendEntriesRequest)
+	return ok && a.PrevLogEntry == 0 && len(a.Entries) == 0 && a.LeaderCommitIndex == 0
+}
+
+func newRequest(kind ww.MessageKind) any {
+	switch kind {
+	case ww.AppendEntries:
+		return new(raft.AppendEntriesRequest)
+	case ww.RequestVote:
+		return new(raft.RequestVoteRequest)
+	case ww.InstallSnapshot:
+		return new(raft.InstallSnapshotRequest)
+	case ww.TimeoutNow:
+		return new(raft.TimeoutNowRequest)
+	}
+	return newPreVote()
+}
+
+func appendMessage(at place, a *raft.AppendEntriesRequest) ww.Message {
+	index, term := lastEntryOf(a)
+	return ww.Message{Kind: ww.AppendEntries, Data: encodeRequest(at, a), Term: a.Term,
+		Index: index, LastTerm: term, PrevIndex: a.PrevLogEntry, PrevTerm: a.PrevLogTerm,
+		CommitIndex: a.LeaderCommitIndex}
+}
+
+func lastEntryOf(a *raft.AppendEntriesRequest) (index, term uint64) {
+	if len(a.Entries) == 0 {
+		return a.PrevLogEntry, a.PrevLogTerm
+	}
+	last := a.Entries[len(a.Entries)-1]
+	return last.Index, last.Term
+}
+
+func describeReply(request, response any) ww.Message {
+	switch r := response.(type) {
+	case *raft.AppendEntriesResponse:
+		index, _ := lastEntryOf(request.(*raft.AppendEntriesRequest))
+		return ww.Message{Kind: ww.AppendEntriesReply, Answer: ww.AcceptedIf(r.Success),
+			Term: r.Term, Index: index}
+	case *raft.RequestVoteResponse:
+		return ww.Message{Kind: ww.RequestVoteReply, Answer: ww.AcceptedIf(r.Granted), Term: r.Term}
+	case *raft.InstallSnapshotResponse:
+		return ww.Message{Kind: ww.InstallSnapshotReply, Answer: ww.AcceptedIf(r.Success),
+			Term: r.Term, Index: request.(*raft.InstallSnapshotRequest).LastLogIndex}
+	case *raft.TimeoutNowResponse:
+		return ww.Message{Kind: ww.PlainMessage}
+	}
+	return describePreVote(response)
+}

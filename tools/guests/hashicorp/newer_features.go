@@ -1,0 +1,56 @@
+// The parts of the library that came or changed between versions 1.1.2 and 1.6.0.
+
+//go:build !raft11
+
+package main
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+const (
+	leaderField  = "leaderAddr"
+	defaultDepth = raft.DefaultMaxRPCsInFlight
+)
+
+var version = ww.VersionOf("github.com/hashicorp/raft")
+
+var newerOptions = []ww.Option{
+	// The store allows gaps, as BoltDB does, or it is a MonotonicLogStore, as raft-wal is.
+	{Name: "log-store", Values: "gaps monotonic"},
+	// BatchApplyCh.
+	{Name: "batch-apply", Values: "off on"},
+	// A server starts with longer timeouts, and later shortens them with ReloadConfig.
+	{Name: "reload", Values: "off on"},
+}
+
+var _ raft.MonotonicLogStore = (*logStore)(nil)
+
+// With the option `reload`, the first timeouts are this much longer, and last this long.
+const extraTimeout, reloadAfter = 200 * time.Millisecond, 2 * time.Second
+
+func configureNewerFeatures(config *raft.Config, n *sim.Node) {
+	config.BatchApplyCh = n.Options["batch-apply"] == "on"
+	if n.Options["reload"] == "on" {
+		config.HeartbeatTimeout += extraTimeout
+		config.ElectionTimeout += extraTimeout
+	}
+}
+
+func (s *server) startNewerFeatures() {
+	if s.Options["reload"] == "on" {
+		time.AfterFunc(reloadAfter, s.shortenTimeouts)
+	}
+}
+
+func (s *server) shortenTimeouts() {
+	config := s.raft.ReloadableConfig()
+	config.HeartbeatTimeout -= extraTimeout
+	config.ElectionTimeout -= extraTimeout
+	check(s.raft.ReloadConfig(config))
+}

@@ -1,0 +1,19 @@
+// Takes the place of pre_vote.go before version 1.7.0.
+
+//go:build raft16 || raft11
+
+package main
+
+import (
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+const preVote = ww.NeverPreVote
+
+func configurePreVote(*raft.Config, *sim.Node) {}
+
+func newPreVote() any                { panic("this version sends no pre-votes") }
+func describePreVote(any) ww.Message { panic("this version answers no pre-votes") }

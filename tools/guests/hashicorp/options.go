@@ -1,0 +1,72 @@
+// The switches of the library, and the ways in which applications use it.
+
+package main
+
+import (
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// The first value of each option is what DefaultConfig, NetworkTransport, and BoltDB do. Durations
+// are on the library's clock, where the scenario's shortest election timeout takes 1s.
+var options = []ww.Option{
+	// A connection handles heartbeats itself, or passes them to the main goroutine.
+	{Name: "heartbeats", Values: "beside queued"},
+	// MaxRPCsInFlight is the default, 1, or 130.
+	{Name: "pipeline", Values: "on off deep"},
+	// The term and the candidate of a vote are saved apart, or together.
+	{Name: "votes", Values: "two-writes atomic"},
+	// How long the transport waits for a reply. The library has no default, and 10s is usual.
+	{Name: "timeout", Values: "10s 1s"},
+	// LeaderLeaseTimeout.
+	{Name: "lease", Values: "500ms 1s"},
+	// CommitTimeout is the default, or follows the scenario's interval of heartbeats.
+	{Name: "commit-timeout", Values: "50ms heartbeat"},
+	// The library also takes snapshots that nobody asks for: as by default, or every few entries.
+	{Name: "own-snapshots", Values: "rare frequent"},
+	// ShutdownOnRemove.
+	{Name: "shutdown-on-remove", Values: "on off"},
+	// A LogCache is in front of the store.
+	{Name: "log-cache", Values: "off on"},
+	// The state machine is a BatchingFSM.
+	{Name: "batching-fsm", Values: "off on"},
+	// A new leader passes a Barrier before it serves reads.
+	{Name: "barrier", Values: "off on"},
+	// A leader that is to lose its vote first lets the library choose a successor.
+	{Name: "handover", Values: "off on"},
+	// BootstrapCluster is called before the first start, or also after each start.
+	{Name: "bootstrap", Values: "once always"},
+}
+
+func newConfig(n *sim.Node) *raft.Config {
+	const largestBatch = 1024 // that the library accepts
+	config := raft.DefaultConfig()
+	config.LocalID = raft.ServerID(nameOf(n.ID))
+	config.Logger = newLogger(n)
+	config.MaxAppendEntries = int(min(n.Batch, largestBatch))
+	config.TrailingLogs = n.Keep
+	config.LeaderLeaseTimeout = must(time.ParseDuration(n.Options["lease"]))
+	config.ShutdownOnRemove = n.Options["shutdown-on-remove"] == "on"
+	if n.Options["commit-timeout"] == "heartbeat" {
+		config.CommitTimeout = n.HeartbeatInterval / 2 // the library waits up to twice as long
+	}
+	if n.Options["own-snapshots"] == "frequent" {
+		config.SnapshotInterval = 2 * time.Second
+		config.SnapshotThreshold = 16
+	}
+	configurePreVote(config, n)
+	configureNewerFeatures(config, n)
+	return config
+}
+
+func newLogger(n *sim.Node) hclog.Logger {
+	if !n.IsRecorded {
+		return hclog.NewNullLogger()
+	}
+	return hclog.New(&hclog.LoggerOptions{Output: n, Level: hclog.Info, TimeFormat: " "})
+}

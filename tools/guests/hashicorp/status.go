@@ -1,0 +1,83 @@
+// Reads the state of a server for the checks.
+
+package main
+
+import (
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/ww"
+)
+
+func (s *server) Status() ww.Status {
+	s.roster.follow(*serversOf(s.raft))
+	role := s.role()
+	return ww.Status{
+		Role:   role,
+		Term:   *termOf(s.raft),
+		Leader: idOf(*leaderOf(s.raft)),
+		// The library doesn't raise its commit index for a snapshot.
+		CommitIndex:  max(*commitIndexOf(s.raft), s.machine.applied),
+		MatchIndex:   s.matchIndexes(role),
+		Members:      s.roster.members,
+		MembersIndex: *serversIndexOf(s.raft),
+	}
+}
+
+// role tells candidates from pre-candidates, for which the library has only one state.
+func (s *server) role() ww.Role {
+	state, term := s.raft.State(), *termOf(s.raft)
+	switch {
+	case state == raft.Leader:
+		return ww.Leader
+	case state == raft.Candidate && s.stable.voteIn(term) == s.ID && s.preVoteTerm <= term:
+		return ww.Candidate
+	case state == raft.Candidate:
+		return ww.PreCandidate
+	case slices.Contains(s.roster.members, ww.Member{ID: s.ID}):
+		return ww.Learner
+	}
+	return ww.Follower
+}
+
+// matchIndexes remembers those of demoted voters, because the library has none for learners.
+func (s *server) matchIndexes(role ww.Role) []uint64 {
+	matches := s.roster.matches
+	if role != ww.Leader {
+		clear(matches)
+		return nil
+	}
+	if ofVoters := matchIndexesOf(s.raft); ofVoters != nil { // or it is still about to lead
+		for i, each := range s.roster.servers {
+			matches[i] = max(matches[i], (*ofVoters)[each.ID])
+		}
+	}
+	return matches
+}
+
+// roster keeps the lists of a status, because Status is called after each turn of a goroutine.
+type roster struct {
+	servers []raft.Server
+	members []ww.Member // the same ones
+	matches []uint64    // one for each
+}
+
+// follow relies on the library making a new list for each change.
+func (r *roster) follow(servers []raft.Server) {
+	if len(servers) != len(r.servers) || len(servers) > 0 && &servers[0] != &r.servers[0] {
+		r.replace(servers)
+	}
+}
+
+func (r *roster) replace(servers []raft.Server) {
+	known := map[raft.ServerID]uint64{}
+	for i, each := range r.servers {
+		known[each.ID] = r.matches[i]
+	}
+	*r = roster{servers: servers}
+	for _, each := range servers {
+		r.members = append(r.members, memberOf(each))
+		r.matches = append(r.matches, known[each.ID])
+	}
+}
