@@ -1,108 +1,174 @@
-// Saves the package's state, entries, and snapshots, and loads them after a crash.
+// Saves the library's state, entries, and snapshots.
+
 package main
 
 import (
 	"encoding/binary"
+	"slices"
 
-	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 
 	"whitewater/ww"
 )
 
-// disk is the package's Storage: a copy in memory of what Whitewater keeps.
+// The commit index is saved, too, because the library finds its members by applying entries.
+const commitKey = "commit"
+
+// disk is the library's Storage: a copy in memory of the writes that have ended.
 type disk struct {
 	*raft.MemoryStorage
-	harness  *ww.Harness
-	state    raftpb.HardState
-	initial  raftpb.ConfState // the members of the snapshot or the first ones, which need no entry
-	keep     uint64
-	lastSave uint64
+	harness        *ww.Harness
+	initialMembers confState // those of the snapshot, or the first ones, which need no entry
+	membersIndex   uint64    // of the latest change that is applied
+	keep           uint64
+	keepsOnDisk    bool
+	blocks         bool
+
+	// As of the latest write that has begun.
+	term, vote, commit, snapshotIndex uint64
+
+	writes            []write // that have begun, but not ended
+	lastSave, durable uint64  // IDs of saves
 }
 
-func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
-	return d.state, d.initial, nil
+// write is what the library wants saved, and what has to wait for that.
+type write struct {
+	state    hardState
+	entries  []entry
+	snapshot *pb.Snapshot
+	mustSync bool
+
+	awaited   uint64 // the ID of a save, or 0
+	messages  []message
+	committed []entry
 }
 
-// load restores the commit index, too, because the package finds its members by applying entries.
-func load(harness *ww.Harness, from *ww.Start) disk {
-	d := disk{MemoryStorage: raft.NewMemoryStorage(), harness: harness, keep: from.Keep,
-		initial: confStateOf(from.Members), state: raftpb.HardState{Term: from.Term, Vote: from.VotedFor}}
-	if commit, ok := from.Keys["commit"]; ok {
-		d.state.Commit = numberIn(commit)
+func (w *write) hasSnapshot() bool {
+	return w.snapshot != nil && !raft.IsEmptySnap(field(w.snapshot))
+}
+
+// begin returns true if the write has already ended. Otherwise, takeWrite will return it.
+func (d *disk) begin(w *write) (isDone bool) {
+	hasState := !raft.IsEmptyHardState(w.state)
+	if hasState {
+		d.term, d.vote, d.commit = get(w.state.Term), get(w.state.Vote), get(w.state.Commit)
 	}
-	if from.Snapshot.Index != 0 {
-		snapshot := raftpb.Snapshot{Data: from.Snapshot.State}
-		check(snapshot.Metadata.Unmarshal(from.Snapshot.Metadata))
-		check(d.ApplySnapshot(snapshot))
-		d.initial = snapshot.Metadata.ConfState
+	save := ww.Save{Entries: make([]ww.Entry, 0, 4)}
+	for _, e := range w.entries {
+		save.FirstIndex = get(w.entries[0].Index)
+		save.Entries = append(save.Entries, savedEntry(e))
 	}
-	entries := make([]raftpb.Entry, len(from.Entries))
-	for i, entry := range from.Entries {
-		entries[i] = raftpb.Entry{Index: from.FirstIndex + uint64(i), Term: entry.Term, Data: entry.Data}
-		if entry.Kind == ww.Configuration {
-			entries[i].Type = raftpb.EntryConfChangeV2
+	if w.hasSnapshot() {
+		save.Snapshot = savedSnapshot(w.snapshot)
+		w.mustSync = true // Ready.MustSync speaks only of the state and the entries
+	}
+	if hasState || len(w.entries) > 0 || w.hasSnapshot() {
+		if !w.mustSync || !d.blocks {
+			save.ID = d.nextID()
+		}
+		d.save(save)
+	}
+
+	// A write without data waits, too: its messages may rely on earlier ones.
+	if w.mustSync && !d.blocks {
+		w.awaited = d.lastSave
+	}
+	if len(d.writes) == 0 && w.awaited <= d.durable {
+		return true
+	}
+	d.writes = append(d.writes, *w)
+	return false
+}
+
+func (d *disk) hasDurableWrite() bool {
+	return len(d.writes) > 0 && d.writes[0].awaited <= d.durable
+}
+
+func (d *disk) takeWrite() write {
+	w := d.writes[0]
+	d.writes = slices.Delete(d.writes, 0, 1)
+	return w
+}
+
+// publish lets the library read a write that has ended.
+func (d *disk) publish(w *write) {
+	if w.hasSnapshot() {
+		check(d.ApplySnapshot(field(w.snapshot)))
+	}
+	check(d.Append(w.entries))
+}
+
+// hasTermOf returns true if the state of a Ready brings no new term.
+func (d *disk) hasTermOf(state hardState) bool {
+	return raft.IsEmptyHardState(state) || get(state.Term) == d.term
+}
+
+// compact saves a snapshot of the server's own state, unless there is a later one.
+func (d *disk) compact(index uint64, state []byte, members confState) {
+	if index <= d.snapshotIndex {
+		return
+	}
+	created, err := d.CreateSnapshot(index, pointerTo(members), state)
+	check(err)
+	save := ww.Save{Snapshot: savedSnapshot(pointerTo(created)), KeepsLog: d.keepsOnDisk}
+	if index > d.keep {
+		d.Compact(index - d.keep) // an error only says that those entries are gone
+		if d.keepsOnDisk {
+			save.CompactIndex = index - d.keep
 		}
 	}
-	check(d.Append(entries))
-	return d
+	if !d.blocks {
+		save.ID = d.nextID()
+	}
+	d.save(save)
 }
 
-// save blocks unless only the commit index is new, which a crash may lose.
-func (d *disk) save(ready raft.Ready) {
-	if !raft.IsEmptyHardState(ready.HardState) {
-		d.state = ready.HardState
+// Snapshot returns the snapshot for a follower. A new member would refuse one that doesn't name it,
+// so after a change of members, the library has to wait for the next one.
+func (d *disk) Snapshot() (none snapshot, err error) {
+	if d.snapshotIndex < d.membersIndex {
+		d.harness.TakeSnapshot(d.membersIndex)
+		return none, raft.ErrSnapshotTemporarilyUnavailable
 	}
-	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
-	if hasSnapshot {
-		check(d.ApplySnapshot(ready.Snapshot))
-	}
-	check(d.Append(ready.Entries))
-	if ready.MustSync || hasSnapshot {
-		d.write(0, ready.Entries, ready.Snapshot)
-	} else if !raft.IsEmptyHardState(ready.HardState) {
-		d.lastSave++
-		d.write(d.lastSave, nil, raftpb.Snapshot{})
-	}
+	return d.MemoryStorage.Snapshot()
 }
 
-// compact saves a snapshot, unless there is a later one.
-func (d *disk) compact(index uint64, state []byte, members raftpb.ConfState) {
-	if snapshot, err := d.CreateSnapshot(index, &members, state); err == nil {
-		d.write(0, nil, snapshot)
-		if index > d.keep {
-			d.Compact(index - d.keep) // an error only says that those entries are gone
-		}
-	}
+func (d *disk) nextID() uint64 {
+	d.lastSave++
+	return d.lastSave
 }
 
-// write blocks if `id` is 0.
-func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot) {
+// save adds the state, which is part of every save.
+func (d *disk) save(save ww.Save) {
 	var commit [8]byte
-	binary.LittleEndian.PutUint64(commit[:], d.state.Commit)
-	save := ww.Save{Term: d.state.Term, VotedFor: d.state.Vote, ID: id,
-		Keys: []ww.Key{{Name: "commit", Value: commit[:]}}, Entries: make([]ww.Entry, 0, 4)}
-	if about := &snapshot.Metadata; about.Index != 0 {
-		metadata, err := about.Marshal()
-		check(err)
-		save.Snapshot = ww.Snapshot{Index: about.Index, Term: about.Term, State: snapshot.Data,
-			Metadata: metadata}
-	}
-	for _, entry := range entries {
-		save.FirstIndex = entries[0].Index
-		save.Entries = append(save.Entries, ww.Entry{Term: entry.Term, Kind: kindOf(entry), Data: entry.Data})
-	}
+	binary.LittleEndian.PutUint64(commit[:], d.commit)
+	save.Term, save.VotedFor = d.term, d.vote
+	save.Keys = []ww.Key{{Name: commitKey, Value: commit[:]}}
 	d.harness.Save(save)
+	d.snapshotIndex = max(d.snapshotIndex, save.Snapshot.Index)
 }
 
-func kindOf(entry raftpb.Entry) ww.EntryKind {
-	if entry.Type == raftpb.EntryConfChangeV2 {
-		return ww.Configuration
-	} else if len(entry.Data) == 0 {
-		return ww.Noop
+func savedEntry(e entry) ww.Entry {
+	return ww.Entry{Term: get(e.Term), Kind: kindOf(e), Tag: uint32(get(e.Type)), Data: e.Data}
+}
+
+func savedSnapshot(snapshot *pb.Snapshot) ww.Snapshot {
+	return ww.Snapshot{
+		Index:    get(snapshot.Metadata.Index),
+		Term:     get(snapshot.Metadata.Term),
+		State:    snapshot.Data,
+		Metadata: marshal(pointerTo(snapshot.Metadata.ConfState)),
 	}
-	return ww.Command
 }
 
-func bytesOf(number uint64) []byte { return binary.LittleEndian.AppendUint64(nil, number) }
-func numberIn(data []byte) uint64  { return binary.LittleEndian.Uint64(data) }
+func kindOf(e entry) ww.EntryKind {
+	switch {
+	case isChange(e):
+		return ww.Configuration
+	case len(e.Data) == 0:
+		return ww.Noop
+	default:
+		return ww.Command
+	}
+}

@@ -1,118 +1,116 @@
-// Translates membership changes for the package, and its configurations for Whitewater.
+// Proposes the changes of members that Whitewater has planned, and applies the committed ones.
+
 package main
 
 import (
-	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/raftpb"
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 
 	"whitewater/ww"
 )
 
-const maxID = 63
-
-func contains(ids []uint64, id uint64) bool {
-	for _, each := range ids {
-		if each == id {
-			return true
-		}
-	}
-	return false
+var changeTypes = [...]pb.ConfChangeType{
+	ww.AddLearner: pb.ConfChangeAddLearnerNode,
+	ww.AddVoter:   pb.ConfChangeAddNode,
+	ww.Promote:    pb.ConfChangeAddNode,
+	ww.Demote:     pb.ConfChangeAddLearnerNode,
+	ww.Remove:     pb.ConfChangeRemoveNode,
 }
 
-func confStateOf(members []ww.Member) (state raftpb.ConfState) {
-	for _, member := range members {
-		if member.Voter == 0 {
-			state.Learners = append(state.Learners, member.ID)
-		} else {
-			state.Voters = append(state.Voters, member.ID)
-		}
-	}
-	return state
+var transitions = map[string]pb.ConfChangeTransition{
+	"v1":             pb.ConfChangeTransitionAuto,
+	"auto":           pb.ConfChangeTransitionAuto,
+	"joint-implicit": pb.ConfChangeTransitionJointImplicit,
+	"joint-explicit": pb.ConfChangeTransitionJointExplicit,
 }
 
-// voterField returns the field `voter` of a member.
-func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember bool) {
-	if contains(members.Voters, id) {
-		voter = 1
+func isChange(e entry) bool { return get(e.Type) != pb.EntryNormal }
+
+func (s *server) changeMembers(planned []ww.Change) {
+	if s.formOfChanges == "v1" && len(planned) == 1 {
+		s.proposeChange(confChange(changeTypes[planned[0].Kind], planned[0].ID))
+		return
 	}
-	if len(members.VotersOutgoing) > 0 {
-		voter *= 2
+	change := &pb.ConfChangeV2{Transition: set(transitions[s.formOfChanges])}
+	for _, each := range planned {
+		single := confChange(changeTypes[each.Kind], each.ID)
+		change.Changes = append(change.Changes, single.AsV2().Changes...)
 	}
-	if contains(members.VotersOutgoing, id) {
-		voter++
+	s.proposeChange(change)
+}
+
+// leaveJointConfiguration proposes the empty change if the library leaves that to its user. Any
+// proposal may get lost, so it tries again after an election timeout.
+func (s *server) leaveJointConfiguration() {
+	isExplicit := len(s.members.VotersOutgoing) > 0 && !get(s.members.AutoLeave)
+	if isExplicit && s.leads() && s.now >= s.nextLeave {
+		s.nextLeave = s.now + s.electionTimeout
+		s.proposeChange(&pb.ConfChangeV2{})
 	}
-	return voter, voter > 0 || contains(members.Learners, id)
+}
+
+// proposeChange relies on the library to ignore a change while another one is in progress.
+func (s *server) proposeChange(change pb.ConfChangeI) {
+	// It may have stepped down since its latest Ready. It would then forward the change, which
+	// could arrive after other changes, and remove the last voter.
+	if s.node.BasicStatus().RaftState != raft.StateLeader {
+		return
+	}
+	if len(s.proposals.entries) == 0 {
+		s.node.ProposeConfChange(change) // if it is dropped, it comes again
+		return
+	}
+	kind, data, err := pb.MarshalConfChange(change)
+	check(err)
+	s.proposals.entries = append(s.proposals.entries, field(&pb.Entry{Type: set(kind), Data: data}))
+	s.proposeBatch()
+}
+
+func (s *server) applyChange(e entry) {
+	s.Report(s.Status()) // the old members have committed the entry
+	index := get(e.Index)
+	s.setMembers(field(s.node.ApplyConfChange(changeIn(e))), index)
+	s.disk.membersIndex = index
+	if s.snapshotsAtOnce {
+		s.TakeSnapshot(index)
+	}
+}
+
+func changeIn(e entry) pb.ConfChangeI {
+	if get(e.Type) == pb.EntryConfChange {
+		change := &pb.ConfChange{}
+		unmarshal(e.Data, change)
+		return change
+	}
+	change := &pb.ConfChangeV2{}
+	unmarshal(e.Data, change)
+	return change
 }
 
 // setMembers takes the index of their entry, or 0 if they are from a snapshot.
-func (s *server) setMembers(members raftpb.ConfState, index uint64) {
-	s.members, s.told.Members, s.told.MembersIndex = members, nil, index
-	for id := uint64(1); id <= maxID; id++ {
-		if voter, isMember := voterField(members, id); isMember {
-			s.told.Members = append(s.told.Members, ww.Member{ID: id, Voter: voter})
-		}
+func (s *server) setMembers(members confState, index uint64) {
+	s.members = members
+	s.status.MembersIndex = index
+	s.status.Members = nil
+	ids := slices.Concat(members.Voters, members.VotersOutgoing, members.Learners)
+	slices.Sort(ids)
+	for _, id := range slices.Compact(ids) {
+		s.status.Members = append(s.status.Members, ww.Member{ID: id, Voter: s.voterField(id)})
 	}
 }
 
-// changeMembers proposes the next step. The package ignores it while another one is in progress.
-func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
-	status := s.node.BasicStatus()
-	if status.RaftState != raft.StateLeader || len(s.members.VotersOutgoing) > 0 {
-		return
+// voterField returns the field Voter of a ww.Member.
+func (s *server) voterField(id uint64) (voter uint64) {
+	if slices.Contains(s.members.Voters, id) {
+		voter = 1
 	}
-	// A leader doesn't step down when it loses its vote, so it leaves that step to a successor.
-	if !contains(target.Voters, status.ID) {
-		for _, id := range target.Voters {
-			if contains(s.members.Voters, id) {
-				s.node.TransferLeader(id)
-				return
-			}
-		}
-		target.Voters = append(target.Voters, status.ID)
+	if len(s.members.VotersOutgoing) > 0 {
+		voter <<= 1
 	}
-	steps := stepsBetween(s.members, target)
-	if len(steps) > 1 && !isJoint {
-		steps = steps[:1]
+	if slices.Contains(s.members.VotersOutgoing, id) {
+		voter |= 1
 	}
-	if len(steps) > 0 {
-		s.node.ProposeConfChange(raftpb.ConfChangeV2{Changes: steps})
-	}
-}
-
-// stepsBetween returns the new voters first, so that no step leaves the cluster without one.
-func stepsBetween(from, to raftpb.ConfState) []raftpb.ConfChangeSingle {
-	var gains, others []raftpb.ConfChangeSingle
-	for id := uint64(1); id <= maxID; id++ {
-		voted, was := voterField(from, id)
-		votes, is := voterField(to, id)
-		switch step := (raftpb.ConfChangeSingle{NodeID: id}); {
-		case votes > voted:
-			step.Type = raftpb.ConfChangeAddNode
-			gains = append(gains, step)
-		case was && !is:
-			step.Type = raftpb.ConfChangeRemoveNode
-			others = append(others, step)
-		case votes < voted || is && !was:
-			step.Type = raftpb.ConfChangeAddLearnerNode
-			others = append(others, step)
-		}
-	}
-	return append(gains, others...)
-}
-
-// retireIfRemoved is for a leader that has inherited its own removal.
-func (s *server) retireIfRemoved() {
-	status := s.node.BasicStatus()
-	if voter, _ := voterField(s.members, status.ID); voter == 0 && status.Lead == status.ID {
-		s.node.TransferLeader(s.members.Voters[s.random.Intn(len(s.members.Voters))])
-	}
-}
-
-// applyChange also asks for a snapshot, because a new server refuses one that doesn't name it.
-func (s *server) applyChange(entry raftpb.Entry) {
-	var change raftpb.ConfChangeV2
-	check(change.Unmarshal(entry.Data))
-	s.Report(s.Status()) // the old members have committed the entry
-	s.setMembers(*s.node.ApplyConfChange(change), entry.Index)
-	s.TakeSnapshot(entry.Index)
+	return voter
 }

@@ -1,56 +1,91 @@
-// Sends the package's messages, and tells Whitewater what each one promises.
+// Sends and receives the library's messages, and tells Whitewater what each one promises.
+
 package main
 
 import (
-	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 
 	"whitewater/ww"
 )
 
-// A heartbeat is an append without entries, and its reply accepts none. Forwarded requests and
-// their answers are plain: they promise nothing.
-var messageKinds = map[raftpb.MessageType]ww.MessageKind{
-	raftpb.MsgVote: ww.RequestVote, raftpb.MsgVoteResp: ww.RequestVoteReply,
-	raftpb.MsgPreVote: ww.PreVote, raftpb.MsgPreVoteResp: ww.PreVoteReply,
-	raftpb.MsgApp: ww.AppendEntries, raftpb.MsgAppResp: ww.AppendEntriesReply,
-	raftpb.MsgHeartbeat: ww.AppendEntries, raftpb.MsgHeartbeatResp: ww.AppendEntriesReply,
-	raftpb.MsgSnap: ww.InstallSnapshot, raftpb.MsgTimeoutNow: ww.TimeoutNow,
-	raftpb.MsgProp: ww.PlainMessage, raftpb.MsgTransferLeader: ww.PlainMessage,
-	raftpb.MsgReadIndex: ww.PlainMessage, raftpb.MsgReadIndexResp: ww.PlainMessage}
-
-func (s *server) send(messages []raftpb.Message) {
+func (s *server) send(messages []message) {
 	for _, m := range messages {
-		data, err := m.Marshal()
-		check(err)
-		last, previous := extentOf(m)
-		message := ww.Message{Kind: messageKinds[m.Type], Answer: ww.AcceptedIf(!m.Reject),
-			Data: data, Term: m.Term, Index: last.Index, LastTerm: last.Term,
-			PrevIndex: previous.Index, PrevTerm: previous.Term, CommitIndex: m.Commit}
-		if s.isRecorded {
-			message.Text = raft.DescribeMessage(m, func([]byte) string { return "" })
+		to := get(m.To)
+		if to == s.id { // a response of the disk or the state machine
+			s.node.Step(m)
+			continue
 		}
-		s.Send(m.To, message)
-		if m.Type == raftpb.MsgSnap { // it has left; if it is lost, the next append is rejected
-			s.node.ReportSnapshot(m.To, raft.SnapshotFinish)
+		s.encoded = encode(s.encoded[:0], m)
+		sent := ww.Message{Data: s.encoded}
+		label(&sent, m)
+		if s.isRecorded {
+			sent.Text = oneLine(raft.DescribeMessage(m, withoutCommand))
+		}
+		s.Send(to, sent)
+		s.awaitAnswer(to, sent.Kind)
+	}
+}
+
+// receive takes a message of the library, or an empty one, which is the receipt for a snapshot.
+func (s *server) receive(from uint64, data []byte) {
+	s.heardFrom(from)
+	if len(data) == 0 {
+		s.reportSnapshot(from, raft.SnapshotFinish)
+		return
+	}
+	m := decode(data)
+	if s.reportsLosses && get(m.Type) == pb.MsgSnap {
+		s.Send(from, ww.Message{Kind: ww.PlainMessage, Text: "the snapshot has arrived"})
+	}
+	s.node.Step(m) // an error only says that the message was ignored
+}
+
+// label fills in the fields for the checks.
+func label(sent *ww.Message, m message) {
+	sent.Kind = messageKind(get(m.Type))
+	sent.Answer = ww.AcceptedIf(!get(m.Reject))
+	sent.Term, sent.CommitIndex = get(m.Term), get(m.Commit)
+	sent.Index, sent.LastTerm = get(m.Index), get(m.LogTerm)
+	switch get(m.Type) {
+	case pb.MsgSnap:
+		sent.Index, sent.LastTerm = get(m.Snapshot.Metadata.Index), get(m.Snapshot.Metadata.Term)
+	case pb.MsgApp:
+		sent.PrevIndex, sent.PrevTerm = get(m.Index), get(m.LogTerm)
+		if len(m.Entries) > 0 {
+			last := m.Entries[len(m.Entries)-1]
+			sent.Index, sent.LastTerm = get(last.Index), get(last.Term)
+		}
+	case pb.MsgAppResp:
+		if get(m.Reject) {
+			sent.PrevIndex, sent.PrevTerm = get(m.Index), get(m.LogTerm)
+			sent.Index, sent.LastTerm = get(m.RejectHint), 0
 		}
 	}
 }
 
-// extentOf returns the last entry that a message names, and the one before its own entries.
-func extentOf(m raftpb.Message) (last, previous raftpb.Entry) {
-	named := raftpb.Entry{Index: m.Index, Term: m.LogTerm}
-	switch {
-	case m.Type == raftpb.MsgSnap:
-		last.Index, last.Term = m.Snapshot.Metadata.Index, m.Snapshot.Metadata.Term
-	case m.Type == raftpb.MsgApp && len(m.Entries) > 0:
-		last, previous = m.Entries[len(m.Entries)-1], named
-	case m.Type == raftpb.MsgApp:
-		last, previous = named, named
-	case m.Type == raftpb.MsgAppResp && m.Reject:
-		last.Index, previous = m.RejectHint, named
+// messageKind takes a heartbeat for an append without entries, whose reply accepts none.
+func messageKind(kind pb.MessageType) ww.MessageKind {
+	switch kind {
+	case pb.MsgVote:
+		return ww.RequestVote
+	case pb.MsgVoteResp:
+		return ww.RequestVoteReply
+	case pb.MsgPreVote:
+		return ww.PreVote
+	case pb.MsgPreVoteResp:
+		return ww.PreVoteReply
+	case pb.MsgApp, pb.MsgHeartbeat:
+		return ww.AppendEntries
+	case pb.MsgAppResp, pb.MsgHeartbeatResp:
+		return ww.AppendEntriesReply
+	case pb.MsgSnap:
+		return ww.InstallSnapshot
+	case pb.MsgTimeoutNow:
+		return ww.TimeoutNow
+	case pb.MsgProp, pb.MsgTransferLeader, pb.MsgReadIndex, pb.MsgReadIndexResp:
+		return ww.PlainMessage
 	default:
-		last = named
+		return ww.OtherMessage
 	}
-	return last, previous
 }

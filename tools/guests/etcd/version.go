@@ -1,36 +1,51 @@
-// Holds all that depends on the version of package raft: the private state that the adapter needs.
-// For another version, begin here. The newest also changed the types of their messages.
+// The types of version 3.7, where each field of a protocol buffer is a pointer.
+//
+// In 3.6, they are values, and have no getters. The other files fit both, because they use the
+// names of this one. For another version, begin here.
+
+//go:build !raft36
+
 package main
 
 import (
-	"math/rand"
-	"reflect"
-	"sync"
-	"unsafe"
-
-	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/tracker"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
-const version = "3.4.23"
+type (
+	message   = *pb.Message
+	entry     = *pb.Entry
+	snapshot  = *pb.Snapshot
+	hardState = *pb.HardState
+	confState = *pb.ConfState
+)
 
-// The package draws election timeouts from a private source, which it seeds from the clock. This is
-// a pointer to it. Later versions draw from crypto/rand, whose Reader can be replaced.
-//
-//go:linkname globalRand go.etcd.io/etcd/raft.globalRand
-var globalRand unsafe.Pointer
+// smallestEntry is the encoded size of an entry without data.
+const smallestEntry = 4
 
-// drawFrom makes the package draw from `source`, so that a run can be repeated.
-func drawFrom(source *rand.Rand) {
-	(*struct {
-		mutex sync.Mutex
-		rand  *rand.Rand
-	})(globalRand).rand = source
+// get returns the number or flag in a field.
+func get[T any](field *T) (value T) {
+	if field != nil {
+		value = *field
+	}
+	return value
 }
 
-// trackerOf returns the match indexes and votes. Status would copy the former, and lacks the latter.
-func trackerOf(node *raft.RawNode) *tracker.ProgressTracker {
-	field := reflect.ValueOf(node).Elem().FieldByName("raft").Elem().FieldByName("prs")
-	pointer := reflect.NewAt(field.Type(), field.Addr().UnsafePointer())
-	return pointer.Interface().(*tracker.ProgressTracker)
+// set returns a field with this number or flag.
+func set[T any](value T) *T { return &value }
+
+// field returns a struct in the form that the library takes, and pointerTo does the opposite.
+func field[T any](pointer *T) *T   { return pointer }
+func pointerTo[T any](field *T) *T { return field }
+
+func confChange(kind pb.ConfChangeType, id uint64) *pb.ConfChange {
+	return &pb.ConfChange{Type: &kind, NodeId: &id}
 }
+
+func marshal(from proto.Message) []byte {
+	data, err := proto.Marshal(from)
+	check(err)
+	return data
+}
+
+func unmarshal(data []byte, into proto.Message) { check(proto.Unmarshal(data, into)) }

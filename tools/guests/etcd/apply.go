@@ -1,0 +1,71 @@
+// The state machine, which may lag behind the commit index.
+
+package main
+
+import (
+	"slices"
+	"time"
+
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"whitewater/ww"
+)
+
+// batch holds committed entries, and says how the library learns that they are applied.
+type batch struct {
+	entries   []entry
+	due       time.Duration
+	endsReady bool      // by Advance
+	responses []message // by these, with AsyncStorageWrites
+}
+
+func (s *server) applySoon(b batch) {
+	b.due = s.now + s.ApplyDelay()
+	s.batches = append(s.batches, b)
+}
+
+func (s *server) applyNextBatch() {
+	b := s.batches[0]
+	s.batches = slices.Delete(s.batches, 0, 1)
+	couldLeaderVote := s.voterField(s.soft.Lead) != 0
+	for _, e := range b.entries {
+		s.apply(e)
+	}
+	s.send(b.responses)
+	if b.endsReady {
+		s.advance()
+	}
+	if couldLeaderVote && s.voterField(s.soft.Lead) == 0 {
+		s.replaceRemovedLeader()
+	}
+}
+
+func (s *server) apply(e entry) {
+	index := get(e.Index)
+	switch kindOf(e) {
+	case ww.Command:
+		s.Apply(index, e.Data)
+	case ww.Configuration:
+		s.applyChange(e)
+	}
+	s.status.AppliedIndex = index
+}
+
+// restore replaces the state by the leader's snapshot. That includes the entries of all batches
+// that still wait, so only their responses remain.
+func (s *server) restore(snapshot *pb.Snapshot) {
+	for i := range s.batches {
+		s.batches[i].entries = nil
+	}
+	index := get(snapshot.Metadata.Index)
+	s.Restore(index, snapshot.Data)
+	s.status.AppliedIndex = index
+	s.setMembers(snapshot.Metadata.ConfState, 0)
+}
+
+// compact saves the state at `index` as a snapshot, unless the members have changed since then.
+func (s *server) compact(index uint64, state []byte) {
+	if index >= s.status.MembersIndex {
+		s.disk.compact(index, state, s.members)
+	}
+}

@@ -1,0 +1,90 @@
+// Fills the library's Storage with what has survived a crash.
+
+package main
+
+import (
+	"encoding/binary"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"whitewater/ww"
+)
+
+func load(harness *ww.Harness, from *ww.Start) *disk {
+	d := &disk{
+		MemoryStorage: raft.NewMemoryStorage(),
+		harness:       harness,
+		keep:          from.Keep,
+		keepsOnDisk:   from.Options["keep-in"] == "disk",
+		blocks:        from.Options["storage"] == "blocking",
+		term:          from.Term,
+		vote:          from.VotedFor,
+		snapshotIndex: from.Snapshot.Index,
+	}
+	if commit, ok := from.Keys[commitKey]; ok {
+		d.commit = binary.LittleEndian.Uint64(commit)
+	}
+	state := &pb.HardState{Term: set(d.term), Vote: set(d.vote), Commit: set(d.commit)}
+	check(d.SetHardState(field(state)))
+	d.initialMembers = field(loadMembers(from))
+	d.loadLog(from)
+	return d
+}
+
+func (d *disk) InitialState() (hardState, confState, error) {
+	state, _, err := d.MemoryStorage.InitialState()
+	return state, d.initialMembers, err
+}
+
+func loadMembers(from *ww.Start) *pb.ConfState {
+	members := &pb.ConfState{}
+	if from.Snapshot.Index != 0 {
+		unmarshal(from.Snapshot.Metadata, members)
+		return members
+	}
+	for _, member := range from.Members {
+		if member.Voter == 0 {
+			members.Learners = append(members.Learners, member.ID)
+		} else {
+			members.Voters = append(members.Voters, member.ID)
+		}
+	}
+	return members
+}
+
+func (d *disk) loadLog(from *ww.Start) {
+	entries := make([]entry, len(from.Entries))
+	for i, saved := range from.Entries {
+		entries[i] = field(&pb.Entry{
+			Index: set(from.FirstIndex + uint64(i)),
+			Term:  set(saved.Term),
+			Type:  set(pb.EntryType(saved.Tag)),
+			Data:  saved.Data,
+		})
+	}
+	if from.FirstIndex >= from.Snapshot.Index {
+		d.beginLogAfter(from.Snapshot)
+		check(d.Append(entries))
+		return
+	}
+
+	// Say the disk has entries 5 to 12, and a snapshot at 9. A MemoryStorage can only begin at a
+	// snapshot, so it gets an empty one at 5, the entries, and then the real one.
+	d.beginLogAfter(ww.Snapshot{Index: from.FirstIndex, Term: from.Entries[0].Term})
+	check(d.Append(entries))
+	_, err := d.CreateSnapshot(from.Snapshot.Index, nil, from.Snapshot.State)
+	check(err)
+}
+
+func (d *disk) beginLogAfter(saved ww.Snapshot) {
+	if saved.Index == 0 {
+		return
+	}
+	metadata := &pb.SnapshotMetadata{
+		Index:     set(saved.Index),
+		Term:      set(saved.Term),
+		ConfState: d.initialMembers,
+	}
+	check(d.ApplySnapshot(field(&pb.Snapshot{Data: saved.State, Metadata: field(metadata)})))
+}

@@ -1,0 +1,154 @@
+// Drives the library's Node, which has a goroutine, in the same repeatable way as a RawNode.
+
+package main
+
+import (
+	"context"
+	"runtime"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// node has the methods of raft.RawNode that the adapter calls.
+type node interface {
+	Tick()
+	Step(message) error
+	Propose([]byte) error
+	ProposeConfChange(pb.ConfChangeI) error
+	ApplyConfChange(pb.ConfChangeI) *pb.ConfState
+	ReadIndex([]byte)
+	Campaign() error
+	ForgetLeader() error
+	TransferLeader(uint64)
+	ReportUnreachable(uint64)
+	ReportSnapshot(uint64, raft.SnapshotStatus)
+	HasReady() bool
+	Ready() raft.Ready
+	Advance(raft.Ready)
+	BasicStatus() raft.BasicStatus
+}
+
+func (s *server) startNode(config *raft.Config) {
+	if s.usesGoroutine {
+		running := raft.RestartNode(config)
+		n := &steppedNode{node: running, raw: rawNodeOf(running), ticks: ticksOf(running)}
+		n.wait()
+		s.node, s.tracker = n, trackerOf(n.raw)
+		return
+	}
+	raw, err := raft.NewRawNode(config)
+	check(err)
+	s.node, s.tracker = raw, trackerOf(raw)
+}
+
+// Crash ends the goroutine, if there is one.
+func (s *server) Crash() {
+	if n, ok := s.node.(*steppedNode); ok {
+		n.node.Stop()
+	}
+}
+
+// Stacks completes ww.Threaded. Between two events, the goroutine is always idle.
+func (s *server) Stacks() string { return "" }
+
+// steppedNode makes one call of a Node at a time, and waits until the goroutine has handled it.
+// So the goroutine's select never has two cases to choose from, and Go's scheduler decides nothing.
+type steppedNode struct {
+	node   raft.Node
+	raw    *raft.RawNode // the goroutine's own, which we only read
+	ticks  chan struct{}
+	status raft.Status
+}
+
+// wait returns when all earlier calls have taken effect. The goroutine answers Status only between
+// two of them, and then changes nothing until the next one.
+func (n *steppedNode) wait() { n.status = n.node.Status() }
+
+// takesProposals returns false if a proposal could block: without a leader, or after the server's
+// removal. A real caller would give up after a timeout.
+func (n *steppedNode) takesProposals() bool {
+	return n.status.Lead != raft.None && trackerOf(n.raw).Progress[n.status.ID] != nil
+}
+
+func (n *steppedNode) Tick() {
+	defer n.wait()
+	n.node.Tick()
+	for len(n.ticks) > 0 { // only this channel has a buffer, so Status could overtake a tick
+		runtime.Gosched()
+	}
+}
+
+func (n *steppedNode) Step(m message) error {
+	if get(m.Type) == pb.MsgProp && !n.takesProposals() {
+		return raft.ErrProposalDropped
+	}
+	defer n.wait()
+	return n.node.Step(context.Background(), m)
+}
+
+func (n *steppedNode) Propose(command []byte) error {
+	if !n.takesProposals() {
+		return raft.ErrProposalDropped
+	}
+	defer n.wait()
+	return n.node.Propose(context.Background(), command)
+}
+
+func (n *steppedNode) ProposeConfChange(change pb.ConfChangeI) error {
+	if !n.takesProposals() {
+		return raft.ErrProposalDropped
+	}
+	defer n.wait()
+	return n.node.ProposeConfChange(context.Background(), change)
+}
+
+func (n *steppedNode) ApplyConfChange(change pb.ConfChangeI) *pb.ConfState {
+	defer n.wait()
+	return n.node.ApplyConfChange(change)
+}
+
+func (n *steppedNode) ReadIndex(request []byte) {
+	defer n.wait()
+	check(n.node.ReadIndex(context.Background(), request))
+}
+
+func (n *steppedNode) Campaign() error {
+	defer n.wait()
+	return n.node.Campaign(context.Background())
+}
+
+func (n *steppedNode) ForgetLeader() error {
+	defer n.wait()
+	return n.node.ForgetLeader(context.Background())
+}
+
+func (n *steppedNode) TransferLeader(to uint64) {
+	defer n.wait()
+	n.node.TransferLeadership(context.Background(), n.status.Lead, to)
+}
+
+func (n *steppedNode) ReportUnreachable(id uint64) {
+	defer n.wait()
+	n.node.ReportUnreachable(id)
+}
+
+func (n *steppedNode) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
+	defer n.wait()
+	n.node.ReportSnapshot(id, status)
+}
+
+// HasReady can't ask the channel, because the goroutine may not have reached its select yet.
+func (n *steppedNode) HasReady() bool { return n.raw.HasReady() }
+
+func (n *steppedNode) Ready() raft.Ready {
+	defer n.wait()
+	return <-n.node.Ready()
+}
+
+func (n *steppedNode) Advance(raft.Ready) {
+	defer n.wait()
+	n.node.Advance()
+}
+
+func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }

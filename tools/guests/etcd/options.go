@@ -1,0 +1,120 @@
+// The switches of the library, and the choices that it leaves to its user.
+
+package main
+
+import (
+	"strconv"
+	"time"
+
+	"go.etcd.io/raft/v3"
+
+	"whitewater/ww"
+)
+
+// Two switches are missing, because the library warns of them: ReadOnlyLeaseBased is unsafe if a
+// clock pauses, and DisableConfChangeValidation needs a validation of the user's own.
+var options = []ww.Option{
+	// RawNode, or Node, which runs it in a goroutine.
+	{Name: "interface", Values: "raw-node node"},
+	// During a save, the whole server waits; or the library takes events, but returns no further
+	// Ready; or it does that, too, so that saves overlap (AsyncStorageWrites).
+	{Name: "storage", Values: "blocking background async"},
+	// A leader may send entries while it saves them (§10.2.1). With async, it always does.
+	{Name: "leader-sends", Values: "beside-save after-save"},
+	// Whether Advance waits for a slow state machine. With async, there is no Advance.
+	{Name: "advance", Values: "before-applying after-applying"},
+	// Whether the proposals that arrive during a save reach the library as one message.
+	{Name: "proposals", Values: "single batched"},
+	// The opposite of DisableProposalForwarding.
+	{Name: "forwarding", Values: "on off"},
+
+	// MaxInflightBytes, in full messages. 0 is no limit.
+	{Name: "inflight-size", Values: "0 1 4"},
+	// MaxUncommittedEntriesSize. 0 is no limit.
+	{Name: "uncommitted-bytes", Values: "0 64 512"},
+	// MaxCommittedSizePerReady. 0 is the size of a full message.
+	{Name: "applying-bytes", Values: "1048576 0 100"},
+
+	// Whether the transport notices losses, and reports unreachable servers and failed snapshots.
+	{Name: "loss-reports", Values: "on off"},
+	// Whether a follower calls ForgetLeader if its leader is silent, and Campaign if it is removed.
+	{Name: "failure-detector", Values: "off on"},
+
+	// ConfChange where possible, or ConfChangeV2 with one of its three transitions.
+	{Name: "changes", Values: "v1 auto joint-implicit joint-explicit"},
+	// StepDownOnRemoval.
+	{Name: "step-down", Values: "off on"},
+	// When a server takes the snapshot that has the new members.
+	{Name: "snapshot-after-change", Values: "on-demand at-once"},
+	// Where the entries of `raft keep` stay. If they survive a restart, the library needs Applied.
+	{Name: "keep-in", Values: "memory disk"},
+}
+
+const ticksPerHeartbeat = 5
+
+// settings holds what the adapter itself acts on.
+type settings struct {
+	id, incarnation                          uint64
+	tickInterval, heartbeat, electionTimeout time.Duration
+	formOfChanges                            string
+
+	isRecorded       bool
+	usesGoroutine    bool
+	isAsync          bool
+	sendsBesideSave  bool
+	advancesEarly    bool
+	batchesProposals bool
+	reportsLosses    bool
+	detectsFailures  bool
+	snapshotsAtOnce  bool
+}
+
+func settingsOf(from *ww.Start) settings {
+	return settings{
+		id:               from.ID,
+		incarnation:      from.Incarnation,
+		tickInterval:     from.HeartbeatInterval / ticksPerHeartbeat,
+		heartbeat:        from.HeartbeatInterval,
+		electionTimeout:  from.ElectionTimeoutMin,
+		formOfChanges:    from.Options["changes"],
+		isRecorded:       from.IsRecorded,
+		usesGoroutine:    from.Options["interface"] == "node",
+		isAsync:          from.Options["storage"] == "async",
+		sendsBesideSave:  from.Options["leader-sends"] == "beside-save",
+		advancesEarly:    from.Options["advance"] == "before-applying",
+		batchesProposals: from.Options["proposals"] == "batched",
+		reportsLosses:    from.Options["loss-reports"] == "on",
+		detectsFailures:  from.Options["failure-detector"] == "on",
+		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",
+	}
+}
+
+func configOf(from *ww.Start) *raft.Config {
+	number := func(option string) uint64 {
+		value, err := strconv.ParseUint(from.Options[option], 10, 64)
+		check(err)
+		return value
+	}
+	tick := from.HeartbeatInterval / ticksPerHeartbeat
+	fullMessage := from.Batch * smallestEntry // the library counts bytes, not entries
+	return &raft.Config{
+		ID:      from.ID,
+		Applied: from.Snapshot.Index,
+
+		// The longest election timeout is always twice the shortest.
+		ElectionTick:  int((from.ElectionTimeoutMin + tick - 1) / tick),
+		HeartbeatTick: ticksPerHeartbeat,
+		PreVote:       from.PreVote,
+		CheckQuorum:   from.CheckQuorum,
+
+		MaxSizePerMsg:             fullMessage,
+		MaxInflightMsgs:           int(from.Inflight),
+		MaxInflightBytes:          number("inflight-size") * fullMessage,
+		MaxUncommittedEntriesSize: number("uncommitted-bytes"),
+		MaxCommittedSizePerReady:  number("applying-bytes"),
+
+		AsyncStorageWrites:        from.Options["storage"] == "async",
+		DisableProposalForwarding: from.Options["forwarding"] == "off",
+		StepDownOnRemoval:         from.Options["step-down"] == "on",
+	}
+}

@@ -1,0 +1,84 @@
+// Tells the library what a transport or a failure detector would notice about other servers.
+//
+// The simulated network has no connections that could break, so all of this rests on timeouts.
+
+package main
+
+import (
+	"time"
+
+	"go.etcd.io/raft/v3"
+
+	"whitewater/ww"
+)
+
+// peer is what a server knows of another one. A deadline is 0 if nothing is awaited.
+type peer struct {
+	lastHeard       time.Duration
+	answerDeadline  time.Duration
+	receiptDeadline time.Duration // for a snapshot
+	match           uint64
+	hasVoted        bool
+}
+
+func (s *server) heardFrom(id uint64) {
+	s.peers[id].lastHeard = s.now
+	s.peers[id].answerDeadline = 0
+}
+
+// awaitAnswer follows each message that has left.
+func (s *server) awaitAnswer(id uint64, kind ww.MessageKind) {
+	peer := &s.peers[id]
+	switch {
+	case kind == ww.InstallSnapshot && s.reportsLosses:
+		peer.receiptDeadline = s.now + s.electionTimeout
+	case kind == ww.InstallSnapshot: // if it is lost, the follower rejects the next append
+		s.reportSnapshot(id, raft.SnapshotFinish)
+	case kind == ww.AppendEntries && s.reportsLosses:
+		if s.hasPassed(peer.answerDeadline) {
+			s.node.ReportUnreachable(id)
+			peer.answerDeadline = 0
+		}
+		if peer.answerDeadline == 0 {
+			peer.answerDeadline = s.now + s.electionTimeout
+		}
+	}
+}
+
+func (s *server) reportLostSnapshots() {
+	for _, member := range s.status.Members {
+		if s.hasPassed(s.peers[member.ID].receiptDeadline) {
+			s.reportSnapshot(member.ID, raft.SnapshotFailure)
+		}
+	}
+}
+
+func (s *server) reportSnapshot(id uint64, status raft.SnapshotStatus) {
+	s.peers[id].receiptDeadline = 0
+	s.node.ReportSnapshot(id, status)
+}
+
+func (s *server) hasPassed(deadline time.Duration) bool {
+	return deadline != 0 && deadline <= s.now
+}
+
+// forgetSilentLeader lets a follower grant votes once it has missed two heartbeats.
+func (s *server) forgetSilentLeader() {
+	if !s.detectsFailures || s.leads() || s.soft.Lead == raft.None {
+		return
+	}
+	if silence := s.now - s.peers[s.soft.Lead].lastHeard; silence > s.heartbeat*5/2 {
+		check(s.node.ForgetLeader())
+	}
+}
+
+// replaceRemovedLeader lets the first voter campaign without a timeout, and the others vote.
+func (s *server) replaceRemovedLeader() {
+	if !s.detectsFailures {
+		return
+	}
+	check(s.node.ForgetLeader())
+	if s.members.Voters[0] == s.id {
+		check(s.node.Campaign())
+	}
+}

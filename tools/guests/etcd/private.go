@@ -1,0 +1,61 @@
+// The private fields of the library that the adapter reads. It writes none.
+
+package main
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/tracker"
+)
+
+// trackerOf returns the match indexes and votes. Status copies the former, and lacks the latter.
+func trackerOf(raw *raft.RawNode) *tracker.ProgressTracker {
+	return private[tracker.ProgressTracker](raw, "raft", "trk")
+}
+
+func rawNodeOf(node raft.Node) *raft.RawNode { return *private[*raft.RawNode](node, "rn") }
+
+func ticksOf(node raft.Node) chan struct{} { return *private[chan struct{}](node, "tickc") }
+
+// missingField is the panic of private.
+type missingField struct{ error }
+
+// private returns the address of the field that `path` leads to.
+func private[T any](owner any, path ...string) *T {
+	value := reflect.ValueOf(owner)
+	for _, name := range path {
+		if value = reflect.Indirect(value); value.Kind() == reflect.Struct {
+			value = value.FieldByName(name)
+		}
+	}
+	if wanted := reflect.TypeFor[T](); !value.IsValid() || value.Type() != wanted {
+		name := strings.Join(path, ".")
+		panic(missingField{fmt.Errorf("%T has no field %s of type %v", owner, name, wanted)})
+	}
+	return (*T)(value.Addr().UnsafePointer())
+}
+
+// checkPrivateFields tries them all, so that a renamed field never looks like a crash in a run.
+func checkPrivateFields() (err error) {
+	defer func() {
+		// Any other panic is a bug of the library, which the first run will report.
+		if missing, ok := recover().(missingField); ok {
+			err = missing
+		}
+	}()
+	node := raft.RestartNode(&raft.Config{
+		ID:              1,
+		ElectionTick:    2,
+		HeartbeatTick:   1,
+		MaxInflightMsgs: 1,
+		Storage:         raft.NewMemoryStorage(),
+		Logger:          quiet,
+	})
+	defer node.Stop()
+	ticksOf(node)
+	trackerOf(rawNodeOf(node))
+	return nil
+}

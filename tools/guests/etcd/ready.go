@@ -1,0 +1,113 @@
+// The loop that the library's documentation asks for: save, send, apply, advance.
+
+package main
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// work goes on until the library, the disk, and the state machine all have to wait.
+func (s *server) work() {
+	for {
+		switch {
+		case !s.awaitsAdvance && s.node.HasReady():
+			s.handleReady()
+		case s.disk.hasDurableWrite():
+			s.afterSave(s.disk.takeWrite())
+		case len(s.batches) > 0 && s.batches[0].due <= s.now:
+			s.applyNextBatch()
+		default:
+			return
+		}
+	}
+}
+
+func (s *server) handleReady() {
+	ready := s.node.Ready()
+	s.logReady(&ready)
+	if ready.SoftState != nil {
+		s.soft = *ready.SoftState
+	}
+	s.serveReads(ready.ReadStates)
+	if s.isAsync {
+		s.dispatch(ready.Messages)
+		return
+	}
+
+	s.noteProgress()
+	s.awaitsAdvance = true
+	w := write{
+		state:     ready.HardState,
+		entries:   ready.Entries,
+		snapshot:  pointerTo(ready.Snapshot),
+		mustSync:  ready.MustSync,
+		messages:  ready.Messages,
+		committed: ready.CommittedEntries,
+	}
+	if s.sendsBesideSave && s.leads() && s.disk.hasTermOf(ready.HardState) {
+		s.send(w.messages)
+		w.messages = nil
+	}
+	s.save(w)
+}
+
+// dispatch passes messages to the disk, the state machine, or the network (AsyncStorageWrites).
+func (s *server) dispatch(messages []message) {
+	for i, m := range messages {
+		switch get(m.To) {
+		case raft.LocalAppendThread:
+			s.save(write{
+				state:    field(&pb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}),
+				entries:  m.Entries,
+				snapshot: m.Snapshot,
+				mustSync: len(m.Responses) > 0,
+				messages: m.Responses,
+			})
+		case raft.LocalApplyThread:
+			s.applySoon(batch{entries: m.Entries, responses: m.Responses})
+		default:
+			s.send(messages[i : i+1])
+		}
+	}
+}
+
+func (s *server) save(w write) {
+	if isDone := s.disk.begin(&w); isDone {
+		s.afterSave(w)
+	}
+}
+
+func (s *server) afterSave(w write) {
+	s.disk.publish(&w)
+	if w.hasSnapshot() {
+		s.restore(w.snapshot)
+	}
+	s.send(w.messages)
+	if !s.isAsync {
+		s.applyAndAdvance(w.committed)
+	}
+	s.proposeBatch()
+}
+
+// applyAndAdvance ends a Ready. The library allows Advance while commands are still being applied.
+// A change of members is different: after Advance, the library takes it for applied, and would
+// accept the next change, or start an election among the old members.
+func (s *server) applyAndAdvance(committed []entry) {
+	if len(committed) == 0 {
+		s.advance()
+		return
+	}
+	isEarly := s.advancesEarly && !slices.ContainsFunc(committed, isChange)
+	s.applySoon(batch{entries: committed, endsReady: !isEarly})
+	if isEarly {
+		s.advance()
+	}
+}
+
+func (s *server) advance() {
+	s.awaitsAdvance = false
+	s.node.Advance(raft.Ready{}) // the library remembers the Ready, and ignores this one
+}

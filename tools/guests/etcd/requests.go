@@ -1,0 +1,62 @@
+// Passes the clients' commands and reads to the library.
+
+package main
+
+import (
+	"encoding/binary"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// proposals are entries that wait for the end of a save, or for the next tick.
+type proposals struct {
+	entries []entry
+	ids     []uint64 // of the commands among them
+}
+
+func (s *server) propose(id uint64, command []byte) {
+	if s.batchesProposals && len(s.disk.writes) > 0 {
+		s.proposals.entries = append(s.proposals.entries, field(&pb.Entry{Data: command}))
+		s.proposals.ids = append(s.proposals.ids, id)
+	} else if s.node.Propose(command) != nil {
+		s.Refuse(id, s.soft.Lead)
+	}
+}
+
+func (s *server) proposeBatch() {
+	if len(s.proposals.entries) == 0 {
+		return
+	}
+	m := &pb.Message{Type: set(pb.MsgProp), From: set(s.id), Entries: s.proposals.entries}
+	if s.node.Step(field(m)) != nil {
+		for _, id := range s.proposals.ids {
+			s.Refuse(id, s.soft.Lead)
+		}
+	}
+	s.proposals = proposals{}
+}
+
+// read gives the library a context that is unique in the cluster, as it demands.
+func (s *server) read(id uint64) {
+	if s.soft.Lead == raft.None {
+		s.Refuse(id, 0) // the library would drop it without a word
+		return
+	}
+	context := make([]byte, 24)
+	binary.LittleEndian.PutUint64(context, id)
+	binary.LittleEndian.PutUint64(context[8:], s.incarnation)
+	binary.LittleEndian.PutUint64(context[16:], s.id)
+	s.node.ReadIndex(context)
+}
+
+// serveReads ignores the leader's answers to reads from before a crash.
+func (s *server) serveReads(reads []raft.ReadState) {
+	for _, read := range reads {
+		id := binary.LittleEndian.Uint64(read.RequestCtx)
+		incarnation := binary.LittleEndian.Uint64(read.RequestCtx[8:])
+		if incarnation == s.incarnation {
+			s.ServeRead(id, read.Index)
+		}
+	}
+}

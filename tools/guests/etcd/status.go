@@ -1,0 +1,68 @@
+// Tells Whitewater the state of a server.
+//
+// That is the state as of the latest Ready. While one is being saved, the library takes further
+// events, but nothing of those has reached the disk, the network, or the state machine.
+
+package main
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+
+	"whitewater/ww"
+)
+
+var roles = [...]ww.Role{
+	raft.StateFollower:     ww.Follower,
+	raft.StatePreCandidate: ww.PreCandidate,
+	raft.StateCandidate:    ww.Candidate,
+	raft.StateLeader:       ww.Leader,
+}
+
+func (s *server) leads() bool { return s.soft.RaftState == raft.StateLeader }
+
+func (s *server) Status() ww.Status {
+	status := &s.status
+	status.Role, status.Leader = roles[s.soft.RaftState], s.soft.Lead
+	if status.Role == ww.Follower && slices.Contains(s.members.Learners, s.id) {
+		status.Role = ww.Learner
+	}
+	status.Term, status.CommitIndex = s.disk.term, s.disk.commit
+	status.NextTick = s.nextTick
+	if len(s.batches) > 0 {
+		status.NextTick = min(status.NextTick, s.batches[0].due)
+	}
+
+	if !s.awaitsAdvance {
+		s.noteProgress()
+	}
+	status.MatchIndex, status.VotesReceived = status.MatchIndex[:0], status.VotesReceived[:0]
+	switch status.Role {
+	case ww.Leader:
+		for _, member := range status.Members {
+			status.MatchIndex = append(status.MatchIndex, s.peers[member.ID].match)
+		}
+	case ww.Candidate:
+		for _, member := range status.Members {
+			status.VotesReceived = append(status.VotesReceived, s.peers[member.ID].hasVoted)
+		}
+	}
+	return *status
+}
+
+// noteProgress copies what a Ready lacks: the match indexes and the votes.
+func (s *server) noteProgress() {
+	switch s.soft.RaftState {
+	case raft.StateLeader:
+		for _, member := range s.status.Members {
+			if progress := s.tracker.Progress[member.ID]; progress != nil {
+				s.peers[member.ID].match = progress.Match
+			}
+		}
+	case raft.StateCandidate:
+		for _, member := range s.status.Members {
+			s.peers[member.ID].hasVoted = s.tracker.Votes[member.ID]
+		}
+	}
+}
