@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"whitewater/internal/counters"
 )
 
 // watchForEndlessLoops ends the program if one event computes for seconds.
@@ -42,6 +44,7 @@ func (n *Node) explainEndlessLoop() {
 
 // beforeExit keeps the actions so far, and the words of a call such as log.Fatal.
 func (n *Node) beforeExit() {
+	counters.SaveAgain()
 	n.harness.Flush()
 	stack := make([]uintptr, 32)
 	places := placesOf(stack[:runtime.Callers(0, stack)])

@@ -2,7 +2,10 @@
 
 package ww
 
-// Server is one start of one server. Its methods are called one at a time.
+import "whitewater/internal/counters"
+
+// Server is one start of one server. Its methods are called one at a time. If it also has a
+// method Crash(), that is called at its end.
 type Server interface {
 	Step(Event)
 	Status() Status
@@ -35,6 +38,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	out := &writer{}
 	h := &Harness{pipe: connect(), out: out}
 	defer h.Flush() // keeps the actions and the log before a panic
+	defer counters.SaveAgain()
 	servers := map[uint64]Server{}
 	for {
 		switch letter, in := h.pipe.read(); letter {
@@ -60,10 +64,13 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			out.begin('W').text(stacks).end()
 		case 'C':
 			number := in.number()
-			if server, ok := servers[number].(Threaded); ok {
+			if server, ok := servers[number].(interface{ Crash() }); ok {
 				server.Crash()
 			}
 			delete(servers, number)
+		case 'V':
+			counters.SaveIn(string(in.bytes()))
+			out.begin('V').end()
 		}
 		h.Flush()
 	}

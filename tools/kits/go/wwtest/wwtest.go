@@ -81,14 +81,7 @@ func build(search Search, adapter string) error {
 		_, _ = os.ReadDir(filepath.Dir(scenario))
 		_, _ = os.ReadDir(scenario)
 	}
-	command, err := b.Command("build", "-race=false", "-o", adapter, target)
-	if err != nil {
-		return err
-	}
-	if printed, err := command.CombinedOutput(); err != nil {
-		return errors.New(string(printed))
-	}
-	return nil
+	return b.Compile("-o", adapter, target)
 }
 
 func (s Search) command(adapter, results string) []string {

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 
 	"whitewater/internal/builder"
+	"whitewater/internal/library"
 )
 
 const usage = `Builds an adapter for Whitewater that is written in Go.
@@ -17,10 +18,17 @@ const usage = `Builds an adapter for Whitewater that is written in Go.
 usage: whitewater-go build [-o FILE] [-tags A,B] [PACKAGE | FILE.go...]
        whitewater-go vet [-tags A,B] [PACKAGE... | FILE.go...]
        whitewater-go test [the arguments of go test]
+       whitewater-go library OUT [--version VERSION | --source FOLDER] [--coverage]
+       whitewater-go coverage OUT COUNTERS
 
-Each runs the go command here, with the module "whitewater" and the build tag "whitewater". If the
-adapter imports whitewater/sim, the build gets a runtime that simulates goroutines, which needs Go
-1.25 or 1.26. Neither your installation of Go nor your go.mod changes. GOFLAGS sets other flags.
+The first three run the go command here, with the module "whitewater" and the build tag
+"whitewater". If the adapter imports whitewater/sim, the build gets a runtime that simulates
+goroutines, which needs Go 1.25 or later. Neither your installation of Go nor your go.mod changes.
+GOFLAGS sets other flags, such as -trimpath=false for a debugger.
+
+Whitewater runs the last two for --raft @NAME, in a folder with a library.json. "library" builds
+OUT/adapter. "coverage" prints a line for each function of the library: its file, line, and name,
+how many statements it has, and how many of them were executed.
 `
 
 func main() {
@@ -43,10 +51,17 @@ func run(arguments []string) error {
 		return buildOrVet(verb, arguments[1:])
 	case "test": // package wwtest builds the adapter itself, and needs only the module
 		return runGo([]string{"whitewater/ww"}, "", verb, arguments[1:]...)
+	case "library":
+		return buildLibrary(arguments[1:])
+	case "coverage":
+		if len(arguments) != 3 {
+			return errors.New("expected coverage OUT COUNTERS; see --help")
+		}
+		return library.PrintCoverage(os.Stdout, arguments[1], arguments[2])
 	case "-h", "--help", "help":
 		return flag.ErrHelp
 	default:
-		return fmt.Errorf("expected build, vet, or test, but found %q; see --help", verb)
+		return fmt.Errorf("expected a command such as build, but found %q; see --help", verb)
 	}
 }
 
@@ -57,12 +72,32 @@ func buildOrVet(verb string, arguments []string) error {
 	if err := flags.Parse(arguments); err != nil {
 		return fmt.Errorf("%w; see --help", err)
 	}
-	// The race detector would take the turns of the simulation for synchronization.
-	options := []string{"-race=false"}
+	var options []string
 	if *file != "" {
 		options = append(options, "-o="+*file)
 	}
 	return runGo(flags.Args(), *tags, verb, append(options, flags.Args()...)...)
+}
+
+func buildLibrary(arguments []string) error {
+	if len(arguments) == 0 || arguments[0] == "" || arguments[0][0] == '-' {
+		return errors.New("expected library OUT; see --help")
+	}
+	request := library.Request{Out: arguments[0]}
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.StringVar(&request.Version, "version", "", "")
+	flags.StringVar(&request.Source, "source", "", "")
+	flags.BoolVar(&request.HasCoverage, "coverage", false, "")
+	switch err := flags.Parse(arguments[1:]); {
+	case err != nil:
+		return fmt.Errorf("%w; see --help", err)
+	case flags.NArg() > 0:
+		return fmt.Errorf("didn't expect %q; see --help", flags.Arg(0))
+	case request.Version != "" && request.Source != "":
+		return errors.New("pass either --raft-version or --raft-source")
+	}
+	return library.Build(request)
 }
 
 func runGo(adapter []string, tags, verb string, arguments ...string) error {

@@ -8,7 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
+	"strings"
 )
 
 // Package is a part of a program, as `go list` describes it.
@@ -16,6 +16,8 @@ type Package struct {
 	ImportPath, Name, Dir string
 	GoFiles               []string
 	Standard              bool
+	Module                struct{ Path string }
+	Error                 struct{ Err string }
 }
 
 // Build holds the overlay for one adapter. Close it afterwards.
@@ -52,8 +54,33 @@ func (b *Build) Close() { os.RemoveAll(b.folder) }
 
 // Command returns `go VERB ARGUMENTS` with the overlay.
 func (b *Build) Command(verb string, arguments ...string) (*exec.Cmd, error) {
-	flag, err := b.files.write(b.folder)
-	return b.toolchain.command(append([]string{verb, flag, b.tags}, arguments...)...), err
+	overlayFlag, err := b.files.write(b.folder)
+	words := []string{verb, overlayFlag, b.tags}
+	if verb == "build" {
+		// The race detector would take the turns of the simulation for synchronization.
+		words = append(words, "-race=false")
+		// Without paths, each folder gives the same program, and all share Go's build cache.
+		if !strings.Contains(b.toolchain.GOFLAGS, "-trimpath") {
+			words = append(words, "-trimpath")
+		}
+	}
+	return b.toolchain.command(append(words, arguments...)...), err
+}
+
+// Compile runs `go build ARGUMENTS`, and returns its complaints as the error.
+func (b *Build) Compile(arguments ...string) error {
+	command, err := b.Command("build", arguments...)
+	if err == nil {
+		_, err = Output(command)
+	}
+	return err
+}
+
+// Cover prepares a build that counts the statements of these packages, and returns its flags.
+func (b *Build) Cover(packages []string) []string {
+	_ = b.files.apply(b.toolchain.source(), hookForCoverage)
+	// Go saves counters on request only if they are atomic, and if package main has some, too.
+	return []string{"-covermode=atomic", "-coverpkg=" + strings.Join(append(packages, "."), ",")}
 }
 
 func (b *Build) fill(adapter []string) (err error) {
@@ -81,21 +108,7 @@ func (b *Build) provideModule() error {
 		return nil
 	}
 	b.ProvidesModule = true
-	return b.files.addTree(moduleFolder(), filepath.Join(b.toolchain.source(), "whitewater"))
-}
-
-func (b *Build) changeRuntime() error {
-	if err := b.toolchain.checkVersion(); err != nil {
-		return err
-	}
-	for _, each := range hooks {
-		if err := b.files.apply(b.toolchain.source(), each); err != nil {
-			return err
-		}
-	}
-	b.tags += ",whitewater_runtime"
-	added := filepath.Join(moduleFolder(), "internal", "builder", "_std")
-	return b.files.addTree(added, b.toolchain.source())
+	return b.files.addSource(".", filepath.Join(b.toolchain.source(), "whitewater"))
 }
 
 func (b *Build) imports(path string) bool {
@@ -112,16 +125,10 @@ func (b *Build) list(arguments ...string) (packages []Package, err error) {
 	if err != nil {
 		return nil, err
 	}
-	listed, err := output(command)
+	listed, err := Output(command)
 	for in := json.NewDecoder(bytes.NewReader(listed)); err == nil && in.More(); {
 		packages = append(packages, Package{})
 		err = in.Decode(&packages[len(packages)-1])
 	}
 	return packages, err
-}
-
-// moduleFolder returns the place from which this program was compiled.
-func moduleFolder() string {
-	_, file, _, _ := runtime.Caller(0)
-	return filepath.Join(file, "..", "..", "..")
 }

@@ -13,8 +13,6 @@ const (
 	proc, channels = "runtime/proc.go", "runtime/chan.go"
 	maps           = "internal/runtime/maps/"
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
-	locks          = "@ wwInterrupt(sys.GetCallerPC());"
-	stores         = "wwNoteInsertion(wwHashOfAny(key)); @"
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
 )
 
@@ -23,7 +21,7 @@ var hooks = []hook{
 	// The scheduler
 	{"runtime/synctest.go", "type synctestBubble struct {", "@ world *World;"},
 	{"runtime/synctest.go", ") changegstatus(…{", "@ if bubble.world != nil { return };"},
-	{"runtime/runtime2.go", "valgrindStackID uintptr", "@; ww wwGoroutine"},
+	{"runtime/runtime2.go", "\tbubble …*synctestBubble", "@; ww wwGoroutine"},
 	{proc, "func procresize(…{", "@ nprocs = 1;"},
 	{proc, "newg.bubble = callergp.bubble", "@; newg.ww = wwGoroutine{hasYielded: !parked}"},
 	{proc, "func runqput(…{", "@ if wwHoldsBack(gp) { return };"},
@@ -33,18 +31,6 @@ var hooks = []hook{
 	{proc, "func goexit0(gp *g) {", "@ wwEndTurn(gp);"},
 	{proc, "func Gosched() {", "@ if wwGosched(sys.GetCallerPC()) { return };"},
 	{proc, "func LockOSThread() {", "@ if wwOf(getg()) != nil { return };"},
-	// An old module would get timers that ignore the world, and a rand.Seed that servers share.
-	{"runtime/runtime1.go", "parsegodebug(godebugDefault, nil)", `godebugDefault = ""; @`},
-
-	// Most goroutines handle one message, and would spend much of their time on growing a stack.
-	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
-		"var startingStackSize uint32 = 8192"},
-	{"runtime/stack.go", "func gcComputeStartingStackSize() {", "@ if true { return };"},
-	// The monitor would wake every 20 µs, the scheduler would read the clock for its statistics, and
-	// a new process would fetch its heap in small pages.
-	{proc, "usleep(delay)", "usleep(max(delay, 5000))"},
-	{proc, "if !gp.tracking {", "if true {"},
-	{"runtime/mem.go", "\tsysMapOS(…)", "@; if n >= 4<<20 { sysHugePage(v, n) }"},
 
 	// Crashes, and the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
@@ -59,22 +45,21 @@ var hooks = []hook{
 	{channels, "func selectnbsend(…{", interrupts},
 	{channels, "func selectnbrecv(…{", interrupts},
 	{"runtime/select.go", "func selectgo(…{", interrupts},
-	{"sync/mutex.go", "import (", `@ "internal/runtime/sys"`},
-	{"sync/mutex.go", "func (m *Mutex) Lock() {", locks},
-	{"sync/rwmutex.go", "import (", `@ "internal/runtime/sys"`},
-	{"sync/rwmutex.go", "func (rw *RWMutex) Lock() {", locks},
-	{"sync/rwmutex.go", "func (rw *RWMutex) RLock() {", locks},
+	{"sync/mutex.go", "*Mutex) Lock()", "*Mutex) wwLock()"},
+	{"sync/rwmutex.go", "*RWMutex) Lock()", "*RWMutex) wwLock()"},
+	{"sync/rwmutex.go", "*RWMutex) RLock()", "*RWMutex) wwRLock()"},
 
 	// Random numbers, and the real clock by which a mutex becomes fair
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},
 	// A select adds its timers in the order of their addresses, so each must have drawn before.
 	{"runtime/time.go", "t.rand = cheaprand()", "_ = 0"},
-	{"runtime/time.go", "func (t *timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
+	{"runtime/time.go", "*timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {",
 		"@ if w := wwOf(getg()); w != nil { return w.bubble.now };"},
 	{"math/rand/rand.go", "runtime_rand runtime.rand", drawsFromWorld},
 	{"math/rand/v2/rand.go", "runtime_rand runtime.rand", drawsFromWorld},
 	{"os/tempfile.go", "runtime_rand runtime.rand", drawsFromWorld},
+	{"math/rand/rand.go", "func globalRand(…{", "@ if true { return wwGlobalRand() };"},
 	{"math/rand/rng.go", "type rngSource struct {", "@ wwWorld uint64;"},
 	{"math/rand/rng.go", ") Seed(seed int64) {", "@ rng.wwWorld = wwWorldID();"},
 	{"math/rand/rng.go", ") Uint64() uint64 {", "@ if rng.wwIsShared() { return runtime_rand() };"},
@@ -82,17 +67,33 @@ var hooks = []hook{
 
 	// The order of maps, which must be the same on all processors, and pools
 	{"runtime/rand.go", "func rand() uint64 {", "@ if true { return wwMapRandom() };"},
-	{"runtime/alg.go", "func alginit() {", "@ cpu.X86.HasAES, cpu.ARM64.HasAES = false, false;"},
-	{"runtime/alg.go", "uintptr(bootstrapRand())", "uintptr(wwMix(uint64(i) + 1))"},
+	{proc, "\tcpuinit(…)", "@; wwFixHashes()"},
+	{"runtime/rand.go", "func bootstrapRand(…{", "@ if wwHashes.areFixed { return wwHashKey() };"},
 	{maps + "runtime*.go", "func runtime_mapassign(…{", "@ wwAssigns(typ.Key, typ.Hasher, key);"},
 	{maps + "runtime*.go", "func runtime_mapassign_fast64ptr(…{",
 		"@ wwAssigns(typ.Key, typ.Hasher, abi.NoEscape(unsafe.Pointer(&key)));"},
 	{maps + "table.go", "it.clearSeq = m.clearSeq", "@; it.wwListKeys()"},
 	{maps + "table.go", "func (it *Iter) Next() {", "@ if it.wwFollowsList() { return };"},
-	{"sync/*map.go", "m.m.Store(key, value)", stores},
-	{"sync/*map.go", "return m.m.LoadOrStore(key, value)", stores},
-	{"sync/*map.go", "return m.m.Swap(key, value)", stores},
-	{"sync/*map.go", "m.m.Range(f)", "m.wwRange(f)"},
+	// The last field of a sync.Map moves into a type of ours, which overrides some of its methods.
+	{"sync/*map.go", "isync.HashTrieMap[any, any]", "wwOrderedMap }; type wwOrderedMap struct { @"},
 	{"sync/pool.go", ") Get() any {", "@ if item, ok := p.wwGet(); ok { return item };"},
 	{"sync/pool.go", ") Put(x any) {", "@ if p.wwPut(x) { return };"},
 }
+
+// hooksForSpeed change no run, so a Go that they don't fit goes without them.
+var hooksForSpeed = []hook{
+	// Most goroutines handle one message, and would spend much of their time on growing a stack.
+	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
+		"var startingStackSize uint32 = 8192"},
+	{"runtime/stack.go", "func gcComputeStartingStackSize() {", "@ if true { return };"},
+	// The monitor would wake every 20 µs, the scheduler would read the clock for its statistics,
+	// and a new process would fetch its heap in small pages.
+	{proc, "usleep(delay)", "usleep(max(delay, 5000))"},
+	{proc, "if !gp.tracking {", "if true {"},
+	{"runtime/mem.go", "\tsysMapOS(…)", "@; if n >= 4<<20 { sysHugePage(v, n) }"},
+}
+
+// hookForCoverage removes a warning that would stand in each report of a panic. Package counters
+// needs no GOCOVERDIR. A Go that it doesn't fit goes without it.
+var hookForCoverage = hook{"internal/coverage/cfile/emit.go",
+	`fmt.Fprintf(os.Stderr, "warning: GOCOVERDIR not set…)`, ""}

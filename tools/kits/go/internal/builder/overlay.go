@@ -12,6 +12,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"whitewater"
 )
 
 // overlay holds the text of each file that is added or changed.
@@ -25,44 +27,62 @@ func (o overlay) read(path string) (string, error) {
 	return string(text), err
 }
 
-// addTree lets the Go files below `from` appear below `to`.
-func (o overlay) addTree(from, to string) error {
-	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || filepath.Ext(path) != ".go" {
+// addSource lets the Go files in a folder of the kit appear below `to`.
+func (o overlay) addSource(folder, to string) error {
+	source := whitewater.Source
+	return fs.WalkDir(source, folder, func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(name) != ".go" {
 			return err
 		}
-		text, err := os.ReadFile(path)
-		// The directive lets stacks and compilers name the real file.
-		o[to+strings.TrimPrefix(path, from)] = "//line " + path + ":1\n" + string(text)
+		data, err := source.ReadFile(name)
+		text := string(data)
+		if folder != "." { // compilers and vet should name the file as the kit does
+			text = "//line /whitewater/" + name + ":1\n" + text
+		}
+		o[filepath.Join(to, strings.TrimPrefix(name, folder+"/"))] = text
 		return err
 	})
 }
 
-// apply fails unless the hook fits exactly one place.
+// apply fails and changes nothing unless the hook fits exactly one place. It follows code that has
+// moved to another file of its package.
 func (o overlay) apply(folder string, h hook) error {
 	pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(h.old), "…", ".*"))
-	replacement := strings.ReplaceAll(h.new, "@", "${0}")
-	paths, err := fs.Glob(os.DirFS(folder), h.files)
+	places, err := o.find(pattern, folder, h.files)
+	if err == nil && len(places) == 0 {
+		places, err = o.find(pattern, folder, filepath.Join(filepath.Dir(h.files), "*.go"))
+	}
+	if err != nil {
+		return err
+	} else if len(places) != 1 {
+		return fmt.Errorf("%s has %q %d times instead of once",
+			filepath.Join(folder, h.files), h.old, len(places))
+	}
+	text, err := o.read(places[0])
 	if err != nil {
 		return err
 	}
-	places := 0
-	for _, path := range paths {
-		path = filepath.Join(folder, path)
+	o[places[0]] = pattern.ReplaceAllString(text, strings.ReplaceAll(h.new, "@", "${0}"))
+	return nil
+}
+
+// find returns the path of a file once for each match in it. It leaves out tests.
+func (o overlay) find(pattern *regexp.Regexp, folder, files string) (places []string, err error) {
+	names, err := fs.Glob(os.DirFS(folder), files)
+	for _, name := range names {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		path := filepath.Join(folder, name)
 		text, err := o.read(path)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if found := len(pattern.FindAllStringIndex(text, -1)); found > 0 {
-			places += found
-			o[path] = pattern.ReplaceAllString(text, replacement)
+		for range pattern.FindAllStringIndex(text, -1) {
+			places = append(places, path)
 		}
 	}
-	if places != 1 {
-		return fmt.Errorf("%s has %q %d times instead of once, so it isn't the file that we know",
-			filepath.Join(folder, h.files), h.old, places)
-	}
-	return nil
+	return places, err
 }
 
 // write saves the files in a folder, and returns the flag that names them.

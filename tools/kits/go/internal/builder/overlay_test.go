@@ -1,4 +1,4 @@
-// Tests that hooks change exactly the place that they name, and only in a known Go.
+// Tests that hooks change exactly the place that they name.
 
 package builder
 
@@ -43,12 +43,13 @@ func TestHookMustFitExactlyOnce(t *testing.T) {
 		{"one.go", "func c(", ""}:   "0 times",
 		{"one.go", "func .(", ""}:   "0 times",
 		{"one.go", "x int…y", ""}:   "0 times",
-		{"three.go", "func a(", ""}: "0 times",
+		{"three.go", "func a(", ""}: "2 times",
 		{"one.go", "int) {", ""}:    "2 times",
 		{"*.go", "func a(", ""}:     "2 times",
 	} {
-		err := overlay{}.apply(folder, wrong)
-		if err == nil || !strings.Contains(err.Error(), words) {
+		files := overlay{}
+		err := files.apply(folder, wrong)
+		if err == nil || len(files) > 0 || !strings.Contains(err.Error(), words) {
 			t.Errorf("%q: got %v instead of %q", wrong, err, words)
 		}
 	}
@@ -58,11 +59,11 @@ func TestHooksFitThisGoAndAddNoLine(t *testing.T) {
 	installed, err := findToolchain()
 	if err != nil {
 		t.Fatal(err)
-	} else if err := installed.checkVersion(); err != nil {
+	} else if err := installed.require(oldestGo, "this test"); err != nil {
 		t.Skip(err)
 	}
 	files := overlay{}
-	for _, each := range hooks {
+	for _, each := range append(append([]hook{hookForCoverage}, hooks...), hooksForSpeed...) {
 		if err := files.apply(installed.source(), each); err != nil {
 			t.Error(err)
 		}
@@ -75,15 +76,23 @@ func TestHooksFitThisGoAndAddNoLine(t *testing.T) {
 	}
 }
 
-func TestOnlyKnownVersionsGetTheHooks(t *testing.T) {
-	for _, version := range []string{"go1.25", "go1.25.10", "go1.26.0", "go1.26.3 X:nodwarf5"} {
-		if err := (toolchain{GOVERSION: version}).checkVersion(); err != nil {
-			t.Error(err)
-		}
+func TestHookFollowsCodeToAnotherFile(t *testing.T) {
+	folder, files := folderWith(t, "new.go", "new_test.go"), overlay{}
+	if err := files.apply(folder, hook{"old.go", "func a(", "func c("}); err != nil {
+		t.Fatal(err)
 	}
-	for _, version := range []string{"go1.19.8", "go1.24.9", "go1.27.0", "go1.26rc1", "go1.250"} {
-		err := toolchain{GOVERSION: version}.checkVersion()
-		if err == nil || !strings.Contains(err.Error(), version) {
+	if !strings.HasPrefix(files[filepath.Join(folder, "new.go")], "func c(") {
+		t.Errorf("the overlay has %q", files)
+	}
+}
+
+func TestOnlyAnOldGoIsRefusedForItsVersion(t *testing.T) {
+	for version, isRefused := range map[string]bool{
+		"go1.3": true, "go1.19.8": true, "go1.24.9": true,
+		"go1.25": false, "go1.26.3 X:nodwarf5": false, "go1.28rc1": false, "devel go1.30-0a": false,
+	} {
+		err := toolchain{GOVERSION: version}.require(oldestGo, "it")
+		if (err != nil) != isRefused || isRefused && !strings.Contains(err.Error(), version) {
 			t.Errorf("%s: got %v", version, err)
 		}
 	}

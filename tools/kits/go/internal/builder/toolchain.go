@@ -3,27 +3,45 @@
 package builder
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
-// knownVersions are those whose runtime the hooks fit, with or without a patch number.
-var knownVersions = regexp.MustCompile(`^go1\.(25|26)(\.|$| )`)
+// InstallGo is the remedy for a Go that is too old.
+const InstallGo = "Install Go from https://go.dev/dl, and put it first on the PATH."
+
+// RequireGo fails if the Go that runs here is older than a version such as "1.25.0". It ignores the
+// last number. who is the subject of the message.
+func RequireGo(version, who string) error {
+	t, err := findToolchain()
+	if err != nil { // Go has tried to download that version
+		return fmt.Errorf("%s needs Go %s or later:\n%s\n%s",
+			who, version, Indent(err.Error()), InstallGo)
+	}
+	return t.require(minorOf("go"+version), who)
+}
+
+// GoCommand returns `go ARGUMENTS` for the Go that runs here, even if it starts in another folder.
+func GoCommand(arguments ...string) (*exec.Cmd, error) {
+	t, err := findToolchain()
+	return t.command(arguments...), err
+}
 
 type toolchain struct {
-	GOROOT, GOVERSION, GOMODCACHE string
+	GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string
 }
 
 // findToolchain returns the Go that `go` runs here, which go.mod can choose.
 func findToolchain() (toolchain, error) {
 	var t toolchain
-	settings, err := output(exec.Command("go", "env", "-json"))
+	settings, err := Output(exec.Command("go", "env", "-json",
+		"GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS"))
 	if err == nil {
 		err = json.Unmarshal(settings, &t)
 	}
@@ -54,12 +72,22 @@ func (t *toolchain) leaveModuleCache() error {
 	return nil
 }
 
-func (t toolchain) checkVersion() error {
-	if knownVersions.MatchString(t.GOVERSION) {
+func (t toolchain) require(minor int, who string) error {
+	if minorOf(t.GOVERSION) >= minor {
 		return nil
 	}
-	return fmt.Errorf("a Raft with goroutines needs Go 1.25 or 1.26, but this is %s in %s; "+
-		"put one of those first on the PATH, or set GOTOOLCHAIN=go1.26.0", t.GOVERSION, t.GOROOT)
+	return fmt.Errorf("%s needs Go 1.%d or later, but this is %s in %s.\n%s",
+		who, minor, t.GOVERSION, t.GOROOT, InstallGo)
+}
+
+var minorVersion = regexp.MustCompile(`go1\.(\d+)`)
+
+// minorOf returns 28 for "go1.28.1", "go1.28rc1", and "devel go1.28-0a1b2c", and 0 for no version.
+func minorOf(version string) (minor int) {
+	if found := minorVersion.FindStringSubmatch(version); found != nil {
+		minor, _ = strconv.Atoi(found[1])
+	}
+	return minor
 }
 
 func (t toolchain) source() string { return filepath.Join(t.GOROOT, "src") }
@@ -68,15 +96,4 @@ func (t toolchain) command(arguments ...string) *exec.Cmd {
 	command := exec.Command(filepath.Join(t.GOROOT, "bin", "go"), arguments...)
 	command.Env = append(os.Environ(), "GOROOT="+t.GOROOT, "GOTOOLCHAIN=local")
 	return command
-}
-
-// output returns what a command prints, or its complaints as the error.
-func output(command *exec.Cmd) ([]byte, error) {
-	var complaints bytes.Buffer
-	command.Stderr = &complaints
-	printed, err := command.Output()
-	if err != nil && complaints.Len() > 0 {
-		err = fmt.Errorf("%s", bytes.TrimSpace(complaints.Bytes()))
-	}
-	return printed, err
 }

@@ -1,4 +1,4 @@
-// The parts that are special to Go 1.26.
+// The parts that are special to Go 1.26 and later.
 
 //go:build go1.26
 

@@ -2,7 +2,10 @@
 
 package runtime
 
-import "unsafe"
+import (
+	"internal/cpu"
+	"unsafe"
+)
 
 // wwStream is the state of a SplitMix64 generator.
 type wwStream uint64
@@ -51,6 +54,22 @@ func wwChoose(count uint32) uint32 {
 		return uint32(w.choices.next() % uint64(count))
 	}
 	return cheaprandn(count)
+}
+
+var wwHashes struct {
+	areFixed bool
+	keys     uint64 // how many were drawn
+}
+
+// wwFixHashes runs just before Go chooses the hash function of maps, and draws its keys.
+func wwFixHashes() {
+	cpu.X86.HasAES, cpu.ARM64.HasAES = false, false
+	wwHashes.areFixed = true
+}
+
+func wwHashKey() uint64 {
+	wwHashes.keys++
+	return wwMix(wwHashes.keys)
 }
 
 // wwMapRandom seeds maps and their iterators. It draws nothing, because a logger or a lazy

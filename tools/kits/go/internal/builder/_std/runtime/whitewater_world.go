@@ -183,6 +183,10 @@ func wwRunSuccessor() {
 // wwGosched returns false if Go's scheduler should handle runtime.Gosched.
 func wwGosched(pc uintptr) bool {
 	w := wwOf(getg())
+	// runtime.GC yields once for each span that it sweeps, so the heap would decide the turns.
+	if w != nil && funcname(findfunc(pc)) == "runtime.GC" {
+		return false
+	}
 	if w != nil && getg() != w.driver.ptr() {
 		w.interrupt(pc)
 		w.Yield()

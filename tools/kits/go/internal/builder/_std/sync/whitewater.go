@@ -3,6 +3,7 @@
 package sync
 
 import (
+	"internal/runtime/sys"
 	"runtime"
 	"unsafe"
 )
@@ -16,12 +17,37 @@ func wwOrderOfKeys(hashes []uintptr) []int
 //go:linkname wwHashOfAny runtime.wwHashOfAny
 func wwHashOfAny(key any) uintptr
 
-func wwInterrupt(pc uintptr) { runtime.InterruptWorld(pc) }
+func (m *Mutex) Lock() {
+	runtime.InterruptWorld(sys.GetCallerPC())
+	m.wwLock()
+}
 
-func (m *Map) wwRange(f func(key, value any) bool) {
+func (rw *RWMutex) Lock() {
+	runtime.InterruptWorld(sys.GetCallerPC())
+	rw.wwLock()
+}
+
+func (rw *RWMutex) RLock() {
+	runtime.InterruptWorld(sys.GetCallerPC())
+	rw.wwRLock()
+}
+
+func (m *wwOrderedMap) Store(key, value any) { m.Swap(key, value) }
+
+func (m *wwOrderedMap) Swap(key, value any) (previous any, loaded bool) {
+	wwNoteInsertion(wwHashOfAny(key))
+	return m.HashTrieMap.Swap(key, value)
+}
+
+func (m *wwOrderedMap) LoadOrStore(key, value any) (actual any, loaded bool) {
+	wwNoteInsertion(wwHashOfAny(key))
+	return m.HashTrieMap.LoadOrStore(key, value)
+}
+
+func (m *wwOrderedMap) Range(f func(key, value any) bool) {
 	var keys []any
 	var hashes []uintptr
-	m.m.Range(func(key, _ any) bool {
+	m.HashTrieMap.Range(func(key, _ any) bool {
 		keys, hashes = append(keys, key), append(hashes, wwHashOfAny(key))
 		return true
 	})

@@ -1,0 +1,40 @@
+// What other commands print.
+
+package builder
+
+import (
+	"bytes"
+	"fmt"
+	"os/exec"
+	"strings"
+)
+
+// Output returns what a command prints, and its complaints as the error.
+func Output(command *exec.Cmd) ([]byte, error) {
+	var complaints bytes.Buffer
+	command.Stderr = &complaints
+	printed, err := command.Output()
+	if err != nil && complaints.Len() > 0 {
+		err = fmt.Errorf("%s", bytes.TrimSpace(complaints.Bytes()))
+	} else if err != nil {
+		err = fmt.Errorf("%s: %v", command.Path, err)
+	}
+	return printed, err
+}
+
+// Indent returns the first lines of a command's complaints as a part of a message of ours.
+func Indent(complaints string) string {
+	const mostLines = 10
+	var lines []string
+	for _, line := range strings.Split(complaints, "\n") {
+		isProgress := strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "go: finding ") ||
+			strings.HasPrefix(line, "go: downloading ")
+		if !isProgress {
+			lines = append(lines, line)
+		}
+	}
+	if len(lines) > mostLines {
+		lines = append(lines[:mostLines], "…")
+	}
+	return "    " + strings.Join(lines, "\n    ")
+}

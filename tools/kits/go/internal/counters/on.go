@@ -1,0 +1,57 @@
+// Keeps one file of counters for this process.
+
+//go:build whitewater_coverage
+
+package counters
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/coverage"
+	"time"
+)
+
+var (
+	// The ID alone isn't unique, because Whitewater loads one program after another into its own
+	// process. A random name wouldn't be either, because package sim makes random numbers repeat.
+	process = fmt.Sprintf("%d.%d", os.Getpid(), time.Now().UnixNano())
+
+	lastFolder string
+)
+
+// SaveIn replaces this process's file in a folder, for `go tool covdata`.
+func SaveIn(folder string) {
+	if err := save(folder); err != nil {
+		fmt.Fprintln(os.Stderr, "the counters for --coverage can't be saved:", err)
+		os.Exit(2)
+	}
+}
+
+// SaveAgain lets a run count that is about to end the program. It needs an earlier SaveIn.
+func SaveAgain() {
+	if lastFolder != "" {
+		_ = save(lastFolder) // a complaint would hide why the program ends
+	}
+}
+
+func save(folder string) error {
+	if folder != lastFolder {
+		if err := coverage.WriteMetaDir(folder); err != nil {
+			return err
+		}
+		lastFolder = folder
+	}
+	var data bytes.Buffer
+	if err := coverage.WriteCounters(&data); err != nil {
+		return err
+	}
+	temporary := filepath.Join(folder, "tmp."+process)
+	if err := os.WriteFile(temporary, data.Bytes(), 0o644); err != nil {
+		return err
+	}
+	// The name must have the hash of the program, which follows a magic number and a version.
+	name := fmt.Sprintf("covcounters.%x.%s", data.Bytes()[8:24], process)
+	return os.Rename(temporary, filepath.Join(folder, name))
+}

@@ -1,0 +1,96 @@
+// Turns Go's complaints into a cause and a remedy. Go has no codes for its errors, so we go by its
+// words, and always show them.
+
+package library
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"whitewater/internal/builder"
+)
+
+var (
+	needsNewerGo = regexp.MustCompile(`requires go ?>= ?|toolchain not available|download go1`)
+	lacksNetwork = regexp.MustCompile(`GOPROXY=off|dial tcp|(Get|read) "http|: (40[137]|429|5\d\d) `)
+	lacksVersion = regexp.MustCompile(`: (404|410) |no such file|unknown revision|` +
+		`invalid version|no matching versions|version "[^"]*" invalid`)
+	failsToDownload = regexp.MustCompile(lacksNetwork.String() + `|reading \w+://|verifying `)
+)
+
+// A misfit holds the compiler's errors in an adapter whose library compiles.
+type misfit string
+
+func (m misfit) Error() string { return string(m) }
+
+func (m misfit) count() int { return strings.Count(string(m), ".go:") }
+
+// subject names the library as the user has chosen it.
+func (j *job) subject() string {
+	if j.Source != "" {
+		return "the checkout " + j.Source
+	}
+	return strings.TrimSpace(j.manifest.Library + " " + j.Version)
+}
+
+func (j *job) explain(cause string, complaints error, remedy string) error {
+	text := strings.ReplaceAll(complaints.Error(), checkoutPath, j.Source)
+	return fmt.Errorf("%s:\n%s\n%s", cause, builder.Indent(text), remedy)
+}
+
+func (j *job) explainVersion(err error) error {
+	if lacksNetwork.MatchString(err.Error()) || !lacksVersion.MatchString(err.Error()) {
+		return j.explainDownload(err)
+	}
+	return j.explain(j.manifest.Library+" has no version "+j.Version, err,
+		fmt.Sprintf("Pass --raft-version a commit or a release, such as %s. "+
+			"`go list -m -versions %s` lists them.", j.manifest.Version, j.manifest.Library))
+}
+
+func (j *job) explainDownload(err error) error {
+	if needsNewerGo.MatchString(err.Error()) {
+		return j.explain(j.subject()+" needs a newer Go", err, builder.InstallGo)
+	}
+	return j.explain("Go can't download the modules for "+j.subject(), err,
+		"The first build needs a network. Check the connection and `go env GOPROXY`.")
+}
+
+func (j *job) explainBrokenLibrary(err error) error {
+	remedy := "Choose another version with --raft-version."
+	if j.Source != "" {
+		remedy = "Mend it until `go build ./...` passes there."
+	}
+	return j.explain(j.subject()+" doesn't compile", err, remedy)
+}
+
+// explainBuild finds out whose fault a failed build is. It returns a misfit if it is the adapter's.
+func (j *job) explainBuild(build *builder.Build, err error) error {
+	packages := j.packagesOfLibrary(build)
+	for _, each := range build.Packages {
+		// If this version lacks a package that the adapter imports, Go searches the network for it.
+		// That search may fail, but it isn't the cause.
+		isGone := len(packages) > 0 && j.isInLibrary(each.ImportPath)
+		if each.Dir == "" && !isGone && failsToDownload.MatchString(each.Error.Err) {
+			return j.explainDownload(errors.New(each.Error.Err))
+		}
+	}
+	if !strings.Contains(err.Error(), ".go:") { // such as a full disk
+		return fmt.Errorf("Go can't build the adapter:\n%s", builder.Indent(err.Error()))
+	}
+	if len(packages) > 0 {
+		if err := build.Compile(pathsOf(packages)...); err != nil {
+			return j.explainBrokenLibrary(err)
+		}
+	}
+	return misfit(err.Error())
+}
+
+func (j *job) explainMisfit(errors misfit) error {
+	return j.explain("the adapter doesn't compile against "+j.subject(), errors,
+		fmt.Sprintf("It is written for %s, and the file to adapt is %s.\n"+
+			"Copy its folder, adapt the copy, and pass --raft FOLDER.",
+			j.manifest.Version, filepath.Join(j.folder, j.manifest.Adapt)))
+}

@@ -1,0 +1,165 @@
+// Package library builds the adapter for `whitewater … --raft @NAME`, and reads its coverage.
+//
+// The user has typed that command and has never heard of ours, so errors name Whitewater's options.
+package library
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"whitewater/internal/builder"
+)
+
+// Request says what to build. Without Version and Source, the adapter's go.mod decides.
+type Request struct {
+	Out         string // the folder for the results
+	Version     string // as `go get` takes it, but the v is optional
+	Source      string // a checkout of the library
+	HasCoverage bool
+}
+
+// manifest is our part of library.json.
+type manifest struct {
+	Library  string   // the path of its module
+	Version  string   // the one that the adapter is written for
+	Adapt    string   // the adapter's file that depends on the version
+	Variants []string // build tags for other versions
+}
+
+// A job is one build. Its paths are absolute.
+type job struct {
+	Request
+	manifest manifest
+	folder   string // of the adapter
+}
+
+// Build writes the program Out/adapter for the adapter in the working directory. It changes the
+// working directory and the environment of this process.
+func Build(request Request) error {
+	j, err := newJob(request)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(j.Out, 0o755); err != nil {
+		return err
+	}
+	workspace, err := os.MkdirTemp(j.Out, "workspace-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(workspace)
+	if err := j.enter(workspace); err != nil {
+		return err
+	}
+	if j.Source != "" {
+		err = j.useCheckout()
+	} else if j.Version != "" {
+		err = j.useVersion()
+	}
+	if err != nil {
+		return err
+	}
+	return j.compileSomeVariant()
+}
+
+func newJob(request Request) (*job, error) {
+	j := &job{Request: request, folder: "."}
+	for _, path := range []*string{&j.folder, &j.Out, &j.Source} {
+		if *path == "" {
+			continue
+		}
+		absolute, err := filepath.Abs(*path)
+		if err != nil {
+			return nil, err
+		}
+		*path = absolute
+	}
+	name := filepath.Join(j.folder, "library.json")
+	text, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	if err := json.Unmarshal(text, &j.manifest); err != nil {
+		return nil, fmt.Errorf("%s: %v", name, err)
+	}
+	if j.manifest.Library == "" || j.manifest.Version == "" || j.manifest.Adapt == "" {
+		return nil, fmt.Errorf(`%s needs "library", "version", and "adapt"`, name)
+	}
+	return j, nil
+}
+
+// compileSomeVariant stops at the first variant that fits. If none does, it shows the errors of the
+// one that has the fewest, because that is the best start for adapting.
+func (j *job) compileSomeVariant() error {
+	var closest misfit
+	for _, tag := range append([]string{""}, j.manifest.Variants...) {
+		err := j.compile(tag)
+		errors, isMisfit := err.(misfit)
+		if !isMisfit {
+			return err
+		}
+		if closest == "" || errors.count() < closest.count() {
+			closest = errors
+		}
+	}
+	return j.explainMisfit(closest)
+}
+
+func (j *job) compile(tags string) error {
+	if j.HasCoverage {
+		tags += ",whitewater_coverage"
+	}
+	// This downloads what is missing. Unlike the builder, it may also switch to a newer Go, if the
+	// library asks for one and the user allows that.
+	if _, err := runGo("list", "-e", "-deps", "-tags=whitewater,"+tags, "."); err != nil {
+		return j.explainDownload(err)
+	}
+	build, err := builder.Prepare([]string{"."}, tags)
+	if err != nil {
+		return err
+	}
+	defer build.Close()
+	packages := j.packagesOfLibrary(build)
+	flags := []string{"-o", filepath.Join(j.Out, "adapter")}
+	if j.Source != "" {
+		version, err := versionOfCheckout(j.Source, packages)
+		if err != nil {
+			return err
+		}
+		flags = append(flags, "-ldflags=-X whitewater/ww.checkoutVersion="+version)
+	}
+	if j.HasCoverage {
+		flags = append(flags, build.Cover(pathsOf(packages))...)
+	}
+	if err := build.Compile(flags...); err != nil {
+		return j.explainBuild(build, err)
+	}
+	if j.HasCoverage {
+		return j.saveFunctions(packages)
+	}
+	return nil
+}
+
+// packagesOfLibrary returns those that the adapter imports, directly or not.
+func (j *job) packagesOfLibrary(build *builder.Build) (packages []builder.Package) {
+	for _, each := range build.Packages {
+		if each.Module.Path == j.manifest.Library {
+			packages = append(packages, each)
+		}
+	}
+	return packages
+}
+
+func (j *job) isInLibrary(importPath string) bool {
+	return strings.HasPrefix(importPath+"/", j.manifest.Library+"/")
+}
+
+func pathsOf(packages []builder.Package) (paths []string) {
+	for _, each := range packages {
+		paths = append(paths, each.ImportPath)
+	}
+	return paths
+}

@@ -1,0 +1,114 @@
+// Lists the functions of a library. The build saves that list, because a checkout may change while
+// a campaign runs.
+
+package library
+
+import (
+	"encoding/json"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"sort"
+	"strings"
+
+	"whitewater/internal/builder"
+)
+
+const outlineFile = "functions.json"
+
+type outline struct {
+	Library   string
+	Functions []*function // by file, then by position
+}
+
+// A function includes the literals within it.
+type function struct {
+	File       string // relative to the library
+	Name       string // such as "newLog" or "Raft.run"
+	Begin, End position
+
+	statements, executed int
+}
+
+type position struct{ Line, Column int }
+
+func (p position) isBefore(other position) bool {
+	return p.Line < other.Line || p.Line == other.Line && p.Column < other.Column
+}
+
+func (o outline) functionAt(file string, place position) *function {
+	for _, f := range o.Functions {
+		if f.File == file && !place.isBefore(f.Begin) && place.isBefore(f.End) {
+			return f
+		}
+	}
+	return nil
+}
+
+func (j *job) saveFunctions(packages []builder.Package) error {
+	o := outline{Library: j.manifest.Library}
+	for _, each := range packages {
+		for _, name := range each.GoFiles {
+			file := strings.TrimPrefix(each.ImportPath+"/"+name, o.Library+"/")
+			if err := o.add(file, filepath.Join(each.Dir, name)); err != nil {
+				return err
+			}
+		}
+	}
+	all := o.Functions
+	sort.SliceStable(all, func(a, b int) bool { return all[a].File < all[b].File })
+	text, err := json.Marshal(o)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(j.Out, outlineFile), text, 0o644)
+}
+
+// add appends the functions of the library's file that lies at path.
+func (o *outline) add(file, path string) error {
+	files := token.NewFileSet()
+	tree, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
+	if err != nil {
+		return err
+	}
+	at := func(offset token.Pos) position {
+		place := files.PositionFor(offset, false)
+		return position{place.Line, place.Column}
+	}
+	ast.Inspect(tree, func(node ast.Node) bool {
+		name := nameOf(node)
+		if name != "" {
+			found := &function{File: file, Name: name, Begin: at(node.Pos()), End: at(node.End())}
+			o.Functions = append(o.Functions, found)
+		}
+		return name == ""
+	})
+	return nil
+}
+
+// nameOf returns "" unless the node is a declaration that can have statements.
+func nameOf(node ast.Node) string {
+	switch node := node.(type) {
+	case *ast.FuncDecl:
+		if node.Recv != nil {
+			return firstNameIn(node.Recv.List[0].Type) + "." + node.Name.Name
+		}
+		return node.Name.Name
+	case *ast.ValueSpec: // var now = func() time.Time { … }
+		return node.Names[0].Name
+	}
+	return ""
+}
+
+// firstNameIn returns "queue" for the receiver *queue[T].
+func firstNameIn(receiver ast.Expr) (name string) {
+	ast.Inspect(receiver, func(node ast.Node) bool {
+		if identifier, ok := node.(*ast.Ident); ok && name == "" {
+			name = identifier.Name
+		}
+		return name == ""
+	})
+	return name
+}

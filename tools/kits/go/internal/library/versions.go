@@ -1,0 +1,116 @@
+// Points the workspace to another version of the library, or to a checkout.
+
+package library
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"whitewater/internal/builder"
+)
+
+// lacksV matches 1.6.0, but not the commit 1600abc.
+var lacksV = regexp.MustCompile(`^\d+\.\d`)
+
+func (j *job) useVersion() error {
+	if lacksV.MatchString(j.Version) {
+		j.Version = "v" + j.Version
+	}
+	library := j.manifest.Library
+	if err := editModule("-dropreplace=" + library); err != nil {
+		return err
+	}
+	var answer struct{ Version, Error string }
+	text, err := runGo("mod", "download", "-json", library+"@"+j.Version)
+	if json.Unmarshal(text, &answer) == nil && answer.Error != "" {
+		err = errors.New(answer.Error)
+	} else if err == nil && answer.Version == "" { // for Go, "none" is a version
+		err = errors.New("invalid version")
+	}
+	if err != nil {
+		return j.explainVersion(err)
+	}
+	// A `require` is only a minimum. If the adapter uses a store that requires v1.7.0, Go would
+	// silently build that instead of v1.6.0.
+	exact := library + "@" + answer.Version
+	return editModule("-require="+exact, "-replace="+library+"="+exact)
+}
+
+func (j *job) useCheckout() error {
+	library := j.manifest.Library
+	remedy := fmt.Sprintf("Pass --raft-source the folder whose go.mod says `module %s`.", library)
+	if _, err := os.Stat(filepath.Join(j.Source, "go.mod")); err != nil {
+		return fmt.Errorf("%s has no go.mod.\n%s", j.Source, remedy)
+	}
+	checkout, err := readModule(j.Source)
+	if err != nil {
+		return j.explainBrokenLibrary(err)
+	} else if checkout.Module.Path != library {
+		return fmt.Errorf("%s holds the module %s.\n%s", j.Source, checkout.Module.Path, remedy)
+	}
+	if err := os.Symlink(j.Source, checkoutPath); err != nil {
+		return err
+	}
+	// Stacks show the version that is required, so it must not look like a release.
+	major, _, _ := strings.Cut(strings.TrimPrefix(j.manifest.Version, "v"), ".")
+	required := fmt.Sprintf("-require=%s@v%s.0.0-checkout", library, major)
+	// Go ignores the `replace` lines of a dependency, but a maintainer's checkout may need them.
+	flags := append(checkout.replacements(), required, "-replace="+library+"="+checkoutPath)
+	return editModule(flags...)
+}
+
+// versionOfCheckout returns one of these, where the last number is a digest of the compiled files:
+//
+//	checkout-c0dc6a0b2c7e                     a commit
+//	checkout-c0dc6a0b2c7e-changed-5d41402a    a commit with changes
+//	checkout-files-5d41402a                   a folder that git doesn't track
+func versionOfCheckout(folder string, packages []builder.Package) (string, error) {
+	digest, err := digestOf(packages)
+	if err != nil {
+		return "", err
+	}
+	commit, hasCommit := askGit(folder, "rev-parse", "--short=12", "HEAD")
+	// A copy may lie in the repository of another project, whose commit says nothing about it.
+	_, isTracked := askGit(folder, "ls-files", "--error-unmatch", "go.mod")
+	changes, hasStatus := askGit(folder, "status", "--porcelain", "--untracked-files=normal", ".")
+	switch {
+	case !hasCommit || !isTracked || !hasStatus:
+		return "checkout-files-" + digest, nil
+	case changes != "":
+		return "checkout-" + commit + "-changed-" + digest, nil
+	}
+	return "checkout-" + commit, nil
+}
+
+func askGit(folder string, arguments ...string) (answer string, ok bool) {
+	// Without the option, `git status` writes to the checkout's index.
+	command := exec.Command("git", append([]string{"--no-optional-locks"}, arguments...)...)
+	command.Dir = folder
+	printed, err := command.Output()
+	return strings.TrimSpace(string(printed)), err == nil
+}
+
+func digestOf(packages []builder.Package) (string, error) {
+	paths := []string{filepath.Join(checkoutPath, "go.mod")}
+	for _, each := range packages {
+		for _, name := range each.GoFiles {
+			paths = append(paths, filepath.Join(each.Dir, name))
+		}
+	}
+	digest := sha256.New()
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return "", err
+		}
+		fmt.Fprintf(digest, "%s %d %s", filepath.Base(path), len(text), text)
+	}
+	return fmt.Sprintf("%.4x", digest.Sum(nil)), nil
+}
