@@ -1,6 +1,7 @@
 // How a replica executes the effects of consensus: observations, writes, and messages.
 #include "kv/replica.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "kv/observe/message_details.hpp"
@@ -113,7 +114,7 @@ void Replica::execute_portion() {
     refuse_unplaced();
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();
-    machine_.set_timer(effects_.deadline);
+    machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
     if (!effects_.has_left) return;
     listener_.on_left(machine_.id());
     machine_.halt();

@@ -104,7 +104,13 @@ class Replica : public sim::Process, private raft::StateMachine {
         bool is_answered = false;  // by consensus
         raft::Index at{};          // serve the read once this index is applied
     };
+    // Committed entries that wait for a slow state machine.
+    struct LateBatch {
+        raft::Index last;
+        LocalTime due;
+    };
 
+    Duration delay() const override { return machine_.apply_delay(); }
     State state_after(const std::optional<raft::Restore>& restore,
                       const std::vector<raft::Committed>& entries) const override;
     void execute_effects();
@@ -117,6 +123,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void note_proposal(const Asker& asker, const Command& command);
     void report_placed();
     void apply_committed();
+    raft::Index last_due_entry();
     void apply(const raft::Committed& committed);
     bool awaits(raft::EntryId entry) const;  // true if a client of this server waits for the entry
     void answer_pending(const Store::Result& result);
@@ -135,6 +142,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     ReplicaSettings settings_;
     Store store_;
     raft::Index applied_;
+    std::optional<LateBatch> late_;
     raft::Index snapshot_;  // the last one that it has offered to consensus
     std::optional<LocalTime> lease_end_;
     raft::Effects effects_;

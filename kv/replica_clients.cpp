@@ -56,8 +56,25 @@ void Replica::report_placed() {
     }
 }
 
+// Returns the last committed entry that may be applied now. A slow state machine takes one batch at
+// a time, and what is committed meanwhile becomes the next one.
+raft::Index Replica::last_due_entry() {
+    const Duration wait = applied_ < effects_.committed ? delay() : Duration{};
+    if (wait == Duration{}) {
+        late_.reset();
+        return effects_.committed;
+    }
+    const LateBatch next{effects_.committed, machine_.now() + wait};
+    if (!late_ || next.due < late_->due) late_ = next;  // the clock may have been set back
+    if (machine_.now() < late_->due) return applied_;
+    const raft::Index last = late_->last;
+    late_ = last < next.last ? std::optional(next) : std::nullopt;
+    return last;
+}
+
 void Replica::apply_committed() {
-    while (applied_ < effects_.committed && !machine_.is_dying()) {
+    const raft::Index last = last_due_entry();
+    while (applied_ < last && !machine_.is_dying()) {
         apply(consensus_->committed(raft::next(applied_)));
     }
     for (const raft::Applied& applied : effects_.applied) {

@@ -274,6 +274,10 @@ class StateMachine {
     // Returns the state after `restore`, if there is one, and these entries. Changes nothing.
     virtual State state_after(const std::optional<Restore>& restore,
                               const std::vector<Committed>& entries) const = 0;
+
+    // Returns how long committed entries must wait now. The replica obeys that for
+    // Effects::committed. An implementation that uses Effects::applied must do so itself.
+    virtual Duration delay() const { return {}; }
 };
 
 class Consensus {

@@ -62,6 +62,7 @@ class SimulatedMachine final : public Machine {
     bool is_tracing() const override;
     bool is_dying() const override;
     bool remark(std::string_view lines) override;
+    Duration apply_delay() override;
 
   private:
     World& world_;
@@ -89,6 +90,7 @@ struct Host {
     std::deque<Event> waiting;  // events that came during a pause and are not processed yet
     std::vector<PendingCrash> pending_crashes;
     std::vector<DiskFault> disk_faults;
+    std::vector<DiskFault> apply_faults;  // each is a DiskSlow of the state machine
     Seq disk_error = 0;  // the fault_on that failed a write or sync since the last start; 0: none
     bool awaits_repair = false;     // the program has halted after such an error
     std::optional<Time> backed_up;  // when the disk's backup was made

@@ -138,6 +138,16 @@ void SimulatedMachine::set_timer(LocalTime deadline) {
     if (host.is_up) world_.state_->set_timer(host, deadline);
 }
 
+Duration SimulatedMachine::apply_delay() {
+    World::State& s = *world_.state_;
+    Duration total;
+    for (const DiskFault& each : s.host(id_).apply_faults) {
+        total = total + std::get<DiskSlow>(each.fault).by.value();
+        s.delays_end = std::max(s.delays_end, s.now + total);  // the wait may outlast the fault
+    }
+    return total;
+}
+
 Seq SimulatedMachine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
     CHECK(to != id_, "{} sends to itself", name_of(id_));
     World::State& s = *world_.state_;

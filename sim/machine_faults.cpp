@@ -14,9 +14,12 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     if (std::holds_alternative<Resume>(fault)) return host.is_paused;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
         return !rot_offsets(host, rot->area).empty();
-    if (std::holds_alternative<DiskMends>(fault))
+    if (const auto* mends = std::get_if<DiskMends>(&fault)) {
+        if (mends->part == MachinePart::state_machine) return !host.apply_faults.empty();
         return !host.disk_faults.empty() || host.awaits_repair;
-    if (fault == MachineFault(DiskSlow{})) return false;
+    }
+    const auto* slow = std::get_if<DiskSlow>(&fault);
+    if (slow != nullptr && slow->by.max == Duration{}) return false;
     const auto* step = std::get_if<ClockStep>(&fault);
     if (step != nullptr && step->by == Range<Duration>(Duration{})) return false;
     return !is_client(host.machine.id());  // only servers have faults of clocks and disks
@@ -72,14 +75,18 @@ struct World::State::MachineEffect {
     void apply(const DiskFull& full) const { host.disk_faults.push_back({ordinal, full}); }
     void undo(const DiskFull&) const { end_disk_error(); }
 
-    void apply(const DiskSlow& slow) const { host.disk_faults.push_back({ordinal, slow}); }
-    void undo(const DiskSlow&) const { end_disk_fault(); }
+    void apply(const DiskSlow& slow) const { faults_of(slow.part).push_back({ordinal, slow}); }
+    void undo(const DiskSlow& slow) const { end_fault_of(slow.part); }
 
     void apply(const DiskRots& rot) const {
         host.disk.rot(s.settings.rot_targets.at(rot.area).file, s.rot_offsets(host, rot.area));
     }
 
-    void apply(const DiskMends&) const { s.mend_disk(host); }
+    void apply(const DiskMends& mends) const {
+        if (mends.part == MachinePart::disk) return s.mend_disk(host);
+        for (DiskFault& each : host.apply_faults) s.end_effect(each.ordinal, host.machine.id());
+        host.apply_faults.clear();
+    }
 
     void apply(const ClockStep& step) const { s.step_clock(host, step.by.value()); }
     void undo(const ClockStep& step) const { s.step_clock(host, Duration{} - step.by.value()); }
@@ -117,12 +124,15 @@ struct World::State::MachineEffect {
     void undo(const Other&) const {}
 
   private:
-    void end_disk_fault() const {
-        std::erase_if(host.disk_faults,
+    std::vector<DiskFault>& faults_of(MachinePart part) const {
+        return part == MachinePart::disk ? host.disk_faults : host.apply_faults;
+    }
+    void end_fault_of(MachinePart part) const {
+        std::erase_if(faults_of(part),
                       [this](const DiskFault& each) { return each.ordinal == ordinal; });
     }
     void end_disk_error() const {
-        end_disk_fault();
+        end_fault_of(MachinePart::disk);
         s.restart_if_repaired(host);
     }
 };

@@ -99,6 +99,10 @@ class Machine {
 
     // Adds lines of the program's own log to its last event. Returns false if that has no room.
     virtual bool remark(std::string_view /*lines*/) { return true; }
+
+    // Returns how long committed entries must wait now before they are applied. That is 0 unless a
+    // fault has made the state machine slow.
+    virtual Duration apply_delay() { return {}; }
 };
 
 }  // namespace whitewater::sim

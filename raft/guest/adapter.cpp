@@ -92,6 +92,8 @@ std::string problem_with_switches(const ww_raft& raft) {
                 "declare only one of WW_SUPPORTS_{0} (it can be switched), WW_ALWAYS_{0}, and "
                 "WW_NEVER_{0}",
                 name);
+    if ((raft.needs & WW_NEEDS_RETIREMENT) != 0 && (raft.supports & WW_SUPPORTS_TRANSFER) == 0)
+        return "WW_NEEDS_RETIREMENT works only with WW_SUPPORTS_TRANSFER";
     return {};
 }
 

@@ -112,6 +112,7 @@ void Guest::boot() {
     from.yield_ppm = static_cast<std::uint32_t>(settings_.yields.ppm);
     from.stall_ppm = static_cast<std::uint32_t>(settings_.stalls.ppm);
     from.longest_stall_us = static_cast<std::uint64_t>(settings_.longest_stall.us);
+    from.apply_delay_us = told_apply_delay_us();
     from.term = saved.fields.term;
     from.voted_for = saved.fields.voted_for;
     from.snapshot = saved.fields.snapshot;
@@ -136,10 +137,7 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
     effects_ = &effects;
     set_clock(now);
     std::visit(Overloaded{
-                   [this](const DeadlinePassed&) {
-                       const bool is_due = tick_us_ != 0 && tick_us_ <= now_us_;
-                       if (is_due && !is_busy()) deliver({WW_TICK});
-                   },
+                   [this](const DeadlinePassed&) { deadline_passed(); },
                    [this](const Packet& packet) { accept(packet); },
                    [this](const Synced& sync) { synced(sync); },
                    [this](const Propose& proposal) {
@@ -217,7 +215,28 @@ void Guest::accept(const Event& event) {
         {event, Bytes(event.data.begin(), event.data.end()), observer_.configured()});
 }
 
+void Guest::deadline_passed() {
+    if (applies_at_us_ != 0 && applies_at_us_ <= now_us_) {
+        applies_at_us_ = 0;
+        return go_on();
+    }
+    if (tick_us_ == 0 || now_us_ < tick_us_ || is_busy()) return;
+    if (adapter_.needs(WW_NEEDS_RETIREMENT)) retire_if_removed();
+    deliver({WW_TICK});
+}
+
+std::uint64_t Guest::told_apply_delay_us() const {
+    if (state_machine_ == nullptr || !adapter_.supports(WW_SUPPORTS_LATE_APPLYING)) return 0;
+    return static_cast<std::uint64_t>(state_machine_->delay().us);
+}
+
 void Guest::deliver(const Event& event) {
+    if (event.kind == WW_CHANGE_MEMBERS && adapter_.supports(WW_PLANNED_CHANGES))
+        return deliver_next_step(event);
+    call_step(event);
+}
+
+void Guest::call_step(const Event& event) {
     ww_event out{};
     out.struct_size = sizeof out;
     out.kind = event.kind;
@@ -225,6 +244,7 @@ void Guest::deliver(const Event& event) {
     out.now_us = static_cast<std::uint64_t>(now_us_);
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
+    out.apply_delay_us = told_apply_delay_us();
     const ServerCall call(settings_.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
     begin_call();
@@ -238,6 +258,7 @@ void Guest::deliver(const Event& event) {
 void Guest::begin_call() {
     call_.clear();
     played_ = 0;
+    has_applied_in_call_ = false;
     reporter_.begin_call();
     harness_->is_in_call = true;
 }
@@ -252,7 +273,7 @@ void Guest::end_call() {
     if (failure_ && effects_->notes.empty()) throw ConsensusFailure(*failure_);
     if (failure_) return;
     report();
-    const ww_status& status = call_.statuses[call_.status_count - 1].fields;
+    const ww_status& status = latest_status();
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
     said_applied_ = {status.applied_index};
     lease_end_us_ = std::min(lease_end_us_, static_cast<std::int64_t>(status.lease_end_us));
@@ -275,6 +296,7 @@ std::string_view Guest::word_for(const Event& event) {
         case WW_READ:
             return "read";
         case WW_CHANGE_MEMBERS:
+        case WW_CHANGE_STEP:
             return "membership_change";
         case WW_TRANSFER_LEADERSHIP:
             return "transfer";
@@ -333,8 +355,9 @@ void Guest::conclude() {
     effects_->wants_snapshot = is_due && !has_work && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
     effects_->lease_end.reset();
     if (lease_end_us_ != 0) effects_->lease_end = LocalTime{lease_end_us_ - clock_offset_};
-    if (tick_us_ == 0 || is_blocked()) return;
-    const std::int64_t wait = std::max<std::int64_t>(0, tick_us_ - now_us_);
+    const std::int64_t due_us = is_blocked() ? applies_at_us_ : tick_us_;
+    if (due_us == 0) return;
+    const std::int64_t wait = std::max<std::int64_t>(0, due_us - now_us_);
     effects_->deadline = machine_now_ + microseconds(wait);
 }
 

@@ -36,7 +36,8 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
 //
 // It records the actions of a call, and then plays them in their order. A blocking save takes no
 // time for the adapter, but the disk needs some. Until it is durable, the later actions and the
-// next events wait, so a crash in the meantime prevents them.
+// next events wait, so a crash in the meantime prevents them. They wait for a slow state machine in
+// the same way, unless the adapter applies late by itself.
 class Guest final : public Consensus {
   public:
     // `adapter` must outlive the guest.
@@ -93,15 +94,24 @@ class Guest final : public Consensus {
     bool has_applied(Index index) const;
     bool is_early_state_due() const;
     void accept(const ChangeMembers& request);
+    void deadline_passed();
     void deliver(const Event& event);
+    void call_step(const Event& event);
+    std::uint64_t told_apply_delay_us() const;
     static std::string_view word_for(const Event& event);
     void begin_call();
     void end_call();
     void synced(const Synced& sync);
     void go_on();
     void conclude();
-    bool is_blocked() const { return blocked_until_ > durable_; }
+    bool is_blocked() const { return blocked_until_ > durable_ || applies_at_us_ != 0; }
     bool is_busy() const { return is_blocked() || played_ < call_.actions.size(); }
+    const ww_status& latest_status() const { return call_.statuses[call_.status_count - 1].fields; }
+
+    // -- planning.cpp: changes of members
+    Configuration reported_members() const;
+    void deliver_next_step(const Event& request);
+    void retire_if_removed();
 
     // -- actions.cpp: records what the adapter asks for during a call
     template <class Act>
@@ -130,6 +140,7 @@ class Guest final : public Consensus {
 
     // -- playback.cpp: lets the actions take effect
     void play();
+    bool begins_to_wait(const Call::Action& action);
     void play(const Call::Saving& saving);
     void play(const Call::Sending& sending);
     void play(const Call::Restoring& restoring);
@@ -159,7 +170,11 @@ class Guest final : public Consensus {
     std::int64_t clock_offset_ = 0;  // added to the machine's clock, so that it never goes back
     std::int64_t now_us_ = 0;
     std::int64_t lease_end_us_ = 0;
-    std::int64_t tick_us_ = 0;  // when the server wants WW_TICK; 0: never
+    std::int64_t tick_us_ = 0;          // when the server wants WW_TICK; 0: never
+    std::int64_t applies_at_us_ = 0;    // a slow state machine blocks it until then; 0: it doesn't
+    bool has_applied_in_call_ = false;  // or has begun to wait for that
+    std::int64_t next_retirement_us_ = 0;
+    NodeId successor_;  // of the latest try to retire
 
     Token durable_;
     Token blocked_until_;          // the last blocking save

@@ -6,7 +6,7 @@
 
 namespace whitewater::raft::guest {
 
-// Stops at a blocking save, and at an action that Effects would put before an earlier one.
+// Stops at an action that blocks, and at one that Effects would put before an earlier one.
 void Guest::play() {
     std::size_t place = 0;
     for (; played_ < call_.actions.size() && !is_blocked(); ++played_) {
@@ -16,13 +16,26 @@ void Guest::play() {
             std::holds_alternative<Call::Reporting>(action) ? place : action.index();
         const bool is_second_restore =
             effects_->restore && std::holds_alternative<Call::Restoring>(action);
-        if (needed < place || is_second_restore) return;
+        if (needed < place || is_second_restore || begins_to_wait(action)) return;
         place = needed;
         std::visit([this](const auto& each) { play(each); }, action);
     }
     if (is_busy()) return;
     disk_.compact(applied_);
     effects_->has_left = call_.leaves;
+}
+
+// Blocks the server and returns true if this is the first command of a call, and must wait for a
+// slow state machine.
+bool Guest::begins_to_wait(const Call::Action& action) {
+    const auto* applying = std::get_if<Call::Applying>(&action);
+    if (applying == nullptr || applying->command.begin == applying->command.end) return false;
+    if (std::exchange(has_applied_in_call_, true)) return false;
+    if (state_machine_ == nullptr || adapter_.supports(WW_SUPPORTS_LATE_APPLYING)) return false;
+    const Duration delay = state_machine_->delay();
+    if (delay == Duration{}) return false;
+    applies_at_us_ = now_us_ + delay.us;
+    return true;
 }
 
 void Guest::play(const Call::Saving& saving) {

@@ -85,6 +85,19 @@ std::string reply_words(const ww_message& message) {
     return text;
 }
 
+// Returns "promote n4, remove n1" for the data of WW_CHANGE_STEP.
+std::string change_words(const ww_bytes& data) {
+    constexpr const char* verbs[] = {"add the learner", "add the voter", "promote", "demote",
+                                     "remove"};
+    const std::span changes(static_cast<const ww_change*>(data.data),
+                            data.size / sizeof(ww_change));
+    std::string text;
+    for (const ww_change& change : changes)
+        text += fmt::format("{}{} n{}", text.empty() ? "" : ", ",
+                            verbs[change.kind - WW_ADD_LEARNER], change.id);
+    return text;
+}
+
 }  // namespace
 
 std::string command_words(const ww_bytes& command) {
@@ -125,6 +138,9 @@ std::string event_words(const ww_event& event) {
             return fmt::format("is asked to change the members to{}{}", member_words(members),
                                event.peer == 1 ? ", by joint consensus" : "");
         }
+        case WW_CHANGE_STEP:
+            return fmt::format("is asked to {}{}", change_words(event.data),
+                               event.peer == 1 ? ", by joint consensus" : "");
         case WW_TRANSFER_LEADERSHIP:
             return fmt::format("is asked to transfer its leadership to n{}", event.peer);
         default:

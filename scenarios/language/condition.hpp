@@ -55,7 +55,7 @@ enum class MessageKind {
     read_index_reply,
 };
 
-// The faults that `fired` can test. The last four are rates from the `network` setup line.
+// The faults that `fired` can test. `loss` to `reorder` are rates from the `network` setup line.
 enum class FaultKind {
     partition,
     isolate,
@@ -77,6 +77,7 @@ enum class FaultKind {
     latency,
     duplication,
     reorder,
+    apply,
 };
 
 enum class Role { leader, follower, candidate, learner, down };

@@ -76,7 +76,7 @@ VOCABULARY(FaultKind, "a fault",                                  //
            {"wipe", wipe}, {"disk", disk},                        //
            {"clock", clock}, {"loss", loss},                      //
            {"latency", latency}, {"duplication", duplication},    //
-           {"reorder", reorder})
+           {"reorder", reorder}, {"apply", apply})
 
 VOCABULARY(Role, "a role",                                  //
            {"leader", leader}, {"follower", follower},      //
@@ -124,7 +124,7 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "isolate", "bridge",  "cut",      "slow",    "heal",    "drop",   "delay",   "duplicate",
      "hold",    "release", "crash",    "restart", "pause",   "resume", "wipe",    "disk",
      "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
-     "load",    "stop",    "elect",    "repeat",  "damage",  "backup", "restore"});
+     "load",    "stop",    "elect",    "repeat",  "damage",  "backup", "restore", "apply"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -158,7 +158,7 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words =
     std::to_array<std::string_view>({"elect", "repeat", "damage", "backup", "restore", "garbling",
-                                     "read_index", "read_index_reply"});
+                                     "read_index", "read_index_reply", "apply"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

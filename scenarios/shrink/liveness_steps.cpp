@@ -30,6 +30,7 @@ const sim::Record* start_of_phase(const sim::Trace& trace) {
 struct Repairs {
     bool has_network = false;
     NodeSet disks;
+    NodeSet state_machines;
     NodeSet clocks;
     NodeSet paused;
 
@@ -43,11 +44,15 @@ struct Repairs {
             has_network = true;
         else if (sim::row_of(*fault).verb == "disk")
             disks = disks | on->nodes;
+        else if (sim::row_of(*fault).verb == "apply")
+            state_machines = state_machines | on->nodes;
     }
 
     std::string text() const {
         std::string lines = has_network ? "heal\n" : "";
         if (!disks.is_empty()) lines += fmt::format("disk {} mends\n", names_of(disks));
+        if (!state_machines.is_empty())
+            lines += fmt::format("apply {} mends\n", names_of(state_machines));
         if (!clocks.is_empty()) lines += fmt::format("clock {} mends\n", names_of(clocks));
         if (!paused.is_empty()) lines += fmt::format("resume {}\n", names_of(paused));
         return lines;

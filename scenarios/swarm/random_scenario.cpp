@@ -41,6 +41,24 @@ Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     return setup;
 }
 
+Scenario game_of(Script& script) {
+    Scenario head;
+    head.setup = script.setup();
+    head.setup.is_lenient = true;
+    play_game(script);
+    Result<Scenario> game =
+        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
+    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
+    return std::move(game.value());
+}
+
+// Some servers lag during the whole game, so they vote and lead with entries still to apply.
+void slow_down_applying(Script& script, const Draws& draws) {
+    const NodeSet slow = script.filled({}, script.servers(), draws.between(1, 3));
+    const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
+    script.add("apply {} slow by {}", names_of(slow), to_text(two_digits(by)));
+}
+
 // These would change what the steps of a base mean, so a swarm with such steps draws only chaos.
 std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     if (!swarm.base.steps.empty() || draws["only chaos"].one_in(2)) return std::nullopt;
@@ -49,7 +67,10 @@ std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, s
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
-    return game_of_opponent(draws["game"], std::move(setup), unused_features(draws, swarm));
+    Script script(draws["game"], setup, unused_features(draws, swarm));
+    if (swarm.applies_late && draws["slow apply"].one_in(4))
+        slow_down_applying(script, draws["slow apply"]);
+    return game_of(script);
 }
 
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
@@ -88,16 +109,10 @@ std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
     return unused;
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
 Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
-    Scenario head;
-    head.setup = std::move(setup);
-    head.setup.is_lenient = true;
-    Script script(draws, head.setup, missing);
-    play_game(script);
-    Result<Scenario> game =
-        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
-    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
-    return std::move(game.value());
+    Script script(draws, setup, missing);
+    return game_of(script);
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {

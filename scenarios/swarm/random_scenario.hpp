@@ -31,6 +31,8 @@ struct Swarm {
     // The values of each option of its adapter, first the default. Those that `base` sets stay.
     std::map<std::string, std::vector<std::string>> options{};
     bool has_threads = false;  // so that yields and stalls have an effect
+    // Its servers go on while their state machine is slow. For other guests, that fault is a pause.
+    bool applies_late = false;
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step

@@ -23,6 +23,7 @@ class FaultDraw {
     std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
         add_requests(all, swarm);
         add_machine_faults();
+        if (swarm.applies_late) add_rows("apply");
         if (setup_.raft.reads == ReadMode::lease)
             add_lease_faults();
         else

@@ -118,6 +118,7 @@ scenarios::Swarm swarm() {
     supported.min_election = guest()->min_election_timeout();
     supported.min_heartbeat = guest()->min_heartbeat();
     supported.has_threads = guest()->has(scenarios::Feature::threads);
+    supported.applies_late = adapter()->supports(WW_SUPPORTS_LATE_APPLYING);
     supported.options = scenarios::option_choices(*adapter());
     supported.base.setup.options = fixed_options();
     return supported;

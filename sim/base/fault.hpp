@@ -97,9 +97,15 @@ struct DiskFull {
     friend bool operator==(const DiskFull&, const DiskFull&) = default;
 };
 
+// The part of a machine that is slow, or mends. MachineFault can't gain an alternative, so the
+// state machine shares two types with the disk.
+enum class MachinePart : std::uint8_t { disk, state_machine };
+
 // "disk A slow by 50ms": each sync takes longer.
+// "apply A slow by 50ms": each batch of committed entries waits before it is applied.
 struct DiskSlow {
     Range<Duration> by{};
+    MachinePart part = MachinePart::disk;
     friend bool operator==(const DiskSlow&, const DiskSlow&) = default;
 };
 
@@ -111,7 +117,9 @@ struct DiskRots {
 };
 
 // "disk A mends": the disk no longer fails and is neither full nor slow. Flipped bits stay.
+// "apply A mends": the state machine is no longer slow.
 struct DiskMends {
+    MachinePart part = MachinePart::disk;
     friend bool operator==(const DiskMends&, const DiskMends&) = default;
 };
 
@@ -279,6 +287,10 @@ inline constexpr auto fault_rows = [] {
         {"clock_mends", ClockMends{}, "clock", "mends", repairs},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
+        {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", lasts,
+         no_change, {"slow apply", 3, "apply {nodes} slow by {time}"}},
+        {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
+         "there was nothing to mend"},
     });
     // clang-format on
 }();

@@ -139,6 +139,7 @@ const char* meaning_of(const FaultRow& fault) {
         {"restore", "The disk lost everything since its backup"},
         {"damage", "Such messages now arrived with wrong bits"},
         {"disk_slow", "Each sync now took that much longer"},
+        {"apply_slow", "Committed entries now waited that long before they were applied"},
         {"disk_full", "No file could grow any more"},
         {"meta_rots", "A bit flipped in one stored copy of the term and vote"},
         {"log_rots", "A bit flipped in a durable record of the log"},

@@ -94,7 +94,7 @@ ChaosAction parse_chaos_action(Cursor& line) {
     }
     line.fail_choice("a clause of chaos", {"crash", "pause", "wipe", "partition", "cut", "slow",
                                            "drop", "delay", "duplicate", "hold", "damage", "clock",
-                                           "disk", "transfer", "members", "snapshot"});
+                                           "disk", "apply", "transfer", "members", "snapshot"});
     return {};
 }
 

@@ -62,7 +62,9 @@ MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
             continue;
         }
         if (complete != nullptr) return std::get<MachineFault>(complete->what);
-        line.fail_choice(fmt::format("what happens to the {}", rows.front()->verb), choices);
+        const std::string_view verb = rows.front()->verb;
+        const std::string_view part = verb == "apply" ? "state machine" : verb;
+        line.fail_choice(fmt::format("what happens to the {}", part), choices);
         return {};
     }
 }
@@ -79,10 +81,12 @@ Words words_after_machines(std::string_view statement) {
                                 "garbling", "before",  "after",  "every"};
     static const Words disk = {"fails", "full", "slow", "rots", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
+    static const Words apply = {"slow", "mends"};
     static const Words others = {"for", "every"};
     if (statement == "crash") return crash;
     if (statement == "disk") return disk;
     if (statement == "clock") return clock;
+    if (statement == "apply") return apply;
     return others;
 }
 

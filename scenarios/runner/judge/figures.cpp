@@ -34,7 +34,8 @@ void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Con
     figures.answered = cluster.operations().answered();
     for (const Entry<FaultKind>& kind : entries<FaultKind>()) {
         const std::uint64_t count = conditions.fired(kind.value);
-        if (count == 0 || kind.value >= FaultKind::loss) continue;  // rates are no injected faults
+        const bool is_rate = kind.value >= FaultKind::loss && kind.value <= FaultKind::reorder;
+        if (count == 0 || is_rate) continue;  // rates are no injected faults
         figures.fault_counts[kind.value] = count;
         figures.faults.push_back(fmt::format("{} {}", kind.word, count));
     }
