@@ -57,7 +57,11 @@ endif()
 set(run_example COMMAND ${tests}/raft/guest/run_example ${whitewater})
 set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
-foreach(guest libraft etcd hashicorp python)
+foreach(name etcd hashicorp libraft)
+  whitewater_script(libraries/${name} guests TIER ci
+    COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
+endforeach()
+foreach(guest etcd hashicorp python)
   whitewater_script(guests/${guest} guests TIER ci ${run_example} ${guest} ${guests}/${guest})
 endforeach()
 

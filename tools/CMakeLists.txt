@@ -4,7 +4,7 @@ list(FILTER sources EXCLUDE REGEX "/(main|huge_pages)\\.cpp$")
 add_library(whitewater_tools STATIC ${sources})
 add_library(whitewater::tools ALIAS whitewater_tools)
 target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
-  PRIVATE WHITEWATER_INSTALLED_SCENARIOS="${CMAKE_INSTALL_PREFIX}/share/whitewater/scenarios")
+  PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_link_libraries(whitewater_tools
   PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
     whitewater::failure Boost::program_options ${CMAKE_DL_LIBS}
@@ -57,7 +57,9 @@ add_executable(whitewater::whitewater ALIAS whitewater)
 target_link_libraries(whitewater PRIVATE whitewater_main whitewater::planted_bugs whitewater::tools)
 set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
-# The program looks for the scenario library in ../share, where it is after an installation.
+# The program looks for scenarios and adapters in ../share, where they are after an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/whitewater)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios/library
   ${PROJECT_BINARY_DIR}/share/whitewater/scenarios SYMBOLIC)
+file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/guests
+  ${PROJECT_BINARY_DIR}/share/whitewater/guests SYMBOLIC)

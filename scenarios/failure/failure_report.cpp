@@ -106,9 +106,12 @@ std::string what_goes_wrong(const RecordedRun& run) {
 }
 
 std::string scenario_section(const ReportContext& context) {
+    const std::string if_shrunk = context.cutoff.empty()
+                                      ? "It was shrunk to the steps that the failure needs."
+                                      : context.cutoff;
     return fmt::format(
         "\n## The scenario\n\n{} The settings come first, then the steps.{}\n\n{}",
-        context.is_shrunk ? "It was shrunk to the steps that the failure needs."
+        context.is_shrunk ? if_shrunk
                           : "This is the run as it was found. `whitewater shrink` shortens it.",
         context.scenario_text.size() > largest_scenario ? " Only its beginning fits here." : "",
         fenced("text", context.scenario_text, largest_scenario));

@@ -18,6 +18,7 @@ struct ReportContext {
     std::string command{};  // that runs this file
     std::string options{};  // that change the run, each after a space
     bool is_shrunk = true;  // false: this is the run as it was found
+    std::string cutoff{};   // says why the shrinking is incomplete; may be empty
 };
 
 // Returns the report in GitHub's Markdown, in fewer than `largest_report` bytes. Keys, values, and

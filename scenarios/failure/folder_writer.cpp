@@ -28,13 +28,16 @@ std::string flag_words(const Finder& finder) {
 nlohmann::ordered_json source_json(const RaftSource& source, const std::string& folder) {
     std::error_code none;
     std::vector<std::string> files;
-    if (!source.file.empty()) files.push_back(source.file);
+    for (const std::string& path : {source.file, source.checkout})
+        if (std::filesystem::exists(path, none)) files.push_back(path);  // @etcd is no file
     std::istringstream words(source.command);
     for (std::string word; words >> word;)
         if (std::filesystem::is_regular_file(word, none)) files.push_back(word);
     const std::filesystem::path here = std::filesystem::current_path(none);
     nlohmann::ordered_json json;
     json[source.file.empty() ? "command" : "file"] = source.file + source.command;
+    if (!source.version.empty()) json["version"] = source.version;
+    if (!source.checkout.empty()) json["checkout"] = source.checkout;
     json["directory"] = here.string();
     json["directory_from_folder"] = std::filesystem::proximate(here, folder, none).string();
     json["needs"] = files;
@@ -82,8 +85,7 @@ std::string FolderWriter::command_for(const std::string& file, std::uint64_t see
                                       option_words(finder_.options));
     const RaftSource& source = finder_.source;
     if (source.is_empty()) return command;
-    return fmt::format("{} --raft{} {}{}   # {}", command, source.file.empty() ? "-command" : "",
-                       shell_word(source.file + source.command), flag_words(finder_),
+    return fmt::format("{} {}{}   # {}", command, raft_words(source), flag_words(finder_),
                        printable(finder_.raft));
 }
 
@@ -122,9 +124,13 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
                        const HarmAnswer& answer) {
     if (!keep_earlier(folder, shrunk)) return false;
-    std::string note =
-        fmt::format("No harm was found in {} further runs, which doesn't prove that there is none.",
-                    answer.runs);
+    const char* cutoff =
+        answer.cutoff == Cutoff::time
+            ? " The search stopped at its limit of time, so another machine may find more."
+            : "";
+    std::string note = fmt::format(
+        "No harm was found in {} further runs, which doesn't prove that there is none.{}",
+        answer.runs, cutoff);
     std::string section = harm_section(note);
     if (const std::optional<Shrunk>& harm = answer.harm) {
         const FailureFolder inner(folder.file(failure_files::harm));
@@ -133,7 +139,8 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         if (!result || result->findings.empty()) return false;
         if (!save(inner, harm->scenario, *result) || !save_shrunk(inner, *harm, "")) return false;
         note =
-            printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence));
+            printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
+            cutoff;
         const std::string saved = fmt::format("{}/{}", failure_files::harm, failure_files::shrunk);
         section = harm_section(note, print(scenario_of(draft_of(harm->scenario))),
                                command_for(saved, result->seed));
@@ -159,8 +166,10 @@ bool FolderWriter::save_shrunk(const FailureFolder& folder, const Shrunk& shrunk
     const std::optional<RunResult> result = result_of(saved);
     if (!result || result->findings.empty()) return false;
     RecordedRun run{saved, *result};
+    ReportContext context{failure_files::shrunk, text, harm};
+    context.cutoff = cutoff_note(shrunk);
     // The scenario comes last, because it says that the folder is complete.
-    return tell(folder, run, {failure_files::shrunk, text, harm}) && write(saved.source.file, text);
+    return tell(folder, run, context) && write(saved.source.file, text);
 }
 
 bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, ReportContext context) {

@@ -43,6 +43,14 @@ std::string option_words(const SavedOptions& options) {
     return words + (options.strict ? " --strict" : "");
 }
 
+std::string raft_words(const RaftSource& source) {
+    if (source.file.empty()) return "--raft-command " + shell_word(source.command);
+    std::string words = "--raft " + shell_word(source.file);
+    if (!source.version.empty()) words += " --raft-version " + shell_word(source.version);
+    if (!source.checkout.empty()) words += " --raft-source " + shell_word(source.checkout);
+    return words;
+}
+
 std::string with_found_with(std::string_view scenario, std::string_view raft) {
     std::string text =
         raft.empty() ? "" : fmt::format("{}{}\n", found_with_prefix, printable(raft));

@@ -34,14 +34,19 @@ nlohmann::ordered_json json_of(const SavedOptions& options);
 // Returns the options for a shell, each after a space.
 std::string option_words(const SavedOptions& options);
 
-// Where the command line finds another Raft. Both are empty for ours, and for one that is part of a
+// Where the command line finds another Raft. All is empty for ours, and for one that is part of a
 // test program.
 struct RaftSource {
-    std::string file{};     // as for --raft
-    std::string command{};  // as for --raft-command
+    std::string file{};      // as for --raft
+    std::string command{};   // as for --raft-command
+    std::string version{};   // as for --raft-version
+    std::string checkout{};  // as for --raft-source
 
     bool is_empty() const { return file.empty() && command.empty(); }
 };
+
+// Returns the options that name the Raft: "--raft @etcd --raft-version v3.6.0".
+std::string raft_words(const RaftSource& source);
 
 // Returns the text of a scenario whose first line is a comment that names the Raft it was found
 // with, in place of an older one. If `raft` is empty, it is ours, and there is no comment.

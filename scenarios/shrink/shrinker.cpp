@@ -20,8 +20,6 @@ namespace {
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
-// A search among many seeds runs about this many events.
-constexpr std::uint64_t events_for_other_seeds = 4'000'000;
 constexpr std::uint64_t most_earlier_seeds = 200;
 
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
@@ -92,6 +90,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     prefer_small_seed();
     write_repairs();
     drop_cautions();
+    best_.cutoff = executor_.cutoff();
     return best_;
 }
 
@@ -119,8 +118,9 @@ void Shrinker::find_earlier_failure() {
     const Scenario start = best_.scenario;
     Time earliest = best_.finding.at;
     std::vector<Scenario> earlier;  // the earliest one is first
-    const std::uint64_t seeds = std::min(
-        most_earlier_seeds, events_for_other_seeds / std::max<std::uint64_t>(best_.events, 1));
+    const std::uint64_t seeds =
+        std::min(most_earlier_seeds,
+                 executor_.events_for_other_seeds() / std::max<std::uint64_t>(best_.events, 1));
     for (std::uint64_t first = 1; first <= seeds && !executor_.is_interrupted(); first += batch) {
         std::vector<Scenario> candidates;
         for (std::uint64_t seed = first; seed <= seeds && seed < first + batch; ++seed)
@@ -151,7 +151,7 @@ void Shrinker::write_plainly(Loads loads) {
     const sim::Trace trace = executor_.record(best_.scenario);
     const Finding failure = at_its_last_event(best_.finding, trace);
     // Operations that are written out meet other random losses than those of a load.
-    const std::uint64_t affordable = events_for_other_seeds / (best_.events + 1);
+    const std::uint64_t affordable = executor_.events_for_other_seeds() / (best_.events + 1);
     const std::uint64_t seeds = loads == Loads::kept
                                     ? many_seeds
                                     : std::clamp(affordable / 8, many_seeds, most_earlier_seeds);
@@ -180,7 +180,7 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
     for (Draft& each : drafts) each = with_cautious_repairs(each);
     if (adopt_first(drafts, 0)) return true;
     drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the others only have other values
-    const std::uint64_t affordable = events_for_other_seeds / (best_.events + 1);
+    const std::uint64_t affordable = executor_.events_for_other_seeds() / (best_.events + 1);
     return adopt_first(drafts, std::min(other_seeds, affordable)).has_value();
 }
 

@@ -24,6 +24,13 @@
 
 namespace whitewater::scenarios {
 
+// The limit that has ended a search before it was complete.
+enum class Cutoff : std::uint8_t {
+    none,
+    runs,  // their count or their events, so the result is the same on each machine
+    time,
+};
+
 // Runs scenarios for the shrinker, each with the seed in its setup.
 class Executor {
   public:
@@ -42,6 +49,10 @@ class Executor {
     virtual bool is_interrupted() { return false; }
     // Returns false if the scenario asks for something that the Raft under test lacks.
     virtual bool is_applicable(const Scenario&) const { return true; }
+    // Returns the limit that makes is_interrupted() true, if there is one.
+    virtual Cutoff cutoff() const { return Cutoff::none; }
+    // Returns about how many events one search among many seeds may run.
+    virtual std::uint64_t events_for_other_seeds() const { return 4'000'000; }
 };
 
 struct Shrunk {
@@ -49,6 +60,7 @@ struct Shrunk {
     Finding finding;
     std::uint64_t events = 0;  // of its run
     std::uint64_t runs = 0;    // how many scenarios were run to find it
+    Cutoff cutoff = Cutoff::none;
 };
 
 class Shrinker {

@@ -55,7 +55,7 @@ struct Activity {
     FailedAssertion assertion = {};
 
     // The program that holds the servers, if they are behind a pipe.
-    enum class Program : std::uint8_t { none, starting, running };
+    enum class Program : std::uint8_t { none, starting, running, ended };
     Program program = Program::none;
 };
 

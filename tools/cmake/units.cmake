@@ -17,7 +17,7 @@ function(whitewater_group_of path group)
     set(name no_bugs)
   elseif(path MATCHES "^tools/whitewater/(histories|traces)/")
     set(name tools_traces)
-  elseif(path MATCHES "^tools/whitewater/guest/")
+  elseif(path MATCHES "^tools/whitewater/(guest|libraries)/")
     set(name tools_guest)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.

@@ -84,6 +84,7 @@ class HarmSearch {
             else
                 follow_lead(draws);
         }
+        answer_.cutoff = executor_.cutoff();
         return std::move(answer_);
     }
 
@@ -208,6 +209,10 @@ class HarmExecutor final : public Executor {
     bool is_interrupted() override { return executor_.is_interrupted(); }
     bool is_applicable(const Scenario& scenario) const override {
         return executor_.is_applicable(scenario);
+    }
+    Cutoff cutoff() const override { return executor_.cutoff(); }
+    std::uint64_t events_for_other_seeds() const override {
+        return executor_.events_for_other_seeds();
     }
 
   private:

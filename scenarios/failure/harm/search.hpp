@@ -37,6 +37,7 @@ struct HarmQuestion {
 struct HarmAnswer {
     std::optional<Shrunk> harm;  // its finding need not be the first of its run
     std::uint64_t runs = 0;
+    Cutoff cutoff = Cutoff::none;
 };
 
 // Returns the first harm that a client sees. If none follows soon after other harm, returns that.

@@ -8,7 +8,9 @@
 
 #include "bytes.h"
 
+#ifndef LIBRAFT_VERSION /* the script `builder` sets it */
 #define LIBRAFT_VERSION "0.15.0"
+#endif
 
 /* Reads or writes all of a message but its entries. */
 static inline void pass_fields(message_bytes *bytes, struct raft_message *message) {

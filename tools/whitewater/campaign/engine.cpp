@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "scenarios/runner/findings.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/workers/crew_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
@@ -49,14 +49,32 @@ void pass_on_output(const Outcome& outcome, const Guest* guest) {
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
 }
 
+// Returns one worker for each 32 runs. A program that gets fewer may take longer to start than to
+// run them.
+unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
+    constexpr std::uint64_t runs_per_worker = 32;
+    constexpr std::uint64_t plenty = 1'000'000;  // so the sum can't overflow
+    std::uint64_t runs = 0;
+    for (const SeedRange& seeds : work) runs += std::min(seeds.last - seeds.first, plenty) + 1;
+    return static_cast<unsigned>((std::min(runs, plenty) + runs_per_worker - 1) / runs_per_worker);
+}
+
+Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
+    PoolOptions how{
+        .jobs = options.jobs,
+        .is_interrupted = options.is_interrupted,
+        .report = campaign.show_progress,
+        .report_slow = [&campaign](const SlowSeed& slow) { name_slow_seed(campaign, slow); }};
+    if (options.crew == nullptr) return {campaign.work, campaign.task, how};
+    options.crew->set_task(crew_task(run_options(options), campaign.task));
+    how.jobs_at_first = workers_worth_starting(campaign.work);
+    return {campaign.work, *options.crew, how};
+}
+
 }  // namespace
 
 void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
-    Pool pool(campaign.work, campaign.task,
-              {.jobs = options.jobs,
-               .is_interrupted = options.is_interrupted,
-               .report = campaign.show_progress,
-               .report_slow = [&](const SlowSeed& slow) { name_slow_seed(campaign, slow); }});
+    Pool pool = pool_of(campaign, options);
     std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;

@@ -1,12 +1,16 @@
 // Keeps the folder of a campaign up to date with its runs.
 #include "tools/whitewater/campaign/explorer.hpp"
 
+#include <filesystem>
+
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/guest/pipe.hpp"
+#include "tools/whitewater/libraries/coverage.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/progress.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -59,13 +63,37 @@ struct Explorer {
         write_page();
         carry_out(
             {{{0, progress.runs, plan.size() - 1}},
-             runs.task(),
+             task(),
              [this](const RunId& run) { return runs.scenario(run); },
              [this](const RunId& run, const ScenarioAnswer& answer) { return take(run, answer); },
              [this](const Activity&) { show_progress(); },
              [this](RunId position) { return plan.at(position.seed); }},
             options, summary);
         line.clear();
+    }
+
+    std::string counters() const { return std::filesystem::absolute(folder.counters_folder()); }
+
+    // A program saves its counters after each run, because the next one may kill it.
+    Task task() const {
+        if (!options.has_coverage) return runs.task();
+        std::error_code reported_at_the_end;
+        std::filesystem::create_directory(counters(), reported_at_the_end);
+        return [run = runs.task(), path = counters()](const Assignment& assignment) {
+            Bytes answer = run(assignment);
+            save_coverage(path);
+            return answer;
+        };
+    }
+
+    // Returns that part of the report.
+    std::string coverage() const {
+        if (!options.has_coverage) return {};
+        const Result<std::string> text =
+            report_coverage(*options.guest->built(), counters(), folder.coverage_file());
+        if (text) return text.value();
+        print_unwritten(to_text(text.errors().front()));
+        return {};
     }
 
     Next take(const RunId& run, const ScenarioAnswer& answer) {
@@ -101,6 +129,7 @@ struct Explorer {
         if (!shrunk) return;
         // The report states the finding.
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+        if (shrunk->cutoff != scenarios::Cutoff::none) print_err("{}\n\n", cutoff_note(*shrunk));
         if (scenarios::may_lead_to_harm(id)) writer.add_with_harm(failure, scenario, *shrunk);
         line.clear();
         if (const std::string note = failure.harm_note(); !note.empty()) print_err("{}\n\n", note);
@@ -149,11 +178,12 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (!explorer.progress.is_complete(plan)) {
         summary.add_gap(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
                         "go on with --resume");
-        next = next_step("go on",
-                         fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
-                                     options.guest ? " " + options.guest->option() : ""));
+        next = next_step(
+            "go on", fmt::format("whitewater explore --resume {}{}{}", shell_word(folder.path()),
+                                 options.guest ? " " + options.guest->option() : "",
+                                 options.has_coverage ? " --coverage" : ""));
     }
-    const std::string report = summary.report(next);
+    const std::string report = summary.report(next, explorer.coverage());
     write_file(folder.report_file(), report);
     folder.write_times(summary.times());
     explorer.page.write(summary.page(Summary::Stage::ended));

@@ -10,6 +10,7 @@ namespace whitewater::tools {
 struct ExploreOptions : SimulationOptions {
     std::string junit_file;
     bool shrinks = true;
+    bool has_coverage = false;  // the guest was built for it
 };
 
 // Goes on where the results in the folder end. Prints the report and returns the exit code.

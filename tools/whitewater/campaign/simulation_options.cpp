@@ -55,7 +55,11 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
 }
 
 // Returns the guest that the command line names; null if it names none.
-Result<std::shared_ptr<Guest>> guest_of(const po::variables_map& given, Guest::Terms terms) {
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms) {
+    const po::variables_map& given = parsed.options;
+    if (const std::string name = text_of(parsed, "raft"); names_library(name))
+        return Guest::build(name, build_request_of(parsed), terms);
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
     if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
     if (given.count("raft-command") != 0)
         return Guest::start(given["raft-command"].as<std::string>(), terms);
@@ -107,8 +111,12 @@ void add_simulation_options(po::options_description& options) {
         "a kind of fault")(
         "max-events", text("N"),
         "end a run as undecided after N events (default: 100000000, which take a few minutes)")(
-        "raft", text("FILE"),
-        "test another Raft instead of ours: a shared object with an adapter for whitewater.h")(
+        "raft", text("RAFT"),
+        "test another Raft instead of ours: a library such as @etcd (see 'whitewater list "
+        "--rafts'), a copy of its adapter's folder, or a shared object for whitewater.h")(
+        "raft-version", text("VERSION"),
+        "test this version of the library, from its language's registry")(
+        "raft-source", text("DIR"), "test the library as it is in this checkout")(
         "raft-command", text("CMD"),
         "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
         "standard input and output")("raft-option",
@@ -140,6 +148,9 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     }
     if (given.count("raft") != 0 && given.count("raft-command") != 0)
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
+    for (const std::string name : {"raft-version", "raft-source"})
+        if (given.count(name) != 0 && given[name].as<std::string>().empty())
+            errors.push_back(about("--" + name, "its value is empty"));
     options.terms = {.is_beyond_needs = given.count("beyond-needs") != 0,
                      .saves_first = given.count("saves-first") != 0};
     options.strict = given.count("strict") != 0;
@@ -152,17 +163,34 @@ bool names_raft(const Parsed& parsed) {
     return parsed.options.count("raft") != 0 || parsed.options.count("raft-command") != 0;
 }
 
+BuildRequest build_request_of(const Parsed& parsed) {
+    return {.version = text_of(parsed, "raft-version"),
+            .checkout = text_of(parsed, "raft-source"),
+            .has_coverage = parsed.options.count("coverage") != 0};
+}
+
+std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
+    for (const std::string name : {"raft-version", "raft-source", "coverage"})
+        if (parsed.options.count(name) != 0)
+            return about("--" + name,
+                         "needs a library that Whitewater builds, such as --raft @etcd; see "
+                         "'whitewater list --rafts'");
+    return std::nullopt;
+}
+
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
     if (options.guest == nullptr) {
-        Result<std::shared_ptr<Guest>> guest = guest_of(parsed.options, options.terms);
+        Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms);
         if (!guest) return report_errors(guest.errors());
         options.guest = std::move(guest.value());
     }
     for (const scenarios::Scenario& each : scenarios) warn_of_other_raft(each, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
-    if (options.guest != nullptr) options.left_out = options.guest->keep_runnable(scenarios);
+    if (options.guest == nullptr) return std::nullopt;
+    options.left_out = options.guest->keep_runnable(scenarios);
+    if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
     return std::nullopt;
 }
 

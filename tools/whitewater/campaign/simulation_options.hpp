@@ -12,6 +12,7 @@
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
+#include "tools/whitewater/campaign/workers/crew.hpp"
 #include "tools/whitewater/guest/guest.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/words.hpp"
@@ -33,6 +34,7 @@ using scenarios::raft_option_in;
 
 struct SimulationOptions : VerdictOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
+    std::shared_ptr<Crew> crew;                  // keeps its program alive; null if it is none
     Guest::Terms terms;                          // on which choose_raft() opens it
     unsigned jobs = 1;                           // the number of runs at the same time
     std::function<bool()> is_interrupted;        // called a few times per second
@@ -50,6 +52,11 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
 
 // Returns true if the command line names a Raft to test.
 bool names_raft(const Parsed& parsed);
+
+// Returns how the command line wants a library to be built.
+BuildRequest build_request_of(const Parsed& parsed);
+// Returns an error if it has such an option. Call it if the Raft is no library.
+std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 
 // Opens the Raft to test, unless the options have it, and leaves out the scenarios that it can't
 // run. Returns the exit code if that fails.

@@ -56,7 +56,7 @@ class Summary {
     std::string figures() const;
     // Returns the report of a search: what its runs have tested, and then the next two parts.
     // Without `next`, it suggests to explain the worst failure.
-    std::string report(std::string next = "") const;
+    std::string report(std::string next = "", const std::string& coverage = "") const;
     std::string exemptions() const;
     // Returns the checks that ran, advice, what was left out, the list of failures, and a last line
     // with the verdict.

@@ -96,7 +96,7 @@ std::string Summary::line_of(const Problem& problem, const Ending& ending) const
     return indented({is_said ? what : what + ": " + problem.finding.sentence});
 }
 
-std::string Summary::report(std::string next) const {
+std::string Summary::report(std::string next, const std::string& coverage) const {
     Words faults;
     for (const auto& [kind, runs] : faults_) faults.push_back(kind);
     std::string text =
@@ -124,7 +124,7 @@ std::string Summary::report(std::string next) const {
     if (next.empty() && worst != total_.failures.end())
         next = next_step_to_explain("whitewater replay " +
                                     shell_word(leads_.at(worst->second.first).back()));
-    return text + exemptions() + conclusion({.next = next});
+    return text + exemptions() + coverage + conclusion({.next = next});
 }
 
 std::string Summary::exemptions() const {

@@ -35,6 +35,7 @@ po::options_description explore_options() {
     add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
     add("planned-failure", "add one run that fails, to prove that failures reach you");
     add("no-shrink", "save failures without shrinking them");
+    add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
     add("print", "only print the scenario of the first run");
     add_simulation_options(options);
     return options;
@@ -58,6 +59,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
     options.junit_file = text_of(parsed, "junit");
     options.shrinks = !is_given(parsed, "no-shrink");
+    options.has_coverage = is_given(parsed, "coverage");
     plan.options = options;
     plan.is_swarm = is_given(parsed, "swarm");
     plan.has_planned_failure = is_given(parsed, "planned-failure");

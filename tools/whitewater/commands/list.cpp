@@ -1,6 +1,7 @@
-// whitewater list: prints the names of scenarios and what they are about.
+// whitewater list: prints the names of scenarios and what they are about, or those of Rafts.
 
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -22,17 +23,34 @@ std::string first_sentence(const scenarios::Scenario& scenario) {
     return end == std::string::npos ? comment : comment.substr(0, end + 1);
 }
 
+int list_rafts(const Parsed& parsed) {
+    if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
+    const Result<Words> names = shipped_libraries();
+    if (!names) return report_errors(names.errors());
+    for (const std::string& name : names.value()) {
+        const Result<Manifest> found = manifest_of(name);
+        if (!found) return report_errors(found.errors());
+        const Manifest& manifest = found.value();
+        print_out("{:<11} {:<26} {:<7} {}\n", name, manifest.library, manifest.version,
+                  manifest.folder.string());
+    }
+    return 0;
+}
+
 }  // namespace
 
 int list_command(const Words& words) {
     Parsed parsed;
-    const Help help{"usage: whitewater list [FILE]...",
+    const Help help{"usage: whitewater list [--rafts | FILE...]",
                     "Prints one line per scenario. Without FILE, lists the whole library.\n" +
-                        std::string(about_names)};
-    const Words all = {"@all"};
-    const boost::program_options::options_description options;
-    if (const auto code = parse_words(words.empty() ? all : words, options, help, parsed))
-        return *code;
+                        std::string(about_names),
+                    false};
+    boost::program_options::options_description options("options");
+    options.add_options()(
+        "rafts", "list the libraries that --raft can name, their versions, and their adapters");
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    if (parsed.options.count("rafts") != 0) return list_rafts(parsed);
+    if (parsed.files.empty()) parsed.files = {"@all"};
 
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());

@@ -6,6 +6,7 @@
 
 #include <csignal>
 #include <cstring>
+#include <utility>
 
 #include "raft/consensus.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
@@ -30,7 +31,8 @@ std::string_view last_words(std::string_view errors) {
 
 }  // namespace
 
-Child::Child(const std::string& command, const Executable* executable) : command_(command) {
+Child::Child(const std::string& command, const Executable* executable, std::string name)
+    : name_(std::move(name)) {
     const bool is_worker = errors_ != nullptr;
     if (!is_worker) errors_ = &own_errors_.emplace();
     if (is_worker && executable != nullptr) {
@@ -58,11 +60,10 @@ void Child::receive() {
 void Child::await_start() const {
     for (int waited = 1; !transport_->answers_soon(); ++waited) {
         if (waited == usual_start_s && own_errors_)
-            print_err("waiting for the hello of '{}'; does it flush its output?\n", command_);
+            print_err("waiting for the hello of '{}'; does it flush its output?\n", name_);
         if (waited == longest_start_s)
             throw raft::ConsensusFailure{
-                "hang", fmt::format("'{}' gave no answer for {} s", command_, waited), "",
-                "program"};
+                "hang", fmt::format("'{}' gave no answer for {} s", name_, waited), "", "program"};
     }
 }
 
@@ -78,9 +79,8 @@ void Child::report_end() {
                                         : fmt::format("exited with code {}",
                                                       WIFEXITED(status) ? WEXITSTATUS(status) : 0);
     const std::string& reason = crash ? crash->reason : words;
-    const std::string sentence =
-        fmt::format("'{}' {}{}{}", command_, how, reason.empty() ? "" : ": ",
-                    utf8_prefix(reason, longest_quote));
+    const std::string sentence = fmt::format("'{}' {}{}{}", name_, how, reason.empty() ? "" : ": ",
+                                             utf8_prefix(reason, longest_quote));
     throw raft::ConsensusFailure{"exit", sentence, words, "program"};
 }
 

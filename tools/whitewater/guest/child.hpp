@@ -16,7 +16,7 @@ namespace whitewater::tools {
 class Child {
   public:
     // Starts the command, which ends with this object. `executable` is the command's, or null.
-    Child(const std::string& command, const Executable* executable);
+    Child(const std::string& command, const Executable* executable, std::string name);
 
     void write(ByteView bytes);
     // Returns the next `size` bytes, valid until the next call.
@@ -36,7 +36,7 @@ class Child {
     void await_start() const;
     [[noreturn]] void report_end();
 
-    std::string command_;
+    std::string name_;                          // for messages
     std::optional<CapturedOutput> own_errors_;  // unless this process captures its own
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
     std::unique_ptr<Transport> transport_;

@@ -50,6 +50,31 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     return changed;
 }
 
+// The object stays loaded until the program ends.
+Result<const ww_raft*> load_shared_object(const std::string& file) {
+    const std::string path = std::filesystem::absolute(file);
+    void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
+    if (object == nullptr)
+        return about("--raft", fmt::format("cannot load {}: {}", file, dlerror()));
+    const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
+    if (adapter == nullptr)
+        return about("--raft", fmt::format("{} has no function whitewater_raft()", file));
+    const ww_raft* raft = adapter();
+    if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
+        return about("--raft", fmt::format("{}: {}", file, problem));
+    return raft;
+}
+
+// Commands and folders name the version that was built. Then they still run the same code once
+// "main" has moved on, or a later Whitewater pins another version.
+std::string version_to_save(const Manifest& manifest, const BuildRequest& request,
+                            const ww_raft& raft) {
+    const bool is_by_version =
+        request.checkout.empty() && (manifest.is_shipped() || !request.version.empty());
+    const bool is_told = raft.version != nullptr && is_exact_version(raft.version);
+    return is_by_version && is_told ? raft.version : request.version;
+}
+
 }  // namespace
 
 Words Guest::Terms::flags() const {
@@ -70,27 +95,38 @@ Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source
     : raft_(on_terms(raft, terms)),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
       source_(std::move(source)),
-      option_((is_program() ? "--raft-command " : "--raft ") +
-              shell_word(source_.file + source_.command)) {
+      option_(raft_words(source_)) {
     for (const std::string& flag : terms.flags()) option_ += " " + flag;
 }
 
 Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
     const Result<Bytes> content = read_file(file);
     if (!content) return content.errors();
-    const std::string path = std::filesystem::absolute(file);
-    void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
-    if (object == nullptr)
-        return about("--raft", fmt::format("cannot load {}: {}", file, dlerror()));
-    // The object stays loaded until the program ends.
-    const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
-    if (adapter == nullptr)
-        return about("--raft", fmt::format("{} has no function whitewater_raft()", file));
-    const ww_raft* raft = adapter();
-    if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
-        return about("--raft", fmt::format("{}: {}", file, problem));
-    return std::shared_ptr<Guest>(new Guest(
-        *raft, digits_of(hash_text(as_text(ByteView(content.value())))), {.file = file}, terms));
+    const Result<const ww_raft*> raft = load_shared_object(file);
+    if (!raft) return raft.errors();
+    return std::shared_ptr<Guest>(
+        new Guest(*raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
+                  {.file = file}, terms));
+}
+
+Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const BuildRequest& request,
+                                            Terms terms) {
+    const Result<Manifest> manifest = manifest_of(name);
+    if (!manifest) return manifest.errors();
+    const Result<BuiltAdapter> built = build_adapter(manifest.value(), request);
+    if (!built) return built.errors();
+    const std::filesystem::path& file = built.value().file;
+    const Result<const ww_raft*> raft =
+        file.extension() == ".so" ? load_shared_object(file) : open_pipe(shell_word(file), name);
+    if (!raft) return about("--raft", raft.errors().front().message);
+    const scenarios::RaftSource source{
+        .file = name,
+        .version = version_to_save(manifest.value(), request, *raft.value()),
+        .checkout = request.checkout};
+    std::shared_ptr<Guest> guest(
+        new Guest(*raft.value(), digits_of(built.value().hash), source, terms));
+    guest->built_ = built.value();
+    return guest;
 }
 
 Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms,

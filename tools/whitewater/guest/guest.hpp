@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
+#include "tools/whitewater/libraries/builder.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
@@ -37,6 +39,11 @@ class Guest {
     static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms,
                                                 const std::string& directory = ".");
 
+    // Builds the adapter of a library if necessary, and opens or starts it. `name` is as for
+    // --raft.
+    static Result<std::shared_ptr<Guest>> build(const std::string& name,
+                                                const BuildRequest& request, Terms terms);
+
     // Returns "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
     // Returns "libmine 1.4.0, 5f0c21ab". The digits identify the file, or the files that the
@@ -45,7 +52,10 @@ class Guest {
     // Returns the option that names this guest: "--raft ./mine_adapter.so".
     const std::string& option() const { return option_; }
     const scenarios::RaftSource& source() const { return source_; }
-    bool is_program() const { return source_.file.empty(); }
+    bool is_program() const {
+        return built_ ? built_->file.extension() != ".so" : source_.file.empty();
+    }
+    const std::optional<BuiltAdapter>& built() const { return built_; }
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
@@ -62,6 +72,7 @@ class Guest {
     std::string hash_;
     scenarios::RaftSource source_;
     std::string option_;
+    std::optional<BuiltAdapter> built_;
 };
 
 }  // namespace whitewater::tools

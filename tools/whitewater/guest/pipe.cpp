@@ -10,9 +10,11 @@
 
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
+#include "sim/base/activity.hpp"
 #include "tools/whitewater/guest/pipe_server.hpp"
 #include "tools/whitewater/guest/program.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -60,6 +62,24 @@ void write_version_3(const ww_start& start) {
     out.number(start.longest_stall_us);
 }
 
+// Only the programs that ask for this field get it, so the others pay nothing.
+void write_apply_delay(std::uint64_t delay_us) {
+    if ((running->described().raft().supports & WW_SUPPORTS_LATE_APPLYING) != 0)
+        running->out().number(delay_us);
+}
+
+void write_changes(const ww_bytes& data) {
+    const std::span changes(static_cast<const ww_change*>(data.data),
+                            data.size / sizeof(ww_change));
+    FrameWriter& out = running->out();
+    out.number(8 + 16 * changes.size());  // the size of `data`
+    out.number(changes.size());
+    for (const ww_change& change : changes) {
+        out.number(change.id);
+        out.number(change.kind);
+    }
+}
+
 // The bytes stay valid until the next call.
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     running->ensure_started();
@@ -105,6 +125,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->drift_bound_ppm);
     write_version_2(*from);
     write_version_3(*from);
+    write_apply_delay(from->apply_delay_us);
     out.end();
     execute_answer(*running, *server);
     return server.release();
@@ -124,9 +145,12 @@ void step(void* to, const ww_event* event) {
         out.number(8 + 16 * count);  // the size of `data`
         write_members(static_cast<const ww_member*>(event->data.data),
                       static_cast<std::uint32_t>(count));
+    } else if (event->kind == WW_CHANGE_STEP) {
+        write_changes(event->data);
     } else {
         out.bytes(event->data);
     }
+    write_apply_delay(event->apply_delay_us);
     out.end();
     execute_answer(*running, server);
 }
@@ -164,9 +188,21 @@ void crash(void* of) {
 
 }  // namespace
 
-Result<const ww_raft*> open_pipe(const std::string& command) {
+void save_coverage(const std::string& folder) {
+    if (activity().program != Activity::Program::running) return;
+    running->out().begin('V');
+    running->out().bytes({folder.data(), folder.size()});
+    try {
+        running->ask('V');
+    } catch (const raft::ConsensusFailure& failure) {
+        // The disk may be full. That is no finding about the Raft, and can only lower its coverage.
+        print_err("cannot save the coverage: {}\n", failure.sentence);
+    }
+}
+
+Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name) {
     static ww_raft raft;
-    running.emplace(command);
+    running.emplace(command, name.empty() ? command : name);
     try {
         running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {

@@ -10,6 +10,10 @@ namespace whitewater::tools {
 
 // Starts the command to ask for its name, and returns an adapter for it. Each process that uses the
 // adapter starts the command again, once for all servers. There can be only one such adapter.
-Result<const ww_raft*> open_pipe(const std::string& command);
+// Findings call the program `name` or, if that is empty, by its command.
+Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name = "");
+
+// Asks the program of this process, if it runs, to save its counters of coverage in the folder.
+void save_coverage(const std::string& folder);
 
 }  // namespace whitewater::tools

@@ -60,11 +60,16 @@ std::string problem_with_frame(ByteView bytes) {
 void Program::ensure_started() {
     if (!child_ || started_by_ != getpid()) {
         activity().program = Activity::Program::starting;
-        child_.emplace(command_, executable_.get());
+        child_.emplace(command_, executable_.get(), name_);
         started_by_ = getpid();
         hello();
     }
     activity().program = Activity::Program::running;
+}
+
+void Program::stop() {
+    child_.reset();
+    activity().program = Activity::Program::ended;
 }
 
 void Program::hello() {
@@ -115,7 +120,7 @@ FrameReader Program::next() {
                 "too much",
                 fmt::format("'{}' answered with a frame that exceeds the limit of "
                             "128 MiB; look for a wrong size",
-                            command_),
+                            name_),
                 "", "bytes"};
     } catch (const ConsensusFailure&) {
         stop();
@@ -132,7 +137,7 @@ void Program::expect_end(const FrameReader& frame) {
 
 void Program::fail(const std::string& what) {
     stop();
-    throw ConsensusFailure{"adapter", fmt::format("'{}' {}", command_, what), "", "protocol"};
+    throw ConsensusFailure{"adapter", fmt::format("'{}' {}", name_, what), "", "protocol"};
 }
 
 }  // namespace whitewater::tools

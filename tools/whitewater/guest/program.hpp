@@ -19,13 +19,15 @@ namespace whitewater::tools {
 // Then the next run starts it again.
 class Program {
   public:
-    explicit Program(std::string command)
-        : command_(std::move(command)), executable_(Executable::named_by(command_)) {}
+    Program(std::string command, std::string name)
+        : command_(std::move(command)),
+          name_(std::move(name)),
+          executable_(Executable::named_by(command_)) {}
 
     // Starts the program and says hello, unless this process already has.
     void ensure_started();
     // Ends the program.
-    void stop() { child_.reset(); }
+    void stop();
     // Returns what the program said about itself at its first start.
     const Hello& described() const { return *described_; }
 
@@ -47,6 +49,7 @@ class Program {
     void hello();
 
     std::string command_;
+    std::string name_;                        // for messages
     std::unique_ptr<Executable> executable_;  // null: only a shell can start it
     std::optional<Child> child_;
     pid_t started_by_ = 0;

@@ -45,6 +45,13 @@ std::string key_for_sorting(const std::string& path) {
 
 }  // namespace
 
+fs::path installed_folder(const char* name) {
+    std::error_code none;
+    const fs::path program = fs::read_symlink("/proc/self/exe", none);
+    const fs::path beside = program.parent_path().parent_path() / "share/whitewater" / name;
+    return fs::is_directory(beside, none) ? beside : fs::path(WHITEWATER_INSTALLED_DATA) / name;
+}
+
 bool is_litter(const std::string& path) {
     const std::string name = fs::path(path).filename();
     for (const char* known : {"lost+found", "__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini",

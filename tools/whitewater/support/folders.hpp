@@ -1,6 +1,7 @@
 // Lists folders, without what file systems, archives, and editors leave in them.
 #pragma once
 
+#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -8,6 +9,10 @@
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
+
+// Returns a folder of share/whitewater: the one beside the program, or that of the configured
+// prefix. The first also works if the installed files were moved, and in a build.
+std::filesystem::path installed_folder(const char* name);
 
 // Returns true for a path that ends in a name such as lost+found, __MACOSX, or ._a.scenario.
 bool is_litter(const std::string& path);

@@ -23,15 +23,9 @@ namespace {
 
 constexpr std::string_view extension = ".scenario";
 
-// Returns $WHITEWATER_SCENARIOS, the library beside the program, or that of the configured prefix.
-// The library beside the program also works if the installed files were moved, and in a build.
 fs::path library_folder() {
     const char* const chosen = std::getenv("WHITEWATER_SCENARIOS");
-    if (chosen != nullptr && *chosen != '\0') return chosen;
-    std::error_code none;
-    const fs::path program = fs::read_symlink("/proc/self/exe", none);
-    const fs::path beside = program.parent_path().parent_path() / "share/whitewater/scenarios";
-    return fs::is_directory(beside, none) ? beside : fs::path(WHITEWATER_INSTALLED_SCENARIOS);
+    return chosen != nullptr && *chosen != '\0' ? chosen : installed_folder("scenarios");
 }
 
 // Returns the sorted names of all scenarios in the library: "election/a_leader_emerges".

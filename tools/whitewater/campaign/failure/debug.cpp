@@ -12,9 +12,9 @@
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/campaign/workers/process_tree.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/process_tree.hpp"
 
 namespace whitewater::tools {
 

@@ -16,11 +16,12 @@ namespace whitewater::tools {
 namespace {
 
 SavedRaft saved_raft_in(const Json& json) {
-    return {{json.value("file", ""),
-             json.contains("file") ? "" : json.at("command").get<std::string>()},
-            json.at("directory").get<std::string>(),
-            json.at("directory_from_folder").get<std::string>(),
-            json.at("needs").get<Words>()};
+    return {
+        {json.value("file", ""), json.contains("file") ? "" : json.at("command").get<std::string>(),
+         json.value("version", ""), json.value("checkout", "")},
+        json.at("directory").get<std::string>(),
+        json.at("directory_from_folder").get<std::string>(),
+        json.at("needs").get<Words>()};
 }
 
 // Older folders have no comment in their scenarios.
@@ -68,10 +69,10 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
         if (is_there(".") && std::all_of(raft.needs.begin(), raft.needs.end(), is_there))
             return std::filesystem::proximate(place, none).string();
     }
-    return about(folder,
-                 fmt::format("cannot find its Raft, which was {} in {}; name it with --raft{}",
-                             fmt::join(raft.needs, " and "), raft.directory,
-                             raft.source.file.empty() ? "-command" : ""));
+    const char* option = raft.source.file.empty() ? "--raft-command" : "--raft";
+    if (!raft.source.checkout.empty()) option = "--raft-source";
+    return about(folder, fmt::format("cannot find its Raft, which was {} in {}; name it with {}",
+                                     fmt::join(raft.needs, " and "), raft.directory, option));
 }
 
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {

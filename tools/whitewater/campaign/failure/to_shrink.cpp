@@ -66,9 +66,20 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     return failure;
 }
 
+// Lets the command line choose another version or checkout, for example one with a fix.
+SavedRaft as_requested(SavedRaft saved, const BuildRequest& request) {
+    if (request.version.empty() && request.checkout.empty()) return saved;
+    std::erase(saved.needs, saved.source.checkout);
+    saved.source.version = request.version;
+    saved.source.checkout = request.checkout;
+    return saved;
+}
+
 // A folder may come from a stranger, so this says what it runs before it does.
-Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, Guest::Terms terms) {
-    const scenarios::RaftSource& source = file.saved.source.source;
+Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Parsed& parsed,
+                                               Guest::Terms terms) {
+    SavedRaft saved = as_requested(file.saved.source, build_request_of(parsed));
+    scenarios::RaftSource& source = saved.source;
     if (source.is_empty()) {
         Diagnostic error =
             unnamed_raft(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
@@ -76,19 +87,25 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, Guest::T
             error.message += ", or run " + file.saved.test_command;
         return error;
     }
-    const Result<std::string> directory = directory_of(file.saved.source, file.folder);
+    const Result<std::string> directory = directory_of(saved, file.folder);
     if (!directory) return directory.errors();
+    for (std::string* path : {&source.file, &source.checkout}) {
+        const bool is_needed = std::count(saved.needs.begin(), saved.needs.end(), *path) > 0;
+        if (is_needed && directory.value() != ".")
+            *path = (std::filesystem::path(directory.value()) / *path).lexically_normal();
+    }
+    if (names_library(source.file)) {
+        print_err("using the folder's Raft: {}\n", raft_words(source));
+        return Guest::build(source.file, {source.version, source.checkout}, terms);
+    }
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
     if (source.file.empty()) {
         print_err("running the folder's Raft in {}: {}\n", shell_word(directory.value()),
                   source.command);
         return Guest::start(source.command, terms, directory.value());
     }
-    const std::string path =
-        directory.value() == "."
-            ? source.file
-            : (std::filesystem::path(directory.value()) / source.file).lexically_normal().string();
-    print_err("loading the folder's Raft: {}\n", path);
-    return Guest::open(path, terms);
+    print_err("loading the folder's Raft: {}\n", source.file);
+    return Guest::open(source.file, terms);
 }
 
 // Returns whether the run shows a failure that can be shrunk.
@@ -154,7 +171,7 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
                      "only its test has the property that failed; run " + file.saved.test_command);
     options.terms.add(file.saved.terms.flags());
     if (!file.saved.raft.empty() && !names_raft(parsed)) {
-        Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, options.terms);
+        Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);
         if (!guest) return guest.errors().front();
         options.guest = std::move(guest.value());
     }

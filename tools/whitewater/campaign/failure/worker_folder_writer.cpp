@@ -1,4 +1,4 @@
-// Shrinks a failure and searches for its harm, each for a limited time.
+// Shrinks a failure and searches for its harm, each with a limited number of runs.
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 
 #include <chrono>
@@ -15,17 +15,16 @@ using scenarios::Shrunk;
 
 namespace {
 
-// Most failures take a few seconds. A hang takes ten for each run that has it.
-constexpr std::chrono::seconds time_to_shrink(60);
-constexpr std::chrono::seconds time_for_harm(30);  // to find it, and again to shrink it
-
-// Returns options whose runs count as interrupted after this time.
-SimulationOptions limited_to(std::chrono::seconds time, SimulationOptions options) {
-    options.is_interrupted = [by_user = options.is_interrupted,
-                              deadline = std::chrono::steady_clock::now() + time] {
-        return by_user() || std::chrono::steady_clock::now() > deadline;
-    };
-    return options;
+// Returns the limits for shrinking a failure, for finding its harm, and again for shrinking that.
+// They are about a quarter of a minute on two cores. The time is for much slower Rafts.
+WorkLimits limits_for(const SimulationOptions& options) {
+    WorkLimits limits{
+        .runs = 50'000, .events = 200'000'000, .hangs = 6, .time = std::chrono::minutes(3)};
+    if (options.guest != nullptr && options.guest->is_program()) {
+        limits.runs = 10'000;
+        limits.events = 10'000'000;
+    }
+    return limits;
 }
 
 // The text of a saved scenario already has the settings.
@@ -44,7 +43,8 @@ WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, Progres
 std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
                                                  const Scenario& scenario) {
     std::string line = "shrinking";
-    PoolExecutor executor(limited_to(time_to_shrink, options_), [&] { progress_.show(line); });
+    PoolExecutor executor(
+        options_, [&] { progress_.show(line); }, limits_for(options_));
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
@@ -61,11 +61,13 @@ bool WorkerFolderWriter::add_with_harm(const FailureFolder& folder, const Scenar
     SimulationOptions knowing = options_;
     knowing.known.insert(question.word);
     std::string line = "looking for the harm that it leads to";
-    PoolExecutor searcher(limited_to(time_for_harm, knowing), [&] { progress_.show(line); });
+    PoolExecutor searcher(
+        knowing, [&] { progress_.show(line); }, limits_for(options_));
     scenarios::HarmAnswer answer = search_harm(question, searcher);
     if (answer.harm) {
         line = "shrinking " + answer.harm->finding.id;
-        PoolExecutor shrinker(limited_to(time_for_harm, knowing), [&] { progress_.show(line); });
+        PoolExecutor shrinker(
+            knowing, [&] { progress_.show(line); }, limits_for(options_));
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
     return !options_.is_interrupted() && add(folder, shrunk, answer);

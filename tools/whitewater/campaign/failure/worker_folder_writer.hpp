@@ -13,11 +13,11 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Both must outlive this object.
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
-    // Shrinks the failure for at most a minute, adds the result, and returns it. Returns nullopt
+    // Shrinks the failure within limits, adds the result, and returns it. Returns nullopt
     // if that fails, and after Ctrl-C.
     std::optional<scenarios::Shrunk> shrink(const FailureFolder& folder,
                                             const scenarios::Scenario& scenario);
-    // Adds the shrunk run of a broken rule, but first searches its futures for half a minute.
+    // Adds the shrunk run of a broken rule, but first searches its futures.
     // `found` is the failure before it was shrunk. After Ctrl-C, it changes nothing.
     bool add_with_harm(const FailureFolder& folder, const scenarios::Scenario& found,
                        const scenarios::Shrunk& shrunk);

@@ -49,7 +49,7 @@ std::string CampaignFolder::file(const char* name) const {
 }
 
 Words CampaignFolder::own_files() const {
-    return {file(plan_name), file(log_name), file(times_name), report_file()};
+    return {file(plan_name), file(log_name), file(times_name), report_file(), coverage_file()};
 }
 
 bool CampaignFolder::has(const char* name) const {

@@ -43,6 +43,8 @@ class CampaignFolder {
     const std::string& path() const { return path_; }
     std::string report_file() const { return file("report.txt"); }
     std::string page_file() const { return file("index.html"); }
+    std::string coverage_file() const { return file("coverage.tsv"); }
+    std::string counters_folder() const { return file("counters"); }  // of the coverage
     // Returns the files that no other output may replace.
     Words own_files() const;
     FailureFolder failure(const std::string& id) const { return scenarios::failure_in(path_, id); }

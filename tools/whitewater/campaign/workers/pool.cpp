@@ -41,7 +41,16 @@ Outcome outcome_alone(const Task& task, const Assignment& assignment) {
 Pool::Pool(std::vector<SeedRange> work, Task task, PoolOptions options)
     : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {}
 
+Pool::Pool(std::vector<SeedRange> work, Crew& crew, PoolOptions options)
+    : work_(work.begin(), work.end()), crew_(&crew), options_(std::move(options)) {}
+
+Pool::~Pool() {
+    for (Batch& batch : batches_) release_worker(batch);
+    if (crew_ != nullptr && crew_->borrower_ == this) crew_->borrower_ = nullptr;
+}
+
 std::optional<Outcome> Pool::next() {
+    if (crew_ != nullptr && crew_->borrower_ != this) borrow_crew();
     while (true) {
         stop_if_interrupted();
         while (!batches_.empty() && batches_.front().outcomes.empty() &&
@@ -60,7 +69,10 @@ std::optional<Outcome> Pool::next() {
 }
 
 void Pool::skip(std::size_t scenario) {
-    while (!batches_.empty() && batches_.front().rest.scenario == scenario) batches_.pop_front();
+    while (!batches_.empty() && batches_.front().rest.scenario == scenario) {
+        release_worker(batches_.front());
+        batches_.pop_front();
+    }
     if (!work_.empty() && work_.front().scenario == scenario) {
         work_.pop_front();
         batch_size_ = 0;
@@ -72,9 +84,15 @@ std::size_t Pool::running() const {
         batches_.begin(), batches_.end(), [](const Batch& batch) { return !batch.is_complete; }));
 }
 
+std::size_t Pool::jobs() const {
+    const unsigned most = std::max(options_.jobs, 1U);
+    const bool is_young = std::chrono::steady_clock::now() - created_ < options_.slow_after;
+    return is_young && options_.jobs_at_first != 0 ? std::min(most, options_.jobs_at_first) : most;
+}
+
 void Pool::start_batches() {
-    const std::size_t jobs = std::max(options_.jobs, 1U);
-    while (!work_.empty() && running() < jobs && batches_.size() < jobs * batches_ahead) {
+    const std::size_t most = jobs();
+    while (!work_.empty() && running() < most && batches_.size() < most * batches_ahead) {
         batches_.emplace_back();
         batches_.back().rest = take_batch();
         start_worker(batches_.back());
@@ -100,16 +118,39 @@ SeedRange Pool::take_batch() {
 }
 
 void Pool::start_worker(Batch& batch) {
-    batch.worker = std::make_unique<Worker>(batch.rest, task_);
-    batch.is_alone = true;
+    batch.worker = crew_ != nullptr ? crew_->lend() : std::make_unique<Worker>(task_);
+    batch.is_alone = batch.worker->is_new();
+    Order order{batch.rest};
+    for (std::uint64_t seed = batch.rest.first; options_.input_of && seed <= batch.rest.last;
+         ++seed)
+        order.inputs.push_back(options_.input_of(seed));
     if (interrupted_.has_value()) batch.worker->request_stop();
+    batch.worker->assign(order);
+}
+
+void Pool::release_worker(Batch& batch) {
+    std::unique_ptr<Worker> worker = std::move(batch.worker);
+    if (worker != nullptr && crew_ != nullptr) crew_->take_back(std::move(worker));
+}
+
+void Pool::borrow_crew() {
+    if (Pool* other = std::exchange(crew_->borrower_, this)) {
+        for (Batch& batch : other->batches_) {
+            if (!batch.is_complete) other->collect(batch);
+            other->release_worker(batch);
+        }
+    }
+    for (Batch& batch : batches_) {
+        batch.started = std::chrono::steady_clock::now();
+        if (!batch.is_complete) start_worker(batch);
+    }
 }
 
 // Waits until a worker has news, but not for long.
 void Pool::wait() {
     std::vector<pollfd> pipes;
     for (const Batch& batch : batches_)
-        if (!batch.is_complete) pipes.push_back({batch.worker->pipe(), POLLIN, 0});
+        if (!batch.is_complete) pipes.push_back(batch.worker->news());
     const int news = ::poll(pipes.data(), pipes.size(), poll_ms);
     if (news == 0 && options_.report && batches_.front().worker != nullptr)
         options_.report(batches_.front().worker->activity());
@@ -150,6 +191,8 @@ void Pool::collect(Batch& batch) {
         add_outcome(batch, std::move(answer), {});
     if (!batch.is_complete && !death.has_value()) {
         if (const auto cause = batch.worker->hang(options_.limits)) batch.worker->kill(*cause);
+    } else if (!batch.is_complete && !batch.worker->has_died_of_order()) {
+        start_worker(batch);
     } else if (!batch.is_complete) {
         if (death->cause == Death::Cause::sleep && !batch.has_slept)
             batch.has_slept = true;
@@ -157,7 +200,7 @@ void Pool::collect(Batch& batch) {
             add_outcome(batch, {}, death);
         if (!batch.is_complete) start_worker(batch);
     }
-    if (batch.is_complete) batch.worker.reset();
+    if (batch.is_complete) release_worker(batch);
 }
 
 void Pool::add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death> death) {

@@ -8,6 +8,9 @@
 // of workers. If a worker dies, its current seed gets a Death as its outcome, and a new worker
 // continues with the next seed. So every seed has exactly one outcome. A worker that slept may
 // have waited for a busy machine, so its seed gets a second one.
+//
+// The workers of a crew run one batch after another instead. Then only a task without such state
+// is sure to give the same answers.
 #pragma once
 
 #include <deque>
@@ -16,7 +19,7 @@
 #include <optional>
 #include <vector>
 
-#include "tools/whitewater/campaign/workers/worker.hpp"
+#include "tools/whitewater/campaign/workers/crew.hpp"
 
 namespace whitewater::tools {
 
@@ -51,6 +54,11 @@ struct PoolOptions {
     // be empty.
     std::function<void(const SlowSeed&)> report_slow = {};
     std::chrono::milliseconds slow_after = std::chrono::seconds(5);
+
+    // Limits `jobs` until the pool is `slow_after` old, if workers are costly to start. 0: no
+    // limit.
+    unsigned jobs_at_first = 0;
+    std::function<Bytes(std::uint64_t seed)> input_of = {};  // see Order; may be empty
 };
 
 // Returns the number of cores that this process may use.
@@ -63,6 +71,12 @@ class Pool {
   public:
     // The outcomes come in the order of `work`. REQUIRES: no two neighbors have the same scenario.
     Pool(std::vector<SeedRange> work, Task task, PoolOptions options);
+    // Uses the crew's task and workers. If another pool has them, next() takes them away, and that
+    // pool later repeats the seeds that were running.
+    Pool(std::vector<SeedRange> work, Crew& crew, PoolOptions options);
+    ~Pool();
+    Pool(const Pool&) = delete;
+    Pool& operator=(const Pool&) = delete;
 
     // Waits for the next seed and returns its outcome, or nullopt if there are no more seeds.
     std::optional<Outcome> next();
@@ -72,10 +86,10 @@ class Pool {
   private:
     // Seeds that one process runs, unless it dies.
     struct Batch {
-        SeedRange rest;  // without an outcome; meaningless once is_complete
-        std::unique_ptr<Worker> worker;
-        std::deque<Outcome> outcomes;  // which next() hasn't returned yet
-        bool is_alone = true;          // the worker has not answered yet
+        SeedRange rest;                  // without an outcome; meaningless once is_complete
+        std::unique_ptr<Worker> worker;  // null while another pool has the crew
+        std::deque<Outcome> outcomes;    // which next() hasn't returned yet
+        bool is_alone = true;            // the worker has not answered yet
         bool is_complete = false;
         // These are about the current seed.
         bool has_slept = false;
@@ -86,6 +100,9 @@ class Pool {
     void start_batches();
     SeedRange take_batch();
     void start_worker(Batch& batch);
+    void release_worker(Batch& batch);
+    void borrow_crew();
+    std::size_t jobs() const;
     void wait();
     void report_if_slow(Batch& batch) const;
     void stop_if_interrupted();
@@ -95,6 +112,8 @@ class Pool {
 
     std::deque<SeedRange> work_;  // not started yet
     Task task_;
+    Crew* crew_ = nullptr;  // takes the place of task_
+    std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
     PoolOptions options_;
     std::uint64_t batch_size_ = 0;  // of the first range in work_; 0: not computed yet
     std::deque<Batch> batches_;     // started, in order

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/workers/crew_task.hpp"
 
 namespace whitewater::tools {
 
@@ -14,6 +14,8 @@ namespace {
 
 // Most runs take less time than a new process.
 constexpr std::uint64_t batch = 16;
+// A crew needs no new process, and all runs after the first that succeeds are wasted.
+constexpr std::uint64_t batch_of_crew = 2;
 
 }  // namespace
 
@@ -29,23 +31,34 @@ Bytes trace_alone(const Scenario& scenario, const SimulationOptions& options) {
     return trace_of({scenario}, run_options(options), {0, scenario.setup.seed, nullptr});
 }
 
+// A pool counts seeds. Here, each scenario has its own, so the pool counts the scenarios.
+Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
+    const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
+    PoolOptions how{
+        .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
+    if (!task.is_recorded) how.is_interrupted = [this] { return is_interrupted(); };
+    if (Crew* crew = options_.crew.get()) {
+        if (!crew->has_task()) crew->set_task(crew_task(run_options(options_), {}));
+        how.batch = batch_of_crew;
+        how.input_of = [&scenarios, task](std::uint64_t i) {
+            return input_for(scenarios[i], task);
+        };
+        return {work, *crew, how};
+    }
+    const Task run_scenario = [&scenarios,
+                               run_seed = task_of(scenarios, task)](const Assignment& of) {
+        return run_seed({of.seed, scenarios[of.seed].setup.seed, of.should_stop});
+    };
+    return {work, run_scenario, how};
+}
+
 void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
                        const std::function<bool(const RunResult&)>& next) {
     if (scenarios.empty()) return;
     ScenarioTask task{tools::run_options(options_)};
     task.options.max_events = std::min(task.options.max_events, bounds.events);
     task.options.until = bounds.time;
-    // A pool counts seeds. Here, each scenario has its own, so the pool counts the scenarios.
-    const Task run_seed = task_of(scenarios, task);
-    const Task run_scenario = [&](const Assignment& assignment) {
-        const std::size_t index = assignment.seed;
-        return run_seed({index, scenarios[index].setup.seed, assignment.should_stop});
-    };
-    Pool pool({{0, 0, scenarios.size() - 1}}, run_scenario,
-              {.jobs = options_.jobs,
-               .batch = batch,
-               .is_interrupted = options_.is_interrupted,
-               .report = [this](const Activity&) { report_(); }});
+    Pool pool = pool_for(scenarios, task);
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
@@ -54,9 +67,32 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
             judge_death(scenarios[outcome->seed], task.options,
                         {0, result.seed, options_.is_interrupted}, result);
         ignore_known(result, options_.known);  // also if the worker died
-        if (!next(result)) return;
+        count(result);
+        if (!next(result) || is_interrupted()) return;
         report_();
     }
+}
+
+// Counts only the results that are passed on, because the others depend on the number of workers.
+void PoolExecutor::count(const RunResult& result) {
+    ++used_.runs;
+    used_.events += result.figures.records;
+    for (const scenarios::Finding& finding : result.findings)
+        if (finding.name == "hang") ++used_.hangs;
+}
+
+bool PoolExecutor::is_interrupted() {
+    using scenarios::Cutoff;
+    if (used_.runs >= limits_.runs || used_.events >= limits_.events ||
+        used_.hangs >= limits_.hangs)
+        cutoff_ = Cutoff::runs;
+    else if (limits_.time && std::chrono::steady_clock::now() - created_ >= *limits_.time)
+        cutoff_ = Cutoff::time;
+    return cutoff_ != Cutoff::none || options_.is_interrupted();
+}
+
+std::uint64_t PoolExecutor::events_for_other_seeds() const {
+    return std::min(Executor::events_for_other_seeds(), limits_.events / 16);
 }
 
 bool PoolExecutor::is_applicable(const Scenario& scenario) const {
@@ -64,7 +100,11 @@ bool PoolExecutor::is_applicable(const Scenario& scenario) const {
 }
 
 sim::Trace PoolExecutor::record(const Scenario& scenario) {
-    const Bytes binary = trace_alone(scenario, options_);
+    const std::vector<Scenario> only{scenario};
+    const ScenarioTask task{.options = run_options(options_), .is_recorded = true};
+    Outcome outcome = *pool_for(only, task).next();
+    outcome.seed = scenario.setup.seed;
+    const Bytes binary = trace_of(outcome, only, task.options);
     return binary.empty() ? sim::Trace() : trace_in(binary);
 }
 

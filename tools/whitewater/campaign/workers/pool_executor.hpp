@@ -2,12 +2,15 @@
 // another way to fail.
 #pragma once
 
+#include <chrono>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "scenarios/failure/recorded_run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 
@@ -21,21 +24,39 @@ Bytes trace_alone(const scenarios::Scenario& scenario, const SimulationOptions& 
 // if the run ends its process.
 Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options);
 
+// Limits the work of an executor. Only the last one depends on the machine.
+struct WorkLimits {
+    std::uint64_t runs = UINT64_MAX;
+    std::uint64_t events = UINT64_MAX;  // of all runs together
+    std::uint64_t hangs = UINT64_MAX;   // each takes seconds, however few events it has
+    std::optional<std::chrono::seconds> time{};
+};
+
+// Uses the crew of the options, if they have one.
 class PoolExecutor : public scenarios::Executor {
   public:
     // `report` is called from time to time while scenarios run.
-    PoolExecutor(SimulationOptions options, std::function<void()> report)
-        : options_(std::move(options)), report_(std::move(report)) {}
+    PoolExecutor(SimulationOptions options, std::function<void()> report, WorkLimits limits = {})
+        : options_(std::move(options)), report_(std::move(report)), limits_(limits) {}
 
     void run(const std::vector<scenarios::Scenario>& scenarios, const Bounds& bounds,
              const std::function<bool(const scenarios::RunResult&)>& next) override;
     sim::Trace record(const scenarios::Scenario& scenario) override;
-    bool is_interrupted() override { return options_.is_interrupted(); }
+    bool is_interrupted() override;
     bool is_applicable(const scenarios::Scenario& scenario) const override;
+    scenarios::Cutoff cutoff() const override { return cutoff_; }
+    std::uint64_t events_for_other_seeds() const override;
 
   private:
+    Pool pool_for(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
+    void count(const scenarios::RunResult& result);
+
     SimulationOptions options_;
     std::function<void()> report_;
+    WorkLimits limits_;
+    WorkLimits used_{0, 0, 0};
+    std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
+    scenarios::Cutoff cutoff_ = scenarios::Cutoff::none;
 };
 
 }  // namespace whitewater::tools

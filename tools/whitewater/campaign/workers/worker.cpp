@@ -5,6 +5,7 @@
 #include <stdio_ext.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -19,16 +20,16 @@
 #include <system_error>
 
 #include "tools/whitewater/campaign/workers/keep_memory.hpp"
-#include "tools/whitewater/campaign/workers/process_tree.hpp"
 #include "tools/whitewater/campaign/workers/stack.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/process_tree.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
-// An answer in the pipe begins with the sizes of its two parts, in this many bytes.
-constexpr std::size_t size_bytes = 16;
+// An answer begins with the number of its order, and the sizes of its two parts.
+constexpr std::size_t head_bytes = 24;
 
 [[noreturn]] void fail(const char* what) {
     throw std::system_error(errno, std::generic_category(), what);
@@ -44,6 +45,18 @@ void write_all(int to, ByteView bytes) {
     }
 }
 
+// Waits for that many bytes, or ends the process if the main process is gone.
+Bytes read_exactly(int from, std::size_t size) {
+    Bytes bytes(size);
+    for (std::size_t done = 0; done < size;) {
+        const ssize_t count = ::read(from, bytes.data() + done, size - done);
+        if (count < 0 && errno == EINTR) continue;
+        if (count <= 0) ::_exit(1);
+        done += static_cast<std::size_t>(count);
+    }
+    return bytes;
+}
+
 // An exception must not unwind the copy of the main process's stack, which would kill other
 // workers.
 Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
@@ -57,11 +70,15 @@ struct Worker::Page {
     Activity activity;
     Stack stack{};
     std::atomic<bool> should_stop = false;
+    // Orders count from 1, and a recall moves on to the next number.
+    std::atomic<std::uint64_t> wanted_order = 1;
+    std::atomic<std::uint64_t> begun_order = 1;  // 0: the process has ended by itself
 };
 
-Worker::Worker(const SeedRange& seeds, const Task& task) {
+Worker::Worker(const Task& task) {
     std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) fail("cannot create a pipe for a worker");
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+        fail("cannot create a socket for a worker");
     void* memory =
         ::mmap(nullptr, sizeof(Page), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     const pid_t parent = ::getpid();
@@ -75,7 +92,8 @@ Worker::Worker(const SeedRange& seeds, const Task& task) {
         // The worker ends with the main process, even if that is killed.
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (::getppid() != parent) ::_exit(1);
-        work(seeds, task, ends[1]);
+        socket_ = ends[1];
+        work(task);
     }
     const int problem = errno;
     ::close(ends[1]);
@@ -85,8 +103,8 @@ Worker::Worker(const SeedRange& seeds, const Task& task) {
         errno = problem;
         fail("cannot start a worker");
     }
-    pipe_ = ends[0];
-    ::fcntl(pipe_, F_SETFL, O_NONBLOCK);
+    socket_ = ends[0];
+    ::fcntl(socket_, F_SETFL, O_NONBLOCK);
 }
 
 Worker::~Worker() {
@@ -95,11 +113,11 @@ Worker::~Worker() {
         while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
         }
     }
-    ::close(pipe_);
+    ::close(socket_);
     ::munmap(page_, sizeof(Page));
 }
 
-void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
+void Worker::work(const Task& task) {
     // These may reach all processes at once, for example from a terminal or from timeout(1). Only
     // the main process decides what to do.
     std::signal(SIGINT, SIG_IGN);
@@ -112,41 +130,95 @@ void Worker::work(const SeedRange& seeds, const Task& task, int answers) {
     note_stack_at_crash(page_->stack);
     keep_memory_between_runs();
     share_activity(page_->activity);
-    Assignment assignment{seeds.scenario, seeds.first,
-                          [this] { return page_->should_stop.load(); }};
-    for (;; ++assignment.seed) {
-        const Bytes answer = answer_or_abort(task, assignment);
-        std::fflush(stdout);
-        const std::string output = output_.take();
-        std::array<std::uint8_t, size_bytes> sizes{};
-        store_le<std::uint64_t>(answer.size(), sizes.data());
-        store_le<std::uint64_t>(output.size(), sizes.data() + 8);
-        write_all(answers, sizes);
-        write_all(answers, answer);
-        write_all(answers, as_bytes(output));
-        if (assignment.seed == seeds.last) break;
+    while (true) {
+        const std::uint64_t size = load_le64(read_exactly(socket_, 8).data());
+        carry_out(read_exactly(socket_, size), task);
     }
-    std::fflush(nullptr);
-    ::_exit(0);
+}
+
+void Worker::carry_out(ByteView order, const Task& task) {
+    Reader from(order);
+    const std::uint64_t number = page_->begun_order = from.u64();
+    const SeedRange seeds{from.u64(), from.u64(), from.u64()};
+    const auto is_wanted = [&] { return page_->wanted_order == number; };
+    Assignment assignment{seeds.scenario, seeds.first,
+                          [&] { return page_->should_stop || !is_wanted(); }};
+    for (; is_wanted(); ++assignment.seed) {
+        if (!from.at_end()) assignment.input = from.blob();
+        const Bytes answer = answer_or_abort(task, assignment);
+        std::fflush(nullptr);
+        const std::string output = output_.take();
+        std::array<std::uint8_t, head_bytes> head{};
+        store_le<std::uint64_t>(number, head.data());
+        store_le<std::uint64_t>(answer.size(), head.data() + 8);
+        store_le<std::uint64_t>(output.size(), head.data() + 16);
+        write_all(socket_, head);
+        write_all(socket_, answer);
+        write_all(socket_, as_bytes(output));
+        // A program in our memory leaves its heap behind, so a worker ends with its program.
+        if (page_->activity.program == Activity::Program::ended) {
+            page_->begun_order = 0;
+            ::_exit(0);
+        }
+        if (assignment.seed == seeds.last) return;
+    }
+}
+
+void Worker::assign(const Order& order) {
+    Bytes fields;
+    Writer to(fields);
+    to.u64(page_->wanted_order);
+    to.u64(order.seeds.scenario);
+    to.u64(order.seeds.first);
+    to.u64(order.seeds.last);
+    for (const Bytes& input : order.inputs) to.blob(input);
+    Writer queue(unsent_);
+    queue.u64(fields.size());
+    queue.raw(fields);
+    send_orders();
+}
+
+// This must not wait, because the process may hang in a recalled order.
+void Worker::send_orders() {
+    if (unsent_.empty()) return;
+    const ssize_t sent = ::send(socket_, unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
+    if (sent > 0) unsent_.erase(unsent_.begin(), unsent_.begin() + sent);
+}
+
+void Worker::recall() {
+    ++page_->wanted_order;
+    page_->should_stop = false;
+    position_ = {};
+}
+
+bool Worker::is_new() const {
+    return page_->wanted_order == 1;
+}
+
+pollfd Worker::news() const {
+    return {socket_, static_cast<short>(unsent_.empty() ? POLLIN : POLLIN | POLLOUT), 0};
 }
 
 std::vector<Worker::Answer> Worker::receive() {
+    send_orders();
     std::array<std::uint8_t, 65'536> part;
     ssize_t size = 0;
-    while ((size = ::read(pipe_, part.data(), part.size())) > 0 || (size < 0 && errno == EINTR))
+    while ((size = ::read(socket_, part.data(), part.size())) > 0 || (size < 0 && errno == EINTR))
         if (size > 0) received_.insert(received_.end(), part.begin(), part.begin() + size);
 
     std::vector<Answer> answers;
     std::size_t at = 0;
-    while (received_.size() - at >= size_bytes) {
-        const std::uint64_t length = load_le64(received_.data() + at);
-        const std::uint64_t printed = load_le64(received_.data() + at + 8);
-        const ByteView rest = ByteView(received_).subspan(at + size_bytes);
+    while (received_.size() - at >= head_bytes) {
+        const std::uint64_t order = load_le64(received_.data() + at);
+        const std::uint64_t length = load_le64(received_.data() + at + 8);
+        const std::uint64_t printed = load_le64(received_.data() + at + 16);
+        const ByteView rest = ByteView(received_).subspan(at + head_bytes);
         if (rest.size() < length + printed) break;
         const ByteView bytes = rest.first(length);
-        answers.push_back(
-            {{bytes.begin(), bytes.end()}, std::string(as_text(rest.subspan(length, printed)))});
-        at += size_bytes + length + printed;
+        if (order == page_->wanted_order)
+            answers.push_back({{bytes.begin(), bytes.end()},
+                               std::string(as_text(rest.subspan(length, printed)))});
+        at += head_bytes + length + printed;
     }
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(at));
     return answers;
@@ -163,6 +235,10 @@ std::optional<Death> Worker::death() {
     death_->output = output_.text();
     death_->top_frame = top_frame(page_->stack);
     return death_;
+}
+
+bool Worker::has_died_of_order() const {
+    return page_->begun_order == page_->wanted_order;
 }
 
 void Worker::request_stop() {

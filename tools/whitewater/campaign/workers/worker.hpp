@@ -1,6 +1,7 @@
-// A process that runs a few seeds and sends back an answer for each.
+// A process that runs the seeds of one order after another, and sends back an answer for each.
 #pragma once
 
+#include <poll.h>
 #include <sys/types.h>
 
 #include <chrono>
@@ -29,6 +30,13 @@ struct Assignment {
     std::size_t scenario = 0;
     std::uint64_t seed = 0;
     std::function<bool()> should_stop;  // becomes true after Ctrl-C; then answer soon
+    ByteView input{};                   // see Order
+};
+
+struct Order {
+    SeedRange seeds;
+    // One for each seed, or none. They hold what didn't exist yet when the worker started.
+    std::vector<Bytes> inputs{};
 };
 
 // The work for one seed. It runs in a worker, so changes to variables are lost. Only the returned
@@ -66,21 +74,31 @@ class Worker {
         std::string output;  // what was printed meanwhile
     };
 
-    // Starts a process that runs the task for each seed in turn. Throws std::system_error if the
-    // system refuses.
-    Worker(const SeedRange& seeds, const Task& task);
+    // Starts a process that waits for orders. Throws std::system_error if the system refuses.
+    explicit Worker(const Task& task);
     // Kills the process if it still runs.
     ~Worker();
     Worker(const Worker&) = delete;
     Worker& operator=(const Worker&) = delete;
 
-    // Becomes readable when there are answers, or when the process has ended.
-    int pipe() const { return pipe_; }
+    // Lets the process run the task for each seed in turn. REQUIRES: it is new or was recalled.
+    void assign(const Order& order);
+    // Gives up the rest of the order, without waiting. Its answers are dropped.
+    void recall();
+
+    // Returns true until the first recall.
+    bool is_new() const;
+
+    // Returns what poll() must wait for until receive() or death() has news.
+    pollfd news() const;
     // Returns the answers that have arrived since the last call, in the order of the seeds.
     std::vector<Answer> receive();
     // Returns how the process ended, or nullopt while it runs. Call receive() afterwards, because
     // the last answers may still be in the pipe.
     std::optional<Death> death();
+    // Returns true if the current seed is to blame for the death. Otherwise, the process was still
+    // in a recalled order, or has ended by itself after an answer.
+    bool has_died_of_order() const;
 
     // Asks the task to stop.
     void request_stop();
@@ -96,14 +114,17 @@ class Worker {
     using Clock = std::chrono::steady_clock;
     using Position = std::pair<std::uint64_t, std::uint64_t>;  // seed and completed events
 
-    [[noreturn]] void work(const SeedRange& seeds, const Task& task, int answers);
+    [[noreturn]] void work(const Task& task);
+    void carry_out(ByteView order, const Task& task);
+    void send_orders();
     std::chrono::nanoseconds cpu_time() const;
 
     CapturedOutput output_;
     Page* page_ = nullptr;  // shared with the process
     pid_t process_ = -1;
-    int pipe_ = -1;
-    Bytes received_;  // the beginning of the next answer
+    int socket_ = -1;  // each process has one end
+    Bytes unsent_;     // of the orders
+    Bytes received_;   // the beginning of the next answer
     std::optional<Death> death_;
     std::optional<Death::Cause> killed_for_;
 

@@ -1,7 +1,6 @@
 // Exchanges bytes with a program through its standard input and output.
 #include <fcntl.h>
 #include <poll.h>
-#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -12,22 +11,12 @@
 #include <cstring>
 
 #include "sim/base/check.hpp"
+#include "tools/whitewater/guest/transport/shared_core.hpp"
 #include "tools/whitewater/guest/transport/transport.hpp"
 
 namespace whitewater::tools {
 
 namespace {
-
-// Keeps this process and those that it starts on the core where it runs. The two programs take
-// turns, and waking another core for each message would take longer than the work.
-void stay_on_this_core() {
-    const int core = sched_getcpu();
-    if (core < 0) return;
-    cpu_set_t cores;
-    CPU_ZERO(&cores);
-    CPU_SET(static_cast<std::size_t>(core), &cores);
-    sched_setaffinity(0, sizeof cores, &cores);  // if that fails, it is only slower
-}
 
 // Becomes the command, in a group of its own so that everything it starts can be ended.
 [[noreturn]] void become(const std::string& command, int input, int output, int errors) {
@@ -50,8 +39,6 @@ class Pipes final : public Transport {
         const bool has_pipes = pipe2(input, O_CLOEXEC) == 0 && pipe2(output, O_CLOEXEC) == 0;
         CHECK(has_pipes, "cannot start '{}': {}", command, std::strerror(errno));
         std::signal(SIGPIPE, SIG_IGN);
-        sched_getaffinity(0, sizeof cores_, &cores_);
-        stay_on_this_core();
         process_ = fork();
         if (process_ == 0) become(command, input[0], output[1], errors);
         close(input[0]);
@@ -61,7 +48,6 @@ class Pipes final : public Transport {
     }
 
     ~Pipes() override {
-        sched_setaffinity(0, sizeof cores_, &cores_);
         close(to_);
         close(from_);
         if (process_ == 0) return;
@@ -84,6 +70,7 @@ class Pipes final : public Transport {
         std::array<std::uint8_t, 65'536> part;
         const ssize_t count = ::read(from_, part.data(), part.size());
         if (count <= 0) return count < 0 && errno == EINTR;
+        core_.note_turn();
         into.insert(into.end(), part.begin(), part.begin() + count);
         return true;
     }
@@ -105,7 +92,7 @@ class Pipes final : public Transport {
     pid_t process_ = 0;  // 0: it has ended
     int to_ = -1;
     int from_ = -1;
-    cpu_set_t cores_{};  // where this process may run without the program
+    SharedCore core_;
 };
 
 }  // namespace

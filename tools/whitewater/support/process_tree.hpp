@@ -12,6 +12,8 @@ namespace whitewater::tools {
 // waits for a processor, doesn't sleep.
 bool is_asleep(pid_t process);
 
+std::vector<pid_t> threads_of(pid_t process);
+
 struct Descendants {
     std::vector<pid_t> processes;
     std::chrono::milliseconds cpu_time{};  // of all together

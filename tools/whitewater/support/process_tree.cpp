@@ -1,5 +1,5 @@
 // Reads the states of processes and threads from /proc.
-#include "tools/whitewater/campaign/workers/process_tree.hpp"
+#include "tools/whitewater/support/process_tree.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -52,6 +52,13 @@ bool is_asleep(pid_t process) {
     return !threads.empty() && std::none_of(threads.begin(), threads.end(), [](const TaskState& s) {
         return s.letter == 'R' || s.letter == 'T' || s.letter == 't';
     });
+}
+
+std::vector<pid_t> threads_of(pid_t process) {
+    std::vector<pid_t> threads;
+    for (const TaskState& each : states_in(fmt::format("/proc/{}/task", process)))
+        threads.push_back(each.id);
+    return threads;
 }
 
 Descendants descendants_of(pid_t process) {

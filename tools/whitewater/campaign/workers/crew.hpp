@@ -1,0 +1,48 @@
+// Workers that outlive their pool, so that the programs which they have started stay alive.
+//
+// A JVM needs half a second to start, and many runs before it is fast. So all pools of a campaign
+// share one crew: the search, and in between each round of the shrinker.
+#pragma once
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "tools/whitewater/campaign/workers/worker.hpp"
+
+namespace whitewater::tools {
+
+class Pool;
+
+class Crew {
+  public:
+    // Ends the workers, because each knows only the task with which it has started.
+    // REQUIRES: the crew has no pool.
+    void set_task(Task task) {
+        idle_.clear();
+        task_ = std::move(task);
+    }
+    bool has_task() const { return bool(task_); }
+
+  private:
+    friend class Pool;
+
+    std::unique_ptr<Worker> lend() {
+        if (idle_.empty()) return std::make_unique<Worker>(task_);
+        std::unique_ptr<Worker> worker = std::move(idle_.back());
+        idle_.pop_back();
+        return worker;
+    }
+
+    void take_back(std::unique_ptr<Worker> worker) {
+        if (worker->death()) return;
+        worker->recall();
+        idle_.push_back(std::move(worker));
+    }
+
+    Task task_;
+    std::vector<std::unique_ptr<Worker>> idle_;
+    Pool* borrower_ = nullptr;  // has the other workers
+};
+
+}  // namespace whitewater::tools

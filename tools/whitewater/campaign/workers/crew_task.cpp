@@ -1,0 +1,47 @@
+// Writes a run as the input of a task, and reads it in the worker.
+#include "tools/whitewater/campaign/workers/crew_task.hpp"
+
+#include <utility>
+
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+
+namespace whitewater::tools {
+
+Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task) {
+    Bytes input;
+    Writer to(input);
+    write_value(print(scenario), to);
+    write_value(scenario.source.file, to);
+    write_value(task.options.max_events, to);
+    write_value(task.options.until, to);
+    write_value(task.options.known, to);
+    write_value(task.is_recorded, to);
+    return input;
+}
+
+Task crew_task(const scenarios::RunOptions& options, Task search) {
+    return [options, search = std::move(search)](const Assignment& assignment) {
+        if (assignment.input.empty()) return search(assignment);
+        Reader from(assignment.input);
+        const auto text = read_value<std::string>(from);
+        const Result<scenarios::Scenario> parsed =
+            scenarios::parse(text, read_value<std::string>(from));
+        ScenarioTask task{options};
+        task.options.max_events = read_value<std::uint64_t>(from);
+        task.options.until = read_value<std::optional<Time>>(from);
+        task.options.known = read_value<std::set<std::string>>(from);
+        task.is_recorded = read_value<bool>(from);
+        if (parsed) {
+            const std::vector<scenarios::Scenario> only{parsed.value()};
+            return task_of(only, task)({0, only.front().setup.seed, assignment.should_stop});
+        }
+        // The search for harm changes settings without regard to the steps. If the text is wrong
+        // then, nobody could repeat a finding of it, so it has none.
+        Bytes answer;
+        Writer to(answer);
+        write_value(scenarios::RunResult(), to);
+        return answer;
+    };
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,54 @@
+// Sets the affinity of threads. If that fails, the runs are only slower.
+#include "tools/whitewater/guest/transport/shared_core.hpp"
+
+#include <unistd.h>
+
+#include "tools/whitewater/support/process_tree.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr std::chrono::milliseconds time_on_a_core(500);
+constexpr int turns_to_move = 8;  // the kernel looks for an idle core whenever it wakes us
+
+}  // namespace
+
+SharedCore::SharedCore() {
+    ::sched_getaffinity(0, sizeof allowed_, &allowed_);
+    stay_here();
+}
+
+SharedCore::~SharedCore() {
+    allow_all();
+}
+
+void SharedCore::note_turn() {
+    if (free_turns_ == 0) {
+        if (std::chrono::steady_clock::now() < next_choice_) return;
+        allow_all();
+        free_turns_ = turns_to_move;
+    } else if (--free_turns_ == 0) {
+        const cpu_set_t before = chosen_;
+        stay_here();
+        if (CPU_EQUAL(&before, &chosen_)) return;
+        for (const pid_t program : descendants_of(::getpid()).processes)
+            for (const pid_t thread : threads_of(program))
+                ::sched_setaffinity(thread, sizeof chosen_, &chosen_);
+    }
+}
+
+void SharedCore::stay_here() {
+    next_choice_ = std::chrono::steady_clock::now() + time_on_a_core;
+    const int core = ::sched_getcpu();
+    if (core < 0) return;
+    CPU_ZERO(&chosen_);
+    CPU_SET(static_cast<std::size_t>(core), &chosen_);
+    ::sched_setaffinity(0, sizeof chosen_, &chosen_);
+}
+
+void SharedCore::allow_all() const {
+    ::sched_setaffinity(0, sizeof allowed_, &allowed_);
+}
+
+}  // namespace whitewater::tools

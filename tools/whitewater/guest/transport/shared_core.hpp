@@ -1,0 +1,35 @@
+// Keeps this process and the programs that it starts on one core.
+//
+// The two sides of a pipe take turns, and waking another core for each message would take longer
+// than the work. But two workers may happen to start on the same core, and a program stays for a
+// whole campaign. So the kernel may move this process now and then, and its programs follow.
+#pragma once
+
+#include <sched.h>
+
+#include <chrono>
+
+namespace whitewater::tools {
+
+class SharedCore {
+  public:
+    SharedCore();
+    // Lets this process run on all its cores again.
+    ~SharedCore();
+    SharedCore(const SharedCore&) = delete;
+    SharedCore& operator=(const SharedCore&) = delete;
+
+    // Call this after each wait for the program.
+    void note_turn();
+
+  private:
+    void stay_here();
+    void allow_all() const;
+
+    cpu_set_t allowed_{};
+    cpu_set_t chosen_{};
+    std::chrono::steady_clock::time_point next_choice_;
+    int free_turns_ = 0;  // that are left until it stays again
+};
+
+}  // namespace whitewater::tools

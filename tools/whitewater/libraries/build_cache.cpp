@@ -1,0 +1,87 @@
+// Finds, adds, and removes the entries of the cache.
+#include "tools/whitewater/libraries/build_cache.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <cstdlib>
+
+#include "sim/base/hash.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+BuildCache::~BuildCache() {
+    if (lock_ >= 0) ::close(lock_);
+}
+
+fs::path BuildCache::folder() {
+    const char* const cache = std::getenv("XDG_CACHE_HOME");
+    if (cache != nullptr && *cache == '/') return fs::path(cache) / "whitewater/rafts";
+    const char* const home = std::getenv("HOME");
+    std::error_code none;
+    return fs::absolute(fs::path(home == nullptr ? "" : home) / ".cache/whitewater/rafts", none);
+}
+
+std::optional<fs::path> BuildCache::find(const std::string& name) const {
+    const fs::path entry = folder_ / name;
+    std::error_code may_be_read_only;
+    // A cleaner of old files may have left the folder without them.
+    if (!fs::exists(entry) || fs::is_empty(entry)) return std::nullopt;
+    fs::last_write_time(entry, fs::file_time_type::clock::now(), may_be_read_only);
+    return entry;
+}
+
+void BuildCache::lock() {
+    fs::create_directories(folder_);
+    lock_ = ::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock_ < 0) throw std::system_error(errno, std::generic_category());
+    if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
+    print_err("waiting for another build in {}\n", folder_.string());
+    if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
+}
+
+fs::path BuildCache::begin_entry() const {
+    fs::remove_all(unfinished_);  // of a build that has failed, or was interrupted
+    fs::create_directory(unfinished_);
+    return unfinished_;
+}
+
+fs::path BuildCache::end_entry(const std::string& name) const {
+    if (find(name))
+        fs::remove_all(unfinished_);
+    else
+        fs::rename(unfinished_, folder_ / name);
+    remove_unused();
+    return folder_ / name;
+}
+
+// Each change of a checkout makes another entry. The longest campaign takes less than 12 days.
+void BuildCache::remove_unused() const {
+    const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
+    std::error_code next_time;
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder_))
+        if (entry.last_write_time() < oldest) fs::remove_all(entry, next_time);
+}
+
+// A sum doesn't depend on the order in which the file system lists them.
+std::uint64_t hash_of_tree(const fs::path& folder) {
+    std::uint64_t sum = 0;
+    std::error_code unreadable;  // the builder will say so
+    for (fs::recursive_directory_iterator entry(folder, unreadable), end; entry != end;
+         entry.increment(unreadable)) {
+        if (!entry->is_regular_file(unreadable)) continue;
+        const std::uint64_t name = hash_text(entry->path().lexically_relative(folder).string());
+        if (const Result<Bytes> file = read_file(entry->path()))
+            sum += hash_bytes(file.value(), name);
+    }
+    return sum;
+}
+
+}  // namespace whitewater::tools

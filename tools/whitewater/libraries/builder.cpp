@@ -1,0 +1,142 @@
+// Decides whether an adapter has to be built, and runs its builder.
+#include "tools/whitewater/libraries/builder.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cstdio>
+
+#include "sim/base/hash.hpp"
+#include "tools/whitewater/libraries/build_cache.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Returns what the shell command prints in the folder, or nullopt if it fails.
+std::optional<std::string> output_in(const fs::path& folder, const std::string& command) {
+    const std::string whole = fmt::format("cd {} && {} < /dev/null", shell_word(folder), command);
+    FILE* pipe = ::popen(whole.c_str(), "re");
+    if (pipe == nullptr) return std::nullopt;
+    std::string output;
+    std::array<char, 4096> part{};
+    while (const std::size_t size = std::fread(part.data(), 1, part.size(), pipe))
+        output.append(part.data(), size);
+    if (::pclose(pipe) != 0) return std::nullopt;
+    return output;
+}
+
+std::string_view without_v(std::string_view version) {
+    return version.substr(version.starts_with('v') ? 1 : 0);
+}
+
+std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
+    const std::string& version = request.version;
+    const auto is_allowed = [](unsigned char c) {
+        return std::isalnum(c) != 0 ||
+               std::string_view(".-+_/").find(static_cast<char>(c)) != std::string_view::npos;
+    };
+    if (version.starts_with('-') || !std::all_of(version.begin(), version.end(), is_allowed))
+        return about("--raft-version", fmt::format("'{}' is no version, such as v1.6.0", version));
+    if (request.checkout.empty()) return std::nullopt;
+    if (!version.empty()) return about("--raft-version", "cannot be combined with --raft-source");
+    std::error_code none;
+    if (fs::is_directory(request.checkout, none)) return std::nullopt;
+    return about("--raft-source", fmt::format("there is no folder {}", request.checkout));
+}
+
+fs::path adapter_in(const fs::path& build) {
+    std::error_code none;
+    return build / (fs::exists(build / "adapter.so", none) ? "adapter.so" : "adapter");
+}
+
+// Returns a hash of all that a build reads, apart from its toolchain. Returns nullopt if only the
+// builder can know that: a user's adapter or checkout may take files from anywhere.
+std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
+                                             const BuildRequest& request) {
+    if (!manifest.is_shipped() || !request.checkout.empty()) return std::nullopt;
+    if (!request.version.empty() && !is_exact_version(request.version)) return std::nullopt;
+    const std::uint64_t files =
+        combine(hash_of_tree(manifest.folder), hash_of_tree(manifest.builder.parent_path()));
+    return combine(hash_text(without_v(request.version), files), request.has_coverage ? 1 : 0);
+}
+
+// Builds the adapter in the folder, and returns the hash of its file.
+Result<std::uint64_t> build_in(const fs::path& out, const Manifest& manifest,
+                               const BuildRequest& request) {
+    Words arguments{"library", out};
+    std::string origin = manifest.version;
+    if (!request.version.empty()) {
+        arguments.insert(arguments.end(), {"--version", request.version});
+        origin = request.version;
+    } else if (!request.checkout.empty()) {
+        arguments.insert(arguments.end(), {"--source", fs::absolute(request.checkout)});
+        origin = "from " + request.checkout;
+    }
+    if (request.has_coverage) arguments.emplace_back("--coverage");
+    print_err("building {} with {} {}{}\n", manifest.name, manifest.library, origin,
+              request.has_coverage ? ", for coverage" : "");
+    if (!run_builder(manifest, arguments))
+        return about("--raft", fmt::format("cannot build {}", manifest.name));
+    const Result<Bytes> file = read_file(adapter_in(out));
+    if (!file) return file.errors();
+    return hash_bytes(file.value());
+}
+
+}  // namespace
+
+bool is_exact_version(const std::string& version) {
+    const std::string_view numbers =
+        without_v(version).substr(0, without_v(version).find_first_of("-+"));
+    return std::count(numbers.begin(), numbers.end(), '.') == 2 &&
+           numbers.find_first_not_of("0123456789.") == std::string_view::npos;
+}
+
+std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
+    const fs::path header = (installed_folder("guests") / "../../../include").lexically_normal();
+    std::string command =
+        fmt::format("WHITEWATER_INCLUDE={} {}", shell_word(header), shell_word(manifest.builder));
+    for (const std::string& argument : arguments) command += " " + shell_word(argument);
+    return output_in(manifest.folder, command);
+}
+
+Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request) {
+    if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
+    if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))
+        request.version.clear();
+    const std::optional<std::uint64_t> sources = hash_of_sources(manifest, request);
+    // If the toolchain is missing, the builder says what to install.
+    const std::string toolchain =
+        output_in(manifest.folder, manifest.toolchain + " 2>&1").value_or("");
+    const auto entry_for = [&](std::uint64_t hash) {
+        return fmt::format("{}-{:016x}", manifest.folder.filename().string(),
+                           hash_text(toolchain, hash));
+    };
+    try {
+        BuildCache cache;
+        const auto cached = [&] {
+            return sources ? cache.find(entry_for(*sources)) : std::nullopt;
+        };
+        if (!cached()) cache.lock();  // whoever has the lock may be building the same
+        if (const auto build = cached())
+            return BuiltAdapter{manifest, adapter_in(*build), *sources};
+        const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);
+        if (!file) return file.errors();
+        const std::uint64_t hash = sources.value_or(file.value());
+        return BuiltAdapter{manifest, adapter_in(cache.end_entry(entry_for(hash))), hash};
+    } catch (const std::system_error& error) {
+        return about("--raft", fmt::format("cannot keep the build of {} in {}: {}; set "
+                                           "XDG_CACHE_HOME to a folder that you may write to",
+                                           manifest.name, BuildCache::folder().string(),
+                                           error.code().message()));
+    }
+}
+
+}  // namespace whitewater::tools

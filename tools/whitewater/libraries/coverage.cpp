@@ -1,0 +1,87 @@
+// Reads a builder's table of functions, and lists those that never ran.
+#include "tools/whitewater/libraries/coverage.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <map>
+#include <sstream>
+
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+struct CoveredFunction {
+    std::string file;
+    std::uint64_t line = 0;
+    std::string name;
+    std::uint64_t statements = 0;
+    std::uint64_t executed = 0;
+};
+
+std::optional<CoveredFunction> function_in(const std::string& row) {
+    CoveredFunction function;
+    std::istringstream fields(row);
+    std::getline(fields, function.file, '\t') >> function.line >> std::ws;
+    std::getline(fields, function.name, '\t') >> function.statements >> function.executed;
+    if (!fields || function.executed > function.statements) return std::nullopt;
+    return function;
+}
+
+bool matches_any(const Words& patterns, const std::string& file) {
+    return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
+        return ::fnmatch(pattern.c_str(), file.c_str(), 0) == 0;
+    });
+}
+
+}  // namespace
+
+Result<std::string> coverage_summary(std::string_view table, const Words& replaced) {
+    std::uint64_t statements = 0;
+    std::uint64_t executed = 0;
+    std::uint64_t left_out = 0;
+    std::map<std::string, Words> never_ran;  // by file
+    std::istringstream rows{std::string(table)};
+    for (std::string row; std::getline(rows, row);) {
+        const std::optional<CoveredFunction> function = function_in(row);
+        if (!function)
+            return about("--coverage", fmt::format("the builder printed the wrong line '{}'", row));
+        if (matches_any(replaced, function->file)) {
+            left_out += function->statements;
+            continue;
+        }
+        statements += function->statements;
+        executed += function->executed;
+        if (function->executed == 0 && function->statements > 0)
+            never_ran[function->file].push_back(function->name);
+    }
+    if (statements == 0) return about("--coverage", "no statement of the library was counted");
+
+    std::string text = never_ran.empty() ? "" : "functions that never ran\n";
+    for (const auto& [file, names] : never_ran)
+        text += fmt::format("  {}: {}\n", file, fmt::join(names, ", "));
+    const std::uint64_t permille = executed * 1'000 / statements;  // so 100% means all
+    text += fmt::format("coverage: {}.{}% of the library's statements ran, {} of {}\n",
+                        permille / 10, permille % 10, executed, statements);
+    if (left_out > 0)
+        text += fmt::format("  without {} that the adapter replaces: {}\n", left_out,
+                            fmt::join(replaced, " "));
+    return text;
+}
+
+Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
+                                    const std::string& table_file) {
+    const std::optional<std::string> table =
+        run_builder(adapter.manifest, {"coverage", adapter.file.parent_path(), counters});
+    if (!table) return about("--coverage", fmt::format("cannot read the counters in {}", counters));
+    Result<std::string> summary = coverage_summary(*table, adapter.manifest.replaced);
+    if (summary && write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
+        summary.value() += fmt::format("  {} has each function\n", table_file);
+    return summary;
+}
+
+}  // namespace whitewater::tools

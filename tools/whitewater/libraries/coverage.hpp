@@ -1,0 +1,21 @@
+// Says how much of a library the runs of a campaign have executed.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "tools/whitewater/libraries/builder.hpp"
+
+namespace whitewater::tools {
+
+// Returns the share of the statements that ran, and the functions that never did. `table` has a
+// line for each function, with tabs between its file, line, name, statements, and those that ran.
+// Files that match a pattern in `replaced` don't count.
+Result<std::string> coverage_summary(std::string_view table, const Words& replaced);
+
+// Adds up the counters that programs have saved in the folder, writes that table to the file, and
+// returns its summary.
+Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
+                                    const std::string& table_file);
+
+}  // namespace whitewater::tools

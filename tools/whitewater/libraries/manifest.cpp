@@ -1,0 +1,94 @@
+// Finds the folder of an adapter, and reads its library.json.
+#include "tools/whitewater/libraries/manifest.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* manifest_name = "library.json";
+constexpr std::uint64_t largest_manifest = 1 << 16;
+
+Result<fs::path> folder_of_adapter(const std::string& raft) {
+    std::error_code none;
+    if (!raft.starts_with('@')) {
+        if (fs::exists(fs::path(raft) / manifest_name, none)) return fs::canonical(raft, none);
+        return about("--raft",
+                     fmt::format("the folder {} has no {}, so it is no adapter; for a "
+                                 "checkout of a library, write --raft @NAME --raft-source DIR",
+                                 raft, manifest_name));
+    }
+    const Result<Words> shipped = shipped_libraries();
+    if (!shipped) return shipped.errors();
+    const Words& names = shipped.value();
+    if (std::find(names.begin(), names.end(), raft) != names.end())
+        return fs::canonical(installed_folder("guests") / raft.substr(1), none);
+    return about("--raft",
+                 fmt::format("{} is none of {}{}", raft, fmt::join(names, ", "),
+                             scenarios::did_you_mean(raft, {names.begin(), names.end()})));
+}
+
+// "whitewater-go" is the program of the kit for Go. Any other builder is a file of the adapter.
+fs::path builder_named(const std::string& name, const fs::path& folder) {
+    constexpr std::string_view prefix = "whitewater-";
+    if (!name.starts_with(prefix)) return folder / name;
+    return installed_folder("guests") / name.substr(prefix.size()) / name;
+}
+
+}  // namespace
+
+bool names_library(const std::string& raft) {
+    std::error_code none;
+    return raft.starts_with('@') ? !fs::is_regular_file(raft, none) : fs::is_directory(raft, none);
+}
+
+Result<Manifest> manifest_of(const std::string& raft) {
+    const Result<fs::path> folder = folder_of_adapter(raft);
+    if (!folder) return folder.errors();
+    const std::string file = folder.value() / manifest_name;
+    const Result<Bytes> text = read_file(file, largest_manifest);
+    if (!text) return text.errors();
+    if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
+    std::string place;  // the field that is being read
+    try {
+        const auto json = nlohmann::ordered_json::parse(as_text(ByteView(text.value())));
+        const auto field = [&](const char* key) -> const auto& {
+            place = fmt::format("\"{}\": ", key);
+            return json.at(key);
+        };
+        Manifest manifest{raft, folder.value(),
+                          builder_named(field("builder").get<std::string>(), folder.value())};
+        field("library").get_to(manifest.library);
+        field("version").get_to(manifest.version);
+        if (json.contains("toolchain")) field("toolchain").get_to(manifest.toolchain);
+        if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
+        return manifest;
+    } catch (const nlohmann::json::exception& error) {
+        const std::string words = error.what();  // they begin with "[json.exception.…] "
+        return about(file, place + words.substr(words.find(' ') + 1));
+    }
+}
+
+Result<Words> shipped_libraries() {
+    const Result<Words> folders = entries_of(installed_folder("guests"));
+    if (!folders) return folders.errors();
+    Words names;
+    std::error_code none;
+    for (const fs::path folder : folders.value())
+        if (fs::exists(folder / manifest_name, none))
+            names.push_back("@" + folder.filename().string());
+    return names;
+}
+
+}  // namespace whitewater::tools

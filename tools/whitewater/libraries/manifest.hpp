@@ -1,0 +1,35 @@
+// The Raft libraries that --raft can name, as the file library.json of their adapter describes
+// them.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+// tools/docs/libraries.md describes the fields, and what a builder must do.
+struct Manifest {
+    std::string name;               // as for --raft: "@etcd", or the path of a folder
+    std::filesystem::path folder;   // of the adapter
+    std::filesystem::path builder;  // its folder is the kit
+    std::string library{};          // "go.etcd.io/raft/v3"
+    std::string version{};          // the one that we pin
+    std::string toolchain{};        // a command that prints what else a build depends on
+    Words replaced{};               // patterns of the library's files that the adapter replaces
+
+    bool is_shipped() const { return name.starts_with('@'); }
+};
+
+// Returns true if the value of --raft is a name or a folder, and no shared object.
+bool names_library(const std::string& raft);
+
+Result<Manifest> manifest_of(const std::string& raft);
+
+// Returns the sorted names of the adapters that are installed with the program, such as "@etcd".
+Result<Words> shipped_libraries();
+
+}  // namespace whitewater::tools
