@@ -35,6 +35,7 @@ func (s *server) applyNextBatch() {
 	if b.endsReady {
 		s.advance()
 	}
+	s.leaveJointConfiguration()
 	if couldLeaderVote && s.voterField(s.soft.Lead) == 0 {
 		s.replaceRemovedLeader()
 	}

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/tracker"
 
 	"whitewater/ww"
 )
@@ -25,14 +24,14 @@ const maxID = 63
 type server struct {
 	*ww.Harness
 	settings
-	node    node
-	tracker *tracker.ProgressTracker
-	random  *rand.ChaCha8
-	disk    *disk
+	node   node
+	inner  innerState
+	random *rand.ChaCha8
+	disk   *disk
 
-	now, nextTick time.Duration
-	peers         [maxID + 1]peer
-	encoded       []byte // the latest message, whose memory the next one uses
+	now, nextTick, alarm time.Duration
+	peers                [maxID + 1]peer
+	encoded              []byte // the latest message, whose memory the next one uses
 
 	awaitsAdvance bool    // the library returns no Ready until the previous one is done
 	batches       []batch // that wait for the state machine
@@ -76,6 +75,7 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	config.Logger = s.logger()
 	s.startNode(config)
 	s.work()
+	s.setAlarm()
 	return s
 }
 
@@ -87,9 +87,10 @@ func (s *server) beginEvent(now time.Duration) {
 
 func (s *server) Step(e ww.Event) {
 	s.beginEvent(e.Now)
+	s.catchUp()
 	switch e.Kind {
 	case ww.Tick:
-		s.tick()
+		s.wakeUp()
 	case ww.Received:
 		s.receive(e.Peer, e.Data)
 	case ww.Saved:
@@ -106,18 +107,7 @@ func (s *server) Step(e ww.Event) {
 		s.compact(e.ID, e.Data)
 	}
 	s.work()
-}
-
-func (s *server) tick() {
-	if s.now < s.nextTick { // the event is for the state machine
-		return
-	}
-	s.nextTick = s.now + s.tickInterval
-	s.node.Tick()
-	s.proposeBatch()
-	s.leaveJointConfiguration()
-	s.reportLostSnapshots()
-	s.forgetSilentLeader()
+	s.setAlarm()
 }
 
 func check(err error) {

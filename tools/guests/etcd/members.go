@@ -55,7 +55,7 @@ func (s *server) leaveJointConfiguration() {
 func (s *server) proposeChange(change pb.ConfChangeI) {
 	// It may have stepped down since its latest Ready. It would then forward the change, which
 	// could arrive after other changes, and remove the last voter.
-	if s.node.BasicStatus().RaftState != raft.StateLeader {
+	if *s.inner.state != raft.StateLeader {
 		return
 	}
 	if len(s.proposals.entries) == 0 {
@@ -92,6 +92,7 @@ func changeIn(e entry) pb.ConfChangeI {
 // setMembers takes the index of their entry, or 0 if they are from a snapshot.
 func (s *server) setMembers(members confState, index uint64) {
 	s.members = members
+	s.nextLeave = s.now
 	s.status.MembersIndex = index
 	s.status.Members = nil
 	ids := slices.Concat(members.Voters, members.VotersOutgoing, members.Learners)

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 )
 
 // node has the methods of raft.RawNode that the adapter calls.
@@ -26,7 +27,6 @@ type node interface {
 	HasReady() bool
 	Ready() raft.Ready
 	Advance(raft.Ready)
-	BasicStatus() raft.BasicStatus
 }
 
 func (s *server) startNode(config *raft.Config) {
@@ -34,12 +34,13 @@ func (s *server) startNode(config *raft.Config) {
 		running := raft.RestartNode(config)
 		n := &steppedNode{node: running, raw: rawNodeOf(running), ticks: ticksOf(running)}
 		n.wait()
-		s.node, s.tracker = n, trackerOf(n.raw)
+		s.node, s.inner = n, innerStateOf(n.raw)
+		n.tracker = s.inner.tracker
 		return
 	}
 	raw, err := raft.NewRawNode(config)
 	check(err)
-	s.node, s.tracker = raw, trackerOf(raw)
+	s.node, s.inner = raw, innerStateOf(raw)
 }
 
 // Crash ends the goroutine, if there is one.
@@ -49,16 +50,14 @@ func (s *server) Crash() {
 	}
 }
 
-// Stacks completes ww.Threaded. Between two events, the goroutine is always idle.
-func (s *server) Stacks() string { return "" }
-
 // steppedNode makes one call of a Node at a time, and waits until the goroutine has handled it.
 // So the goroutine's select never has two cases to choose from, and Go's scheduler decides nothing.
 type steppedNode struct {
-	node   raft.Node
-	raw    *raft.RawNode // the goroutine's own, which we only read
-	ticks  chan struct{}
-	status raft.Status
+	node    raft.Node
+	raw     *raft.RawNode // the goroutine's own, which we only read
+	tracker *tracker.ProgressTracker
+	ticks   chan struct{}
+	status  raft.Status
 }
 
 // wait returns when all earlier calls have taken effect. The goroutine answers Status only between
@@ -68,7 +67,7 @@ func (n *steppedNode) wait() { n.status = n.node.Status() }
 // takesProposals returns false if a proposal could block: without a leader, or after the server's
 // removal. A real caller would give up after a timeout.
 func (n *steppedNode) takesProposals() bool {
-	return n.status.Lead != raft.None && trackerOf(n.raw).Progress[n.status.ID] != nil
+	return n.status.Lead != raft.None && n.tracker.Progress[n.status.ID] != nil
 }
 
 func (n *steppedNode) Tick() {
@@ -150,5 +149,3 @@ func (n *steppedNode) Advance(raft.Ready) {
 	defer n.wait()
 	n.node.Advance()
 }
-
-func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }

@@ -14,8 +14,9 @@ import (
 // Two switches are missing, because the library warns of them: ReadOnlyLeaseBased is unsafe if a
 // clock pauses, and DisableConfChangeValidation needs a validation of the user's own.
 var options = []ww.Option{
-	// RawNode, or Node, which runs it in a goroutine.
-	{Name: "interface", Values: "raw-node node"},
+	// RawNode; or one that gets the proposals that arrive during a save as one message; or Node,
+	// which runs it in a goroutine.
+	{Name: "interface", Values: "raw-node batching-raw-node node"},
 	// During a save, the whole server waits; or the library takes events, but returns no further
 	// Ready; or it does that, too, so that saves overlap (AsyncStorageWrites).
 	{Name: "storage", Values: "blocking background async"},
@@ -23,8 +24,6 @@ var options = []ww.Option{
 	{Name: "leader-sends", Values: "beside-save after-save"},
 	// Whether Advance waits for a slow state machine. With async, there is no Advance.
 	{Name: "advance", Values: "before-applying after-applying"},
-	// Whether the proposals that arrive during a save reach the library as one message.
-	{Name: "proposals", Values: "single batched"},
 	// The opposite of DisableProposalForwarding.
 	{Name: "forwarding", Values: "on off"},
 
@@ -49,8 +48,6 @@ var options = []ww.Option{
 	// Where the entries of `raft keep` stay. If they survive a restart, the library needs Applied.
 	{Name: "keep-in", Values: "memory disk"},
 }
-
-const ticksPerHeartbeat = 5
 
 // settings holds what the adapter itself acts on.
 type settings struct {
@@ -82,7 +79,7 @@ func settingsOf(from *ww.Start) settings {
 		isAsync:          from.Options["storage"] == "async",
 		sendsBesideSave:  from.Options["leader-sends"] == "beside-save",
 		advancesEarly:    from.Options["advance"] == "before-applying",
-		batchesProposals: from.Options["proposals"] == "batched",
+		batchesProposals: from.Options["interface"] == "batching-raw-node",
 		reportsLosses:    from.Options["loss-reports"] == "on",
 		detectsFailures:  from.Options["failure-detector"] == "on",
 		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",

@@ -11,9 +11,25 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// trackerOf returns the match indexes and votes. Status copies the former, and lacks the latter.
-func trackerOf(raw *raft.RawNode) *tracker.ProgressTracker {
-	return private[tracker.ProgressTracker](raw, "raft", "trk")
+// innerState points to fields of the struct raft.
+type innerState struct {
+	tracker *tracker.ProgressTracker // Status would copy the match indexes, and lacks the votes
+	state   *raft.StateType
+
+	// In ticks.
+	electionElapsed, heartbeatElapsed          *int
+	electionTimeout, randomizedElectionTimeout *int
+}
+
+func innerStateOf(raw *raft.RawNode) innerState {
+	return innerState{
+		tracker:                   private[tracker.ProgressTracker](raw, "raft", "trk"),
+		state:                     private[raft.StateType](raw, "raft", "state"),
+		electionElapsed:           private[int](raw, "raft", "electionElapsed"),
+		heartbeatElapsed:          private[int](raw, "raft", "heartbeatElapsed"),
+		electionTimeout:           private[int](raw, "raft", "electionTimeout"),
+		randomizedElectionTimeout: private[int](raw, "raft", "randomizedElectionTimeout"),
+	}
 }
 
 func rawNodeOf(node raft.Node) *raft.RawNode { return *private[*raft.RawNode](node, "rn") }
@@ -56,6 +72,6 @@ func checkPrivateFields() (err error) {
 	})
 	defer node.Stop()
 	ticksOf(node)
-	trackerOf(rawNodeOf(node))
+	innerStateOf(rawNodeOf(node))
 	return nil
 }

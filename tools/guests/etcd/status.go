@@ -29,7 +29,7 @@ func (s *server) Status() ww.Status {
 		status.Role = ww.Learner
 	}
 	status.Term, status.CommitIndex = s.disk.term, s.disk.commit
-	status.NextTick = s.nextTick
+	status.NextTick = s.alarm
 	if len(s.batches) > 0 {
 		status.NextTick = min(status.NextTick, s.batches[0].due)
 	}
@@ -56,13 +56,13 @@ func (s *server) noteProgress() {
 	switch s.soft.RaftState {
 	case raft.StateLeader:
 		for _, member := range s.status.Members {
-			if progress := s.tracker.Progress[member.ID]; progress != nil {
+			if progress := s.inner.tracker.Progress[member.ID]; progress != nil {
 				s.peers[member.ID].match = progress.Match
 			}
 		}
 	case raft.StateCandidate:
 		for _, member := range s.status.Members {
-			s.peers[member.ID].hasVoted = s.tracker.Votes[member.ID]
+			s.peers[member.ID].hasVoted = s.inner.tracker.Votes[member.ID]
 		}
 	}
 }

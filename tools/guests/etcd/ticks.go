@@ -1,0 +1,54 @@
+// The library's clock.
+//
+// Most ticks only count. As events of their own, they would be most of a run. So the server sets
+// its alarm to the first tick that can do more, and makes up for the others at its next event. The
+// library gets every tick, and in the same order with its messages.
+
+package main
+
+import (
+	"time"
+
+	"go.etcd.io/raft/v3"
+)
+
+const ticksPerHeartbeat = 5
+
+// catchUp delivers the ticks that have passed without an event. A server that was paused beyond its
+// alarm misses the later ones, as with a time.Ticker.
+func (s *server) catchUp() {
+	for s.nextTick <= s.now && s.nextTick < s.alarm {
+		s.tick()
+	}
+	s.nextTick = max(s.nextTick, s.now)
+}
+
+// wakeUp handles the event Tick, which also comes when the state machine has finished a batch.
+func (s *server) wakeUp() {
+	if s.now >= s.alarm {
+		s.tick()
+	}
+}
+
+func (s *server) tick() {
+	s.nextTick += s.tickInterval
+	s.node.Tick()
+	s.proposeBatch()
+	s.leaveJointConfiguration()
+	s.reportLostSnapshots()
+	s.forgetSilentLeader()
+}
+
+// setAlarm finds the library's next timeout.
+func (s *server) setAlarm() {
+	inner := &s.inner
+	left := *inner.randomizedElectionTimeout - *inner.electionElapsed
+	if *inner.state == raft.StateLeader {
+		untilQuorumCheck := *inner.electionTimeout - *inner.electionElapsed
+		left = min(untilQuorumCheck, ticksPerHeartbeat-*inner.heartbeatElapsed)
+	} else if left <= 0 && s.voterField(s.id) == 0 { // its timeout has passed without an election
+		left = *inner.electionTimeout
+	}
+	idleTicks := time.Duration(max(left-1, 0))
+	s.alarm = s.nextTick + idleTicks*s.tickInterval
+}
