@@ -13,6 +13,7 @@ const (
 	proc, channels = "runtime/proc.go", "runtime/chan.go"
 	maps           = "internal/runtime/maps/"
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
+	locks          = "@ wwInterrupt(sys.GetCallerPC());"
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
 )
 
@@ -45,9 +46,11 @@ var hooks = []hook{
 	{channels, "func selectnbsend(…{", interrupts},
 	{channels, "func selectnbrecv(…{", interrupts},
 	{"runtime/select.go", "func selectgo(…{", interrupts},
-	{"sync/mutex.go", "*Mutex) Lock()", "*Mutex) wwLock()"},
-	{"sync/rwmutex.go", "*RWMutex) Lock()", "*RWMutex) wwLock()"},
-	{"sync/rwmutex.go", "*RWMutex) RLock()", "*RWMutex) wwRLock()"},
+	{"sync/mutex.go", "import (", `@ "internal/runtime/sys"`},
+	{"sync/mutex.go", "*Mutex) Lock() {", locks},
+	{"sync/rwmutex.go", "import (", `@ "internal/runtime/sys"`},
+	{"sync/rwmutex.go", "*RWMutex) Lock() {", locks},
+	{"sync/rwmutex.go", "*RWMutex) RLock() {", locks},
 
 	// Random numbers, and the real clock by which a mutex becomes fair
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},

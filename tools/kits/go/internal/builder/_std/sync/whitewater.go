@@ -3,7 +3,6 @@
 package sync
 
 import (
-	"internal/runtime/sys"
 	"runtime"
 	"unsafe"
 )
@@ -17,20 +16,7 @@ func wwOrderOfKeys(hashes []uintptr) []int
 //go:linkname wwHashOfAny runtime.wwHashOfAny
 func wwHashOfAny(key any) uintptr
 
-func (m *Mutex) Lock() {
-	runtime.InterruptWorld(sys.GetCallerPC())
-	m.wwLock()
-}
-
-func (rw *RWMutex) Lock() {
-	runtime.InterruptWorld(sys.GetCallerPC())
-	rw.wwLock()
-}
-
-func (rw *RWMutex) RLock() {
-	runtime.InterruptWorld(sys.GetCallerPC())
-	rw.wwRLock()
-}
+func wwInterrupt(pc uintptr) { runtime.InterruptWorld(pc) }
 
 func (m *wwOrderedMap) Store(key, value any) { m.Swap(key, value) }
 
