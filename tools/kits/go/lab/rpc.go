@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strings"
 
-	"whitewater/sim"
+	"whitewater/internal/codec"
 	"whitewater/ww"
 )
 
@@ -26,18 +26,18 @@ const patience = 4 // election timeouts
 func (e *End) Call(method string, arguments, reply any) bool {
 	method = method[strings.LastIndex(method, ".")+1:]
 	request, _ := describeRequest(method, fieldsOf(arguments))
-	request.Data = append(sim.Encode(method), sim.Encode(arguments)...)
+	request.Data = append(codec.LikeGob.Encode(method), codec.LikeGob.Encode(arguments)...)
 	timeout := patience * e.server.ElectionTimeoutMin
 	answer, err := e.server.Call(context.Background(), e.to, request, timeout)
 	if err == nil {
-		sim.Decode(answer.Data, reply)
+		codec.LikeGob.Decode(answer.Data, reply)
 	}
 	return err == nil
 }
 
 func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	var name string
-	data := sim.Decode(request.Data, &name)
+	data := codec.LikeGob.Decode(request.Data, &name)
 	method := reflect.ValueOf(s.raft).MethodByName(name)
 	if !method.IsValid() || method.Type().NumIn() != 2 {
 		s.Fail("it called " + name + ", which is no method with arguments and a reply")
@@ -47,10 +47,10 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	var arguments reflect.Value
 	if taken.Kind() == reflect.Pointer {
 		arguments = reflect.New(taken.Elem())
-		sim.Decode(data, arguments.Interface())
+		codec.LikeGob.Decode(data, arguments.Interface())
 	} else {
 		arguments = reflect.New(taken).Elem()
-		sim.Decode(data, arguments.Addr().Interface())
+		codec.LikeGob.Decode(data, arguments.Addr().Interface())
 	}
 	asked, isClear := describeRequest(name, fieldsOf(arguments.Interface())) // before they change
 	method.Call([]reflect.Value{arguments, reply})
@@ -58,7 +58,7 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	if !isClear && answer.Answer == ww.Accepted {
 		answer.Answer = ww.NotTold
 	}
-	answer.Data = sim.Encode(reply.Interface())
+	answer.Data = codec.LikeGob.Encode(reply.Interface())
 	return answer, true
 }
 

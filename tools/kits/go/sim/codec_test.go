@@ -5,11 +5,15 @@ package sim
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"math"
+	"math/big"
+	"net/netip"
 	"net/url"
 	"reflect"
 	"strings"
 	"testing"
+	"testing/quick"
 	"time"
 )
 
@@ -89,22 +93,101 @@ func TestEqualMapsGetEqualBytes(t *testing.T) {
 	}
 }
 
-func TestEncodeLeavesOutWhatGobLeavesOut(t *testing.T) {
-	type message struct {
-		Term    int
-		private int
-		Done    chan int
-		Call    func()
-	}
-	var got message
-	Decode(Encode(message{1, 2, make(chan int), func() {}}), &got)
-	if !reflect.DeepEqual(got, message{Term: 1}) {
-		t.Errorf("got %+v", got)
+func copyOf[T any](sent T) (got T) {
+	Decode(Encode(sent), &got)
+	return got
+}
+
+func expectToArrive[T any](t *testing.T, sent T) {
+	t.Helper()
+	if got := copyOf(sent); !reflect.DeepEqual(got, sent) {
+		t.Errorf("got %#v, but sent %#v", got, sent)
 	}
 }
 
+func TestRandomValuesArrive(t *testing.T) {
+	type mixture struct {
+		A int8
+		B []int16
+		C map[int32][]*float32
+		D [3]struct{}
+		E complex64
+		F *complex128
+		G [][2]string
+		H map[bool][]byte
+		I uintptr
+	}
+	arrives := func(sent mixture) bool { return reflect.DeepEqual(copyOf(sent), sent) }
+	if err := quick.Check(arrives, nil); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestPrivateFieldsArrive(t *testing.T) {
+	type ballot struct {
+		*embedded
+		votes map[int]any
+		err   error
+		done  chan int
+	}
+	expectToArrive(t, ballot{&embedded{3}, map[int]any{1: ballot{}}, io.EOF, nil})
+	expectToArrive(t, big.NewInt(-7))
+	expectToArrive(t, []any{big.NewRat(1, 3), *big.NewInt(7)})
+	if sent := netip.MustParseAddr("192.0.2.1"); copyOf(sent) != sent {
+		t.Errorf("got %v", copyOf(sent))
+	}
+}
+
+func TestNilAndEmptyStayApart(t *testing.T) {
+	expectToArrive(t, everything{})
+	expectToArrive(t, everything{Data: []byte{}, Votes: map[string][]int{}, Commands: []any{}})
+	expectToArrive(t, []any{nil, (*tree)(nil), []int(nil)})
+}
+
+func TestTimesArriveWithTheirNeighbors(t *testing.T) {
+	type deadline time.Time
+	type lease struct {
+		time.Time
+		Term int
+	}
+	expectToArrive(t, lease{time.Unix(5, 6).In(time.FixedZone("odd", -61)), 7})
+	if sent := deadline(time.Unix(-5, 6)); copyOf(sent) != sent {
+		t.Errorf("got %v", copyOf(sent))
+	}
+}
+
+func TestEncodeNamesACycle(t *testing.T) {
+	first := &tree{}
+	last := first
+	for i := 0; i < 5000; i++ {
+		first = &tree{Children: []*tree{first}}
+	}
+	expectToArrive(t, []*tree{first, first})
+	last.Children = first.Children[0].Children
+	expectPanic(t, "*sim.tree that contains itself", func() { Encode(first) })
+
+	list, table := []any{1, nil}, map[int]any{}
+	list[1] = list[:1]
+	expectToArrive(t, list)
+	list[1], table[1] = list, table
+	expectPanic(t, "[]interface {} that contains itself", func() { Encode(list) })
+	expectPanic(t, "map[int]interface {} that contains itself", func() { Encode(table) })
+}
+
+func TestEncodeRefusesTwoTypesOfOneName(t *testing.T) {
+	outer := tree{}
+	type tree struct{ Height int }
+	expectPanic(t, "two types named sim.tree", func() { Encode([]any{outer, tree{}}) })
+}
+
 func TestCodecNamesItsMisuse(t *testing.T) {
-	expectPanic(t, "can't hold a chan int", func() { Encode([]chan int{}) })
+	type request struct{ done func() }
+	expectPanic(t, "sim.request.done can't hold a func()", func() { Encode(request{func() {}}) })
+	expectPanic(t, "can't hold a chan int", func() { Encode([]chan int{make(chan int)}) })
+	expectPanic(t, "can't hold a reflect.", func() { Encode([]any{reflect.TypeOf([]int{})}) })
+	expectPanic(t, "a nil *sim.tree", func() { Encode((*tree)(nil)) })
+	expectPanic(t, "a sim.tree, points to nothing", func() { Decode(nil, tree{}) })
+	expectPanic(t, "holds no interface {}", func() { copyOf[any](0) })
 	data := Encode(everything{Text: "long enough", Commands: []any{"put"}})
 	for size := range data {
 		expectPanic(t, "the data ends early", func() { Decode(data[:size], new(everything)) })

@@ -1,0 +1,136 @@
+// Package codec turns values into repeatable bytes. sim.Encode states the contract.
+//
+// It reaches values through unsafe pointers, because package reflect can't set private fields. That
+// is sound because a coder gets only the address of a value of the type that it was made for.
+package codec
+
+import (
+	"fmt"
+	"reflect"
+	"unsafe"
+)
+
+// A Codec remembers the types that it has met. All servers of a run share a process, so the
+// receiver knows each type that the sender has used. They take turns, so it has no lock.
+type Codec struct {
+	coders map[reflect.Type]*coder
+	byName map[string]*coder // for the types in interfaces
+}
+
+var (
+	// Exact carries the whole value, or panics.
+	Exact = newCodec()
+
+	// LikeGob leaves out private fields, functions, and channels, and makes empty slices nil. The
+	// transport of MIT's course does so, and a solution with a field `term` must fail here, too.
+	LikeGob = newCodec()
+)
+
+func newCodec() *Codec { return &Codec{map[reflect.Type]*coder{}, map[string]*coder{}} }
+
+// Encode returns the bytes of a value. It follows pointers until it finds one.
+func (c *Codec) Encode(value any) []byte {
+	v := reflect.ValueOf(value)
+	for v.Kind() == reflect.Pointer {
+		v = v.Elem()
+	}
+	if !v.IsValid() {
+		panic(fmt.Sprintf("sim.Encode: the message is a nil %T", value))
+	}
+	return c.coderOf(v.Type()).encode(make([]byte, 0, 64), addressOf(v), trail{})
+}
+
+// Decode sets the value that target points to, and returns the bytes that follow.
+func (c *Codec) Decode(data []byte, target any) (rest []byte) {
+	v := reflect.ValueOf(target)
+	if v.Kind() != reflect.Pointer || v.IsNil() {
+		panic(fmt.Sprintf("sim.Decode: the target, a %T, points to nothing", target))
+	}
+	// Encode(request) and Decode(data, &request) belong together, even if request is a pointer.
+	for v = v.Elem(); v.Kind() == reflect.Pointer; v = v.Elem() {
+		v.Set(reflect.New(v.Type().Elem()))
+	}
+	return c.coderOf(v.Type()).decode(data, addressOf(v))
+}
+
+// addressOf copies a value that has no address.
+func addressOf(v reflect.Value) unsafe.Pointer {
+	if v.CanAddr() {
+		return unsafe.Pointer(v.UnsafeAddr())
+	}
+	pointer := reflect.New(v.Type())
+	pointer.Elem().Set(v)
+	return pointer.UnsafePointer()
+}
+
+type (
+	encoder func(out []byte, value unsafe.Pointer, path trail) []byte
+	decoder func(in []byte, value unsafe.Pointer) (rest []byte)
+)
+
+// A coder handles the values of one type.
+type coder struct {
+	of     reflect.Type
+	name   string // empty until a value of this type is found in an interface
+	encode encoder
+	decode decoder
+}
+
+func (c *coder) at(value unsafe.Pointer) reflect.Value { return reflect.NewAt(c.of, value).Elem() }
+
+func (c *coder) clear(value unsafe.Pointer) { c.at(value).Set(reflect.Zero(c.of)) }
+
+func (c *coder) decodeNew(in []byte) (value reflect.Value, rest []byte) {
+	pointer := reflect.New(c.of)
+	return pointer.Elem(), c.decode(in, pointer.UnsafePointer())
+}
+
+func (c *Codec) coderOf(t reflect.Type) *coder {
+	self := c.coders[t]
+	if self == nil {
+		self = &coder{of: t}
+		c.coders[t] = self // first, because a type may contain itself
+		self.encode, self.decode = c.choose(self)
+	}
+	return self
+}
+
+func (c *Codec) choose(self *coder) (encoder, decoder) {
+	switch self.of.Kind() {
+	case reflect.String:
+		return encodeString, decodeString
+	case reflect.Array:
+		return c.forArray(self.of)
+	case reflect.Complex128:
+		return c.forArray(reflect.TypeOf([2]float64{}))
+	case reflect.Slice:
+		return c.forSlice(self)
+	case reflect.Map:
+		return c.forMap(self)
+	case reflect.Pointer:
+		return c.forPointer(self)
+	case reflect.Interface:
+		return c.forInterface(self)
+	case reflect.Struct:
+		return c.forStruct(self)
+	case reflect.Func, reflect.Chan, reflect.UnsafePointer:
+		return forZeroOnly(self, "a message")
+	default:
+		return forNumber(self.of)
+	}
+}
+
+// forZeroOnly is for a type whose other values mean nothing to another server.
+func forZeroOnly(self *coder, place string) (encoder, decoder) {
+	encode := func(out []byte, value unsafe.Pointer, _ trail) []byte {
+		if !self.at(value).IsZero() {
+			panic(fmt.Sprintf("sim.Encode: %s can't hold a %v", place, self.of))
+		}
+		return out
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		self.clear(value)
+		return in
+	}
+	return encode, decode
+}

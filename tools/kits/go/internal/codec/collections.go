@@ -1,0 +1,115 @@
+// Arrays, slices, and maps. The last two begin with 0 for nil, or else with their length plus 1.
+
+package codec
+
+import (
+	"encoding/binary"
+	"reflect"
+	"sort"
+	"strings"
+	"unsafe"
+)
+
+func (c *coder) encodeEach(out []byte, first unsafe.Pointer, count int, path trail) []byte {
+	for i, size := 0, int(c.of.Size()); i < count; i++ {
+		out = c.encode(out, unsafe.Add(first, i*size), path)
+	}
+	return out
+}
+
+func (c *coder) decodeEach(in []byte, first unsafe.Pointer, count int) []byte {
+	for i, size := 0, int(c.of.Size()); i < count; i++ {
+		in = c.decode(in, unsafe.Add(first, i*size))
+	}
+	return in
+}
+
+func (c *Codec) forArray(t reflect.Type) (encoder, decoder) {
+	element, count := c.coderOf(t.Elem()), t.Len()
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		return element.encodeEach(out, value, count, path)
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		return element.decodeEach(in, value, count)
+	}
+	return encode, decode
+}
+
+// slice has the layout of any slice.
+type slice struct {
+	first            unsafe.Pointer
+	length, capacity int
+}
+
+func (c *Codec) forSlice(self *coder) (encoder, decoder) {
+	element := c.coderOf(self.of.Elem())
+	holdsBytes := element.of.Kind() == reflect.Uint8
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		s := (*slice)(value)
+		if s.first == nil || s.length == 0 && c == LikeGob {
+			return append(out, 0)
+		}
+		out = binary.AppendUvarint(out, uint64(s.length)+1)
+		if holdsBytes {
+			return append(out, *(*[]byte)(value)...)
+		}
+		return element.encodeEach(out, s.first, s.length, path.enter(self, s.first, s.length))
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		header, in := readNumber(in)
+		if header == 0 {
+			*(*slice)(value) = slice{}
+			return in
+		}
+		if holdsBytes {
+			data, rest := split(in, header-1)
+			*(*[]byte)(value) = append([]byte{}, data...)
+			return rest
+		}
+		length := int(header - 1)
+		first := reflect.MakeSlice(self.of, length, length).UnsafePointer()
+		*(*slice)(value) = slice{first, length, length}
+		return element.decodeEach(in, first, length)
+	}
+	return encode, decode
+}
+
+func (c *Codec) forMap(self *coder) (encoder, decoder) {
+	keys, elements := c.coderOf(self.of.Key()), c.coderOf(self.of.Elem())
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		m := self.at(value)
+		if m.IsNil() {
+			return append(out, 0)
+		}
+		path = path.enter(self, m.UnsafePointer(), m.Len())
+		key, element := reflect.New(keys.of).Elem(), reflect.New(elements.of).Elem()
+		pairs := make([]string, 0, m.Len())
+		var pair []byte
+		for each := m.MapRange(); each.Next(); {
+			key.SetIterKey(each)
+			element.SetIterValue(each)
+			pair = keys.encode(pair[:0], addressOf(key), path)
+			pair = elements.encode(pair, addressOf(element), path)
+			pairs = append(pairs, string(pair))
+		}
+		sort.Strings(pairs)
+		return append(binary.AppendUvarint(out, uint64(len(pairs))+1), strings.Join(pairs, "")...)
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		header, in := readNumber(in)
+		if header == 0 {
+			self.clear(value)
+			return in
+		}
+		m := reflect.MakeMap(self.of)
+		for left := header - 1; left > 0; left-- {
+			var key, element reflect.Value
+			key, in = keys.decodeNew(in)
+			element, in = elements.decodeNew(in)
+			m.SetMapIndex(key, element)
+		}
+		self.at(value).Set(m)
+		return in
+	}
+	return encode, decode
+}

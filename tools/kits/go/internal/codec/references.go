@@ -1,0 +1,106 @@
+// Pointers and interfaces, and the cycles that they can form.
+
+package codec
+
+import (
+	"fmt"
+	"reflect"
+	"unsafe"
+)
+
+// A trail finds a cycle without allocating, by Brent's method. On the way down from the message, it
+// remembers reference 1, then 2, 4, 8, and so on. Once that one lies in the cycle, and the next is
+// more than a round away, it comes up again.
+type trail struct {
+	depth int
+	mark  reference
+}
+
+// A reference is a pointer, a slice, or a map. The address alone doesn't identify it, because a
+// struct shares that with its first field, and a slice with its first half.
+type reference struct {
+	coder  *coder
+	target unsafe.Pointer
+	length int
+}
+
+func (t trail) enter(self *coder, target unsafe.Pointer, length int) trail {
+	here := reference{self, target, length}
+	if here == t.mark {
+		panic(fmt.Sprintf("sim.Encode: a message can't hold a %v that contains itself", self.of))
+	}
+	t.depth++
+	if isPowerOfTwo := t.depth&(t.depth-1) == 0; isPowerOfTwo {
+		t.mark = here
+	}
+	return t
+}
+
+func (c *Codec) forPointer(self *coder) (encoder, decoder) {
+	element := c.coderOf(self.of.Elem())
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		target := *(*unsafe.Pointer)(value)
+		if target == nil {
+			return append(out, 0)
+		}
+		return element.encode(append(out, 1), target, path.enter(self, target, 1))
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		target := (*unsafe.Pointer)(value)
+		count, in := readNumber(in)
+		if count == 0 {
+			*target = nil
+			return in
+		}
+		*target = reflect.New(element.of).UnsafePointer()
+		return element.decode(in, *target)
+	}
+	return encode, decode
+}
+
+// nameOfNil isn't empty, or Encode(0) would pass for a nil interface.
+const nameOfNil = "\x00"
+
+func (c *Codec) forInterface(self *coder) (encoder, decoder) {
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		content := self.at(value).Elem()
+		if !content.IsValid() {
+			return appendText(out, nameOfNil)
+		}
+		actual := c.coderOf(content.Type())
+		if actual.name == "" {
+			c.register(actual)
+		}
+		return actual.encode(appendText(out, actual.name), addressOf(content), path)
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		name, in := readText(in)
+		if string(name) == nameOfNil {
+			self.clear(value)
+			return in
+		}
+		actual := c.byName[string(name)]
+		if actual == nil {
+			panic(fmt.Sprintf("sim.Decode: the data holds no %v%s", self.of, checkTheType))
+		}
+		content, in := actual.decodeNew(in)
+		self.at(value).Set(content)
+		return in
+	}
+	return encode, decode
+}
+
+// register refuses a second type of one name, as two functions can declare them. It can't number
+// them, because the numbers would depend on the earlier runs of the process.
+func (c *Codec) register(actual *coder) {
+	named := actual.of
+	for named.Name() == "" && (named.Kind() == reflect.Pointer || named.Kind() == reflect.Slice) {
+		named = named.Elem()
+	}
+	name := named.PkgPath() + actual.of.String()
+	if c.byName[name] != nil {
+		panic(fmt.Sprintf("sim.Encode: interfaces hold two types named %v; rename one", actual.of))
+	}
+	actual.name = name
+	c.byName[name] = actual
+}

@@ -1,0 +1,164 @@
+// Structs, and those among them that a copy of each field would corrupt.
+
+package codec
+
+import (
+	"encoding"
+	"encoding/binary"
+	"fmt"
+	"reflect"
+	"time"
+	"unsafe"
+)
+
+func (c *Codec) forStruct(self *coder) (encoder, decoder) {
+	switch t := self.of; {
+	case t.ConvertibleTo(reflect.TypeOf(time.Time{})):
+		return encodeTime, decodeTime
+	case marshalsItself(t):
+		return forMarshaler(t)
+	case t.PkgPath() == "unique" || t.PkgPath() == "reflect": // their addresses are their values
+		return forZeroOnly(self, "a message")
+	case has[interface{ GobEncode() ([]byte, error) }](t): // gob carries a big.Int, too
+		return Exact.forFields(t)
+	default:
+		return c.forFields(t)
+	}
+}
+
+type field struct {
+	*coder
+	offset uintptr
+}
+
+func (c *Codec) forFields(t reflect.Type) (encoder, decoder) {
+	var fields []field
+	for i := 0; i < t.NumField(); i++ {
+		if each := t.Field(i); c.sends(each) {
+			fields = append(fields, field{c.coderOfField(t, each), each.Offset})
+		}
+	}
+	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+		for _, each := range fields {
+			out = each.encode(out, unsafe.Add(value, each.offset), path)
+		}
+		return out
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		for _, each := range fields {
+			in = each.decode(in, unsafe.Add(value, each.offset))
+		}
+		return in
+	}
+	return encode, decode
+}
+
+func (c *Codec) sends(f reflect.StructField) bool {
+	if c == LikeGob {
+		isVisible := f.IsExported() || f.Anonymous && f.Type.Kind() == reflect.Struct
+		return isVisible && !isLocal(f.Type)
+	}
+	// A message of protobuf caches a pointer to the description of its type, which is no data.
+	isCache := f.Type.Name() == "MessageState" &&
+		f.Type.PkgPath() == "google.golang.org/protobuf/internal/impl"
+	return !isCache
+}
+
+func isLocal(t reflect.Type) bool {
+	return t.Kind() == reflect.Func || t.Kind() == reflect.Chan || t.Kind() == reflect.UnsafePointer
+}
+
+// coderOfField lets a panic name the field, because "func()" alone is hard to find.
+func (c *Codec) coderOfField(owner reflect.Type, f reflect.StructField) *coder {
+	if !isLocal(f.Type) {
+		return c.coderOf(f.Type)
+	}
+	self := &coder{of: f.Type}
+	self.encode, self.decode = forZeroOnly(self, fmt.Sprintf("the field %v.%s", owner, f.Name))
+	return self
+}
+
+// has returns true if a type, or a pointer to it, has the methods of the interface I.
+func has[I any](t reflect.Type) bool {
+	methods := reflect.TypeOf((*I)(nil)).Elem()
+	return t.Implements(methods) || reflect.PointerTo(t).Implements(methods)
+}
+
+type marshaler interface {
+	encoding.BinaryMarshaler
+	encoding.BinaryUnmarshaler
+}
+
+// marshalsItself returns false for struct{ time.Time; Term int }. That has the methods of its
+// embedded field, which know nothing of Term.
+func marshalsItself(t reflect.Type) bool {
+	for i := 0; i < t.NumField(); i++ {
+		if f := t.Field(i); f.Anonymous && has[encoding.BinaryMarshaler](f.Type) {
+			return false
+		}
+	}
+	return has[marshaler](t)
+}
+
+func forMarshaler(t reflect.Type) (encoder, decoder) {
+	encode := func(out []byte, value unsafe.Pointer, _ trail) []byte {
+		data, err := reflect.NewAt(t, value).Interface().(marshaler).MarshalBinary()
+		if err != nil {
+			panic(fmt.Sprintf("sim.Encode: %v: %v", t, err))
+		}
+		return appendText(out, data)
+	}
+	decode := func(in []byte, value unsafe.Pointer) []byte {
+		data, in := readText(in)
+		target := reflect.NewAt(t, value).Interface().(marshaler)
+		if err := target.UnmarshalBinary(append([]byte(nil), data...)); err != nil {
+			panic(fmt.Sprintf("sim.Decode: %v: %v", t, err))
+		}
+		return in
+	}
+	return encode, decode
+}
+
+const (
+	inUTC = iota
+	inLocalZone
+	inOtherZone // its name and offset follow
+)
+
+// encodeTime is faster than MarshalBinary, which matters because each entry of hashicorp's log has
+// a time. Both leave out the monotonic clock, which means nothing on another machine.
+func encodeTime(out []byte, value unsafe.Pointer, _ trail) []byte {
+	t := (*time.Time)(value)
+	out = binary.AppendVarint(out, t.Unix())
+	out = binary.AppendVarint(out, int64(t.Nanosecond()))
+	switch t.Location() {
+	case time.UTC:
+		return append(out, inUTC)
+	case time.Local:
+		return append(out, inLocalZone)
+	}
+	name, offset := t.Zone()
+	out = appendText(append(out, inOtherZone), name)
+	return binary.AppendVarint(out, int64(offset))
+}
+
+func decodeTime(in []byte, value unsafe.Pointer) []byte {
+	seconds, in := readSigned(in)
+	nanoseconds, in := readSigned(in)
+	zone, in := readZone(in)
+	*(*time.Time)(value) = time.Unix(seconds, nanoseconds).In(zone)
+	return in
+}
+
+func readZone(in []byte) (zone *time.Location, rest []byte) {
+	kind, in := readNumber(in)
+	switch kind {
+	case inUTC:
+		return time.UTC, in
+	case inLocalZone:
+		return time.Local, in
+	}
+	name, in := readText(in)
+	offset, in := readSigned(in)
+	return time.FixedZone(string(name), int(offset)), in
+}
