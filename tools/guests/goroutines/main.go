@@ -15,7 +15,7 @@ var race = flag.String("race", "", "switch on a mistake: late-vote, check-then-l
 func main() {
 	flag.Parse()
 	sim.Main(sim.Adapter{Library: raft.New, Raft: ww.Raft{Name: "example", Version: *race,
-		Supports: ww.NeverPreVote | ww.NeverCheckQuorum}}, start)
+		Supports: ww.NeverPreVote | ww.NeverCheckQuorum | ww.SupportsLateApplying}}, start)
 }
 
 // server is the Host of the library, and the Server for Whitewater.
@@ -45,7 +45,11 @@ func (s *server) Status() ww.Status {
 
 func (s *server) Propose(command []byte) (isRefused bool) { return !s.raft.Propose(command) }
 
-func (s *server) Apply(index int, command []byte) { s.node.Apply(uint64(index), command) }
+// Apply has a goroutine of its own, so the server goes on while its state machine is slow.
+func (s *server) Apply(index int, command []byte) {
+	s.node.AwaitStateMachine()
+	s.node.Apply(uint64(index), command)
+}
 
 func (s *server) Save(state raft.State, first int) {
 	save := ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor),

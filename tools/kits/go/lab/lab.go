@@ -69,8 +69,9 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 		exit("lab.Solution needs Status, and an ElectionTimeout such as 300 * time.Millisecond")
 	}
 	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no single server
+	raft.Supports = ww.SupportsLateApplying
 	if solution.HasSnapshots {
-		raft.Supports = ww.SupportsSnapshots
+		raft.Supports |= ww.SupportsSnapshots
 	}
 	adapter := sim.Adapter{Raft: raft, Library: Make,
 		FixedElectionTimeout: solution.ElectionTimeout}

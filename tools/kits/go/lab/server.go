@@ -46,11 +46,13 @@ func (s *server) Compact(index uint64, state []byte) {
 	s.offers <- image{position{Index: index}, state}
 }
 
-// serve reads no ApplyMsg while it calls Snapshot, like the service of the course's tests.
+// serve reads no ApplyMsg while it calls Snapshot, like the service of the course's tests. It reads
+// none while its state machine is slow, either.
 func serve[M any](s *server, messages chan M) {
 	for offer := (image{}); ; {
 		select {
 		case message := <-messages:
+			s.AwaitStateMachine()
 			s.apply(reflect.ValueOf(message))
 		case offer = <-s.offers:
 		}
