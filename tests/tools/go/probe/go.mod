@@ -1,6 +1,6 @@
 module probe
 
-// By default, a module this old gets timers that ignore the simulation, and a shared rand.Seed.
+// Up to Go 1.26, a module this old gets the old timers. Its rand.Seed would affect all servers.
 go 1.19
 
 require whitewater v0.0.0

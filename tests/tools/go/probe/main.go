@@ -15,7 +15,8 @@ import (
 var activities = map[string]func(*server){"orders": noteOrders, "leftovers": noteLeftovers,
 	"stuck": sendToNobody, "panic": readPastTheEnd, "fatal": giveUp, "loop": spin,
 	"status-loop": spinInStatus, "status": keepTheLock, "socket": listen, "poll": poll,
-	"process": noteProcess, "sometimes": failSometimes, "asleep": sleepInKernel}
+	"process": noteProcess, "sometimes": failSometimes, "asleep": sleepInKernel,
+	"defaults": func(*server) { noteDefaults() }}
 
 type server struct {
 	*sim.Node
@@ -28,6 +29,9 @@ type server struct {
 func main() {
 	if os.Args[1] == "picky" {
 		insistOnOwnFile()
+	} else if os.Args[1] == "real-defaults" {
+		noteDefaults()
+		return
 	}
 	adapter := sim.Adapter{Library: main, Raft: ww.Raft{Name: "probe"}}
 	sim.Main(adapter, func(n *sim.Node) *server {

@@ -30,6 +30,7 @@ var sources = []struct {
 	{"gosched", together(func(int) { runtime.Gosched() })},
 	{"mutex", mutex}, {"cond", cond}, {"context", contexts}, {"pool", pool},
 	{"rand", draws(func() int64 { rand.Seed(1); return rand.Int63() })},
+	{"rand.Read", func(see func(any)) { data := make([]byte, 3); rand.Read(data); see(data) }},
 	{"rand/v2", draws(rand2.Int64)},
 	{"crypto/rand", func(see func(any)) { see(crypto.Text()) }},
 	{"shared-source", func(see func(any)) { see(sharedSource.Int63()) }},

@@ -15,7 +15,8 @@ import (
 
 var (
 	needsNewerGo = regexp.MustCompile(`requires go ?>= ?|toolchain not available|download go1`)
-	lacksNetwork = regexp.MustCompile(`GOPROXY=off|dial tcp|(Get|read) "http|: (40[137]|429|5\d\d) `)
+	lacksNetwork = regexp.MustCompile(`GOPROXY=off|dial tcp|(Get|read) "http|` +
+		`: (40[137]|429|5\d\d) `)
 	lacksVersion = regexp.MustCompile(`: (404|410) |no such file|unknown revision|` +
 		`invalid version|no matching versions|version "[^"]*" invalid`)
 	failsToDownload = regexp.MustCompile(lacksNetwork.String() + `|reading \w+://|verifying `)
