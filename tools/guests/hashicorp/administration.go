@@ -43,6 +43,9 @@ func (s *server) Change(step []ww.Change) {
 			return
 		}
 	}
+	if change.Kind == ww.Promote && s.Options["autopilot"] == "on" && !s.hasCaughtUp(change.ID) {
+		return
+	}
 	target, timeout := serverOf(ww.Member{ID: change.ID}), s.ElectionTimeoutMin
 	switch change.Kind {
 	case ww.AddLearner:

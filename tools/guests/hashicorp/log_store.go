@@ -15,13 +15,14 @@ import (
 // that was installed.
 type logStore struct {
 	node        *sim.Node
+	faults      *storeErrors
 	snapshots   *snapshotStore
 	entries     map[uint64]*raft.Log
 	first, last uint64
 }
 
-func newLogStore(n *sim.Node, snapshots *snapshotStore) *logStore {
-	s := &logStore{node: n, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
+func newLogStore(n *sim.Node, faults *storeErrors, snapshots *snapshotStore) *logStore {
+	s := &logStore{node: n, faults: faults, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
 	for i, entry := range n.Entries {
 		s.put(raft.Log{Index: n.FirstIndex + uint64(i), Term: entry.Term,
 			Type: raft.LogType(entry.Tag), Data: entry.Data})
@@ -38,8 +39,8 @@ func (s *logStore) put(entry raft.Log) {
 
 func (s *logStore) IsMonotonic() bool { return s.node.Options["log-store"] == "monotonic" }
 
-func (s *logStore) FirstIndex() (uint64, error) { return s.first, nil }
-func (s *logStore) LastIndex() (uint64, error)  { return s.last, nil }
+func (s *logStore) FirstIndex() (uint64, error) { return s.first, s.faults.oneIn(oddsForOthers) }
+func (s *logStore) LastIndex() (uint64, error)  { return s.last, s.faults.oneIn(oddsForOthers) }
 
 func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
 	found := s.entries[index]
@@ -53,6 +54,9 @@ func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
 func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
+	if err := s.faults.oneIn(oddsForLog); err != nil {
+		return err
+	}
 	first := entries[0].Index
 	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
 		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
@@ -70,6 +74,9 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 
 // DeleteRange removes entries that a snapshot covers, a suffix that conflicts, or everything.
 func (s *logStore) DeleteRange(from, to uint64) error {
+	if err := s.faults.oneIn(oddsForOthers); err != nil {
+		return err
+	}
 	if from <= s.first && to <= s.snapshots.saved {
 		s.node.Save(ww.Save{CompactIndex: to})
 	} else {

@@ -41,7 +41,7 @@ func main() {
 
 type server struct {
 	*sim.Node
-	*transport
+	transport *transport
 	raft      *raft.Raft
 	stable    *stableStore
 	log       *logStore
@@ -53,11 +53,12 @@ type server struct {
 }
 
 func start(n *sim.Node) *server {
+	faults := &storeErrors{}
 	s := &server{Node: n}
 	s.transport = newTransport(n)
-	s.stable = newStableStore(n)
-	s.snapshots = newSnapshotStore(n)
-	s.log = newLogStore(n, s.snapshots)
+	s.stable = newStableStore(n, faults)
+	s.snapshots = newSnapshotStore(n, faults)
+	s.log = newLogStore(n, faults, s.snapshots)
 	s.machine = &machine{server: s}
 
 	config := newConfig(n)
@@ -76,8 +77,11 @@ func start(n *sim.Node) *server {
 	}
 	s.raft = must(raft.NewRaft(config, fsm, log, s.stable, s.snapshots, s.transport))
 
+	if n.Options["store-errors"] == "on" {
+		faults.begin() // only now, because NewRaft gives up at an error
+	}
 	if config.ShutdownOnRemove {
-		go s.leaveAfterShutdown()
+		s.leaveAfterShutdown()
 	}
 	if n.Options["bootstrap"] == "always" {
 		go s.bootstrapAgain()
@@ -91,9 +95,11 @@ func (s *server) leaveAfterShutdown() {
 	shutdowns := make(chan raft.Observation, 1)
 	isShutdown := func(o *raft.Observation) bool { return o.Data == raft.Shutdown }
 	s.raft.RegisterObserver(raft.NewObserver(shutdowns, false, isShutdown))
-	<-shutdowns
-	time.Sleep(100 * time.Millisecond) // no process ends at once, so some requests still arrive
-	s.Leave()
+	go func() {
+		<-shutdowns
+		time.Sleep(100 * time.Millisecond) // no process ends at once, so requests still arrive
+		s.Leave()
+	}()
 }
 
 // nameOf returns both the ID and the address that the library has for a server.

@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 
 	"github.com/hashicorp/raft"
@@ -16,7 +17,9 @@ import (
 func encodeRequest(at place, request any) []byte {
 	data := sim.Encode(request)
 	if at != (place{}) {
-		data = append(data, sim.Encode(at)...)
+		for _, number := range at.numbers() {
+			data = binary.AppendUvarint(data, *number)
+		}
 	}
 	return data
 }
@@ -27,7 +30,10 @@ func decodeRequest(message ww.Message) (rpc raft.RPC, at place) {
 	if message.Kind == ww.InstallSnapshot {
 		rpc.Reader = bytes.NewReader(rest)
 	} else if len(rest) > 0 {
-		sim.Decode(rest, &at)
+		for _, number := range at.numbers() {
+			value, size := binary.Uvarint(rest)
+			*number, rest = value, rest[size:]
+		}
 	}
 	return rpc, at
 }

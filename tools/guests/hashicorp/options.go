@@ -41,6 +41,10 @@ var options = []ww.Option{
 	{Name: "handover", Values: "off on"},
 	// BootstrapCluster is called before the first start, or also after each start.
 	{Name: "bootstrap", Values: "once always"},
+	// A learner is promoted only once it has caught up.
+	{Name: "autopilot", Values: "off on"},
+	// The stores sometimes return an error.
+	{Name: "store-errors", Values: "off on"},
 }
 
 func newConfig(n *sim.Node) *raft.Config {

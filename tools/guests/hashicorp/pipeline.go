@@ -24,6 +24,11 @@ type place struct {
 	Position uint64
 }
 
+func (at *place) numbers() [4]*uint64 {
+	return [...]*uint64{&at.Pipeline.From, &at.Pipeline.Incarnation, &at.Pipeline.Number,
+		&at.Position}
+}
+
 // pipeline blocks where that of NetworkTransport does. The sender holds one request that has left,
 // and passAnswersOn another, so the channels have no room at the default depth of 2.
 type pipeline struct {
@@ -101,7 +106,7 @@ type future struct {
 	start   time.Time
 	request *raft.AppendEntriesRequest
 	reply   *raft.AppendEntriesResponse
-	call    sim.Pending
+	call    *sim.Pending
 	err     error
 	done    sync.WaitGroup
 }

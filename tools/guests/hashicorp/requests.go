@@ -10,6 +10,9 @@ import (
 
 // Propose doesn't count ErrLeadershipLost as a refusal, because that entry may still be committed.
 func (s *server) Propose(command []byte) (isRefused bool) {
+	if s.raft.State() != raft.Leader {
+		return true
+	}
 	err := s.raft.Apply(command, 0).Error()
 	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress
 }

@@ -17,23 +17,23 @@ import (
 // snapshotStore orders its snapshots as the library's store for files does: the newest is first.
 // Whitewater's disk holds only that one.
 type snapshotStore struct {
-	node  *sim.Node
-	all   []*snapshot
-	saved uint64 // the index of the one that went to the disk last
+	node   *sim.Node
+	faults *storeErrors
+	all    []*snapshot
+	saved  uint64 // the index of the one that went to the disk last
 }
 
 type snapshot struct {
-	bytes.Buffer
 	raft.SnapshotMeta
+	data  []byte
 	store *snapshotStore
 }
 
-func newSnapshotStore(n *sim.Node) *snapshotStore {
-	s := &snapshotStore{node: n, saved: n.Snapshot.Index}
+func newSnapshotStore(n *sim.Node, faults *storeErrors) *snapshotStore {
+	s := &snapshotStore{node: n, faults: faults, saved: n.Snapshot.Index}
 	if n.Snapshot.Index != 0 {
-		found := &snapshot{}
+		found := &snapshot{data: sim.Encode(image{n.Snapshot.Index, n.Snapshot.State})}
 		sim.Decode(n.Snapshot.Metadata, &found.SnapshotMeta)
-		found.Write(sim.Encode(image{n.Snapshot.Index, n.Snapshot.State}))
 		s.all = append(s.all, found)
 	}
 	return s
@@ -41,12 +41,18 @@ func newSnapshotStore(n *sim.Node) *snapshotStore {
 
 func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 	members raft.Configuration, membersIndex uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+	if err := s.faults.oneIn(oddsForOthers); err != nil {
+		return nil, err
+	}
 	return &snapshot{store: s, SnapshotMeta: raft.SnapshotMeta{Version: version,
 		ID: fmt.Sprint(term, "-", index), Index: index, Term: term,
 		Configuration: members, ConfigurationIndex: membersIndex}}, nil
 }
 
 func (s *snapshotStore) List() (list []*raft.SnapshotMeta, _ error) {
+	if err := s.faults.oneIn(oddsForOthers); err != nil {
+		return nil, err
+	}
 	for _, each := range s.all {
 		list = append(list, &each.SnapshotMeta)
 	}
@@ -54,9 +60,12 @@ func (s *snapshotStore) List() (list []*raft.SnapshotMeta, _ error) {
 }
 
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	if err := s.faults.oneIn(oddsForOthers); err != nil {
+		return nil, nil, err
+	}
 	for _, each := range s.all {
 		if each.ID() == id {
-			return &each.SnapshotMeta, io.NopCloser(bytes.NewReader(each.Bytes())), nil
+			return &each.SnapshotMeta, io.NopCloser(bytes.NewReader(each.data)), nil
 		}
 	}
 	return nil, nil, fmt.Errorf("there is no snapshot %s", id)
@@ -65,13 +74,34 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 func (k *snapshot) ID() string    { return k.SnapshotMeta.ID }
 func (k *snapshot) Cancel() error { return nil }
 
+func (k *snapshot) Write(data []byte) (int, error) {
+	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
+		return 0, err
+	}
+	k.data = append(k.data, data...)
+	return len(data), nil
+}
+
+// ReadFrom saves io.Copy a buffer of 32 KiB for each snapshot.
+func (k *snapshot) ReadFrom(source io.Reader) (int64, error) {
+	data, err := io.ReadAll(source)
+	if err != nil {
+		return 0, err
+	}
+	size, err := k.Write(data)
+	return int64(size), err
+}
+
 // Close leaves the log as it is, because the library compacts that in a write of its own.
 func (k *snapshot) Close() error {
+	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
+		return err
+	}
 	const retained = 3
 	s, save := k.store, ww.Save{KeepsLog: true}
-	if k.Size = int64(k.Len()); k.Index > s.saved {
+	if k.Size = int64(len(k.data)); k.Index > s.saved {
 		var written image
-		sim.Decode(k.Bytes(), &written)
+		sim.Decode(k.data, &written)
 		s.saved, save.Snapshot = k.Index, ww.Snapshot{Index: k.Index, Term: k.Term,
 			State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}
 	}

@@ -14,26 +14,32 @@ const termKey, voteTermKey, candidateKey = "CurrentTerm", "LastVoteTerm", "LastV
 
 type stableStore struct {
 	node     *sim.Node
+	faults   *storeErrors
 	durable  map[string][]byte
 	term     uint64   // of the latest write, which may not be durable yet
 	votedFor uint64   // in that term
 	heldBack []ww.Key // by the option `votes atomic`
 }
 
-func newStableStore(n *sim.Node) *stableStore {
-	s := &stableStore{node: n, durable: n.Keys, term: n.Term, votedFor: n.VotedFor}
+func newStableStore(n *sim.Node, faults *storeErrors) *stableStore {
+	s := &stableStore{node: n, faults: faults, durable: n.Keys, term: n.Term, votedFor: n.VotedFor}
 	s.durable[termKey] = binary.BigEndian.AppendUint64(nil, n.Term) // 1 after the first entry
 	return s
 }
 
 func (s *stableStore) Get(key []byte) ([]byte, error) {
+	if err := s.faults.oneIn(oddsForOthers); err != nil {
+		return nil, err
+	}
 	if value, ok := s.durable[string(key)]; ok {
 		return value, nil
 	}
 	return nil, errors.New("not found") // the library compares the text
 }
 
-func (s *stableStore) GetUint64(key []byte) (uint64, error) { return s.number(string(key)), nil }
+func (s *stableStore) GetUint64(key []byte) (uint64, error) {
+	return s.number(string(key)), s.faults.oneIn(oddsForOthers)
+}
 
 func (s *stableStore) SetUint64(key []byte, value uint64) error {
 	return s.Set(key, binary.BigEndian.AppendUint64(nil, value))
@@ -41,6 +47,11 @@ func (s *stableStore) SetUint64(key []byte, value uint64) error {
 
 // Set tells Whitewater of a vote when its candidate is written, which is the second of two writes.
 func (s *stableStore) Set(name, value []byte) error {
+	if string(name) != termKey { // the library panics on purpose if it can't save its term
+		if err := s.faults.oneIn(oddsForOthers); err != nil {
+			return err
+		}
+	}
 	keys := []ww.Key{{Name: string(name), Value: value}}
 	switch string(name) {
 	case termKey:

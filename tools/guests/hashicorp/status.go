@@ -28,10 +28,11 @@ func (s *server) Status() ww.Status {
 // role tells candidates from pre-candidates, for which the library has only one state.
 func (s *server) role() ww.Role {
 	state, term := s.raft.State(), *termOf(s.raft)
+	hasBegunPreVote := s.transport.preVoteTerm > term
 	switch {
 	case state == raft.Leader:
 		return ww.Leader
-	case state == raft.Candidate && s.stable.voteIn(term) == s.ID && s.preVoteTerm <= term:
+	case state == raft.Candidate && s.stable.voteIn(term) == s.ID && !hasBegunPreVote:
 		return ww.Candidate
 	case state == raft.Candidate:
 		return ww.PreCandidate

@@ -16,10 +16,12 @@ import (
 
 type transport struct {
 	node        *sim.Node
+	address     []byte
 	timeout     time.Duration
 	requests    chan raft.RPC
-	heartbeat   func(raft.RPC) // nil: heartbeats are requests like all others
-	pipelines   uint64         // that it has opened
+	spare       chan raft.RPCResponse // of an earlier request, or nil
+	heartbeat   func(raft.RPC)        // nil: heartbeats are requests like all others
+	pipelines   uint64                // that it has opened
 	inboxes     map[pipelineID]*inbox
 	preVoteTerm uint64 // the last one for which it has asked
 }
@@ -27,6 +29,7 @@ type transport struct {
 func newTransport(n *sim.Node) *transport {
 	return &transport{
 		node:     n,
+		address:  []byte(nameOf(n.ID)),
 		timeout:  must(time.ParseDuration(n.Options["timeout"])),
 		requests: make(chan raft.RPC),
 		inboxes:  map[pipelineID]*inbox{},
@@ -41,11 +44,14 @@ func (t *transport) SetHeartbeatHandler(handler func(raft.RPC)) {
 
 func (t *transport) Consumer() <-chan raft.RPC { return t.requests }
 
-func (t *transport) LocalAddr() raft.ServerAddress { return raft.ServerAddress(nameOf(t.node.ID)) }
+func (t *transport) LocalAddr() raft.ServerAddress { return raft.ServerAddress(t.address) }
 
 func (t *transport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
 
 func (t *transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
+	if string(address) == string(t.address) { // as for the header of each message
+		return t.address
+	}
 	return []byte(address)
 }
 
@@ -81,7 +87,7 @@ func (t *transport) call(to raft.ServerID, request ww.Message, reply any) error 
 	return t.await(t.node.Begin(idOf(to), request), reply)
 }
 
-func (t *transport) await(call sim.Pending, reply any) error {
+func (t *transport) await(call *sim.Pending, reply any) error {
 	answer, err := call.Await(context.Background(), t.timeout)
 	if err != nil {
 		return err
@@ -89,7 +95,7 @@ func (t *transport) await(call sim.Pending, reply any) error {
 	return decodeReply(answer.Data, reply)
 }
 
-func (t *transport) Handle(_ uint64, request ww.Message) (reply ww.Message, ok bool) {
+func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 	rpc, at := decodeRequest(request)
 	if at != (place{}) {
 		inbox := t.inboxOf(at.Pipeline)
@@ -98,12 +104,18 @@ func (t *transport) Handle(_ uint64, request ww.Message) (reply ww.Message, ok b
 		}
 		defer inbox.endTurn()
 	}
-	responses := make(chan raft.RPCResponse, 1)
+	responses := t.spare
+	t.spare = nil
+	if responses == nil {
+		responses = make(chan raft.RPCResponse, 1)
+	}
 	rpc.RespChan = responses
 	if t.heartbeat != nil && isHeartbeat(rpc.Command) {
 		t.heartbeat(rpc)
 	} else {
 		t.requests <- rpc
 	}
-	return encodeReply(rpc.Command, <-responses), true
+	response := <-responses
+	t.spare = responses
+	return encodeReply(rpc.Command, response), true
 }

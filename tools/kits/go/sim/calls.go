@@ -23,8 +23,10 @@ type header struct {
 
 type calls struct {
 	lastCall uint64
-	waiting  map[uint64]chan ww.Message
+	waiting  map[uint64]*Pending
+	awaited  []*Pending           // by deadline; the first one is open
 	handled  map[[3]uint64]uint64 // by caller, incarnation, and call/64: one bit for each call
+	outgoing []byte               // room for the next message
 }
 
 // Call sends a request, and waits for its reply. As with TCP, a request is handled at most once,
@@ -37,34 +39,84 @@ func (n *Node) Call(ctx context.Context, to uint64, request ww.Message,
 
 // Pending is a call whose request has been sent.
 type Pending struct {
-	node  *Node
-	call  uint64
-	reply chan ww.Message
+	node     *Node
+	call     uint64
+	deadline int64         // on the world's clock, once it is awaited
+	ended    chan struct{} // closed when the fields below are set
+	kind     ww.MessageKind
+	data     []byte
+	err      error
 }
 
 // Begin is the first half of Call, and doesn't block. With it, one goroutine can send the requests
 // of a pipeline in order, while another one awaits their replies.
-func (n *Node) Begin(to uint64, request ww.Message) Pending {
+func (n *Node) Begin(to uint64, request ww.Message) *Pending {
 	n.lastCall++
-	p := Pending{n, n.lastCall, make(chan ww.Message, 1)}
-	n.waiting[p.call] = p.reply
+	p := &Pending{node: n, call: n.lastCall, ended: make(chan struct{})}
+	n.waiting[p.call] = p
 	n.transmit(to, header{false, n.Incarnation, p.call}, request)
 	return p
 }
 
 // Await is the second half of Call. Call it at most once.
-func (p Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message, error) {
-	defer delete(p.node.waiting, p.call)
-	timer := time.NewTimer(timeout)
-	defer timer.Stop()
-	select {
-	case message := <-p.reply:
-		return message, nil
-	case <-timer.C:
-		return ww.Message{}, ErrTimeout
-	case <-ctx.Done():
-		return ww.Message{}, ctx.Err()
+func (p *Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message, error) {
+	if p.isOpen() {
+		p.node.watch(p, timeout)
 	}
+	if canceled := ctx.Done(); canceled == nil {
+		<-p.ended // much cheaper than a select
+	} else {
+		select {
+		case <-p.ended:
+		case <-canceled:
+			if p.isOpen() {
+				p.node.end(p, ctx.Err())
+			}
+		}
+	}
+	return ww.Message{Kind: p.kind, Data: p.data}, p.err
+}
+
+func (p *Pending) isOpen() bool { return p.data == nil && p.err == nil }
+
+// watch takes the place of a timer, which is slow to make and to stop.
+func (n *Node) watch(p *Pending, timeout time.Duration) {
+	if timeout <= 0 {
+		n.end(p, ErrTimeout)
+		return
+	}
+	if p.deadline = n.now + int64(timeout); p.deadline < 0 {
+		return // it has overflowed, so it never comes
+	}
+	position := len(n.awaited)
+	n.awaited = append(n.awaited, p)
+	for ; position > 0 && n.awaited[position-1].deadline > p.deadline; position-- {
+		n.awaited[position] = n.awaited[position-1]
+	}
+	n.awaited[position] = p
+}
+
+func (c *calls) end(p *Pending, err error) {
+	p.err = err
+	delete(c.waiting, p.call)
+	close(p.ended)
+	for len(c.awaited) > 0 && !c.awaited[0].isOpen() {
+		c.awaited = c.awaited[1:]
+	}
+}
+
+func (c *calls) endOverdueCalls(now int64) {
+	for len(c.awaited) > 0 && c.awaited[0].deadline <= now {
+		c.end(c.awaited[0], ErrTimeout)
+	}
+}
+
+// nextWakeUp returns the earlier of a timer and the next deadline. 0 means never.
+func (c *calls) nextWakeUp(timer int64) int64 {
+	if len(c.awaited) > 0 && (timer == 0 || c.awaited[0].deadline < timer) {
+		return c.awaited[0].deadline
+	}
+	return timer
 }
 
 // Send sends a message that needs no reply. It may arrive twice, unless the adapter needs ordered
@@ -72,14 +124,15 @@ func (p Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message, 
 func (n *Node) Send(to uint64, message ww.Message) { n.transmit(to, header{}, message) }
 
 func (n *Node) transmit(to uint64, h header, message ww.Message) {
-	data := append(make([]byte, 0, 16+len(message.Data)), byte(message.Kind), 0)
+	data := append(n.outgoing[:0], byte(message.Kind), 0)
 	if h.isReply {
 		data[1] = 1
 	}
 	data = binary.AppendUvarint(binary.AppendUvarint(data, h.incarnation), h.call)
 	message.Data = append(data, message.Data...)
+	n.outgoing = message.Data
 	if to == n.ID {
-		n.receive(to, message.Data)
+		n.receive(to, append([]byte(nil), message.Data...))
 	} else {
 		n.harness.Send(to, message)
 	}
@@ -89,23 +142,24 @@ func (n *Node) transmit(to uint64, h header, message ww.Message) {
 func (n *Node) receive(from uint64, data []byte) {
 	in := decoder(data[2:])
 	h := header{data[1] == 1, in.number(), in.number()}
-	message := ww.Message{Kind: ww.MessageKind(data[0]), Data: in}
+	kind := ww.MessageKind(data[0])
 	if h.isReply {
-		if reply := n.waiting[h.call]; reply != nil && h.incarnation == n.Incarnation {
-			delete(n.waiting, h.call)
-			reply <- message
+		if p := n.waiting[h.call]; p != nil && h.incarnation == n.Incarnation {
+			p.kind, p.data = kind, in
+			n.end(p, nil)
 		}
 		return
 	}
 	key, bit := [3]uint64{from, h.incarnation, h.call / 64}, uint64(1)<<(h.call%64)
 	if h.call == 0 || n.handled[key]&bit == 0 {
 		n.handled[key] |= bit
-		go n.handle(from, h, message)
+		go n.handle(from, h, kind, in)
 	}
 }
 
-func (n *Node) handle(from uint64, h header, request ww.Message) {
-	<-n.started
+func (n *Node) handle(from uint64, h header, kind ww.MessageKind, data []byte) {
+	n.awaitStart()
+	request := ww.Message{Kind: kind, Data: data}
 	if reply, ok := n.server.Handle(from, request); ok && h.call != 0 {
 		h.isReply = true
 		n.transmit(from, h, reply)

@@ -18,14 +18,13 @@ var (
 // driver is a server as package ww sees it.
 type driver struct {
 	*Node
-	now    int64     // on the world's clock
 	status ww.Status // after the latest turn
 }
 
 func boot(n *Node, start func() Server) *driver {
 	d := &driver{Node: n}
 	d.status = ww.Status{Role: ww.Follower, Term: n.Term, CommitIndex: n.Snapshot.Index}
-	n.waiting, n.handled = map[uint64]chan ww.Message{}, map[[3]uint64]uint64{}
+	n.waiting, n.handled = map[uint64]*Pending{}, map[[3]uint64]uint64{}
 	d.enter(n.Now)
 	n.started = make(chan struct{})
 	go func() {
@@ -47,6 +46,7 @@ func (d *driver) Step(event ww.Event) {
 	default:
 		go d.request(event)
 	}
+	d.endOverdueCalls(d.now)
 	d.runAndLeave()
 }
 
@@ -55,7 +55,7 @@ func (d *driver) Status() ww.Status { return d.status }
 func (d *driver) Crash() { d.world.Kill() }
 
 func (d *driver) request(event ww.Event) {
-	<-d.started
+	d.awaitStart()
 	switch event.Kind {
 	case ww.Propose:
 		if d.server.Propose(event.Data) {
@@ -96,7 +96,7 @@ func (d *driver) runAndLeave() {
 		}
 	}
 	d.status.NextTick = 0
-	if next := d.world.Leave(); next != 0 {
+	if next := d.nextWakeUp(d.world.Leave()); next != 0 {
 		d.status.NextTick = d.clock.fromWorld(time.Duration(next - d.clock.epoch))
 	}
 	current.Store(nil)
@@ -104,10 +104,14 @@ func (d *driver) runAndLeave() {
 
 // observe reads the status, and returns true if it has changed in a way whose order matters.
 func (d *driver) observe() bool {
+	now := &d.status
+	role, term, commitIndex, membersIndex := now.Role, now.Term, now.CommitIndex, now.MembersIndex
 	d.isInStatus = true
-	before, now := &d.status, d.server.Status()
+	*now = d.server.Status()
 	d.isInStatus = false
-	now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
+	if now.LeaseEnd != 0 { // the division is slow, and this runs after each turn
+		now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
+	}
 	// While a library saves a new term, it has changed only some of its fields, or none.
 	if d.newTerms > 0 && (now.Term < d.term || now.Role == ww.Leader && d.votedFor != d.ID) {
 		now.Term, now.Leader, now.MatchIndex, now.VotesReceived = d.term, 0, nil, nil
@@ -115,8 +119,6 @@ func (d *driver) observe() bool {
 			now.Role = ww.Follower
 		}
 	}
-	hasChanged := now.Role != before.Role || now.Term != before.Term ||
-		now.CommitIndex != before.CommitIndex || now.MembersIndex != before.MembersIndex
-	d.status = now
-	return hasChanged
+	return now.Role != role || now.Term != term ||
+		now.CommitIndex != commitIndex || now.MembersIndex != membersIndex
 }

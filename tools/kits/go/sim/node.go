@@ -17,6 +17,7 @@ type Node struct {
 	harness *ww.Harness
 	world   world
 	clock   clock
+	now     int64 // on the world's clock
 	interrupter
 	calls
 
@@ -42,6 +43,12 @@ func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout ti
 		*d = n.clock.toWorld(*d)
 	}
 	return n
+}
+
+func (n *Node) awaitStart() {
+	if n.server == nil {
+		<-n.started
+	}
 }
 
 // Save writes to disk, and returns once that is durable. Meanwhile, the other goroutines go on.

@@ -1,0 +1,35 @@
+// Holds a promotion back until the learner has caught up. The library leaves that to its users.
+
+package main
+
+import (
+	"context"
+	"strconv"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// hasCaughtUp asks a learner for its Stats, as Consul's autopilot does.
+func (s *server) hasCaughtUp(learner uint64) bool {
+	const allowedLag = 16 // entries
+	wanted := s.raft.LastIndex()
+	question := ww.Message{Kind: ww.PlainMessage}
+	answer, err := s.Call(context.Background(), learner, question, s.ElectionTimeoutMin)
+	if err != nil {
+		return false
+	}
+	var stats map[string]string
+	sim.Decode(answer.Data, &stats)
+	inLog := must(strconv.ParseUint(stats["last_log_index"], 10, 64))
+	inSnapshot := must(strconv.ParseUint(stats["last_snapshot_index"], 10, 64))
+	return max(inLog, inSnapshot)+allowedLag >= wanted
+}
+
+// Handle answers that question, and passes the library's own requests to its transport.
+func (s *server) Handle(_ uint64, request ww.Message) (reply ww.Message, ok bool) {
+	if request.Kind == ww.PlainMessage {
+		return ww.Message{Kind: ww.PlainMessage, Data: sim.Encode(s.raft.Stats())}, true
+	}
+	return s.transport.handle(request)
+}

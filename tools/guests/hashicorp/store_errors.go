@@ -1,0 +1,28 @@
+// Errors of the stores that the library is written to survive. Whitewater's own faults of a disk
+// halt the server, so the library never sees those.
+
+package main
+
+import (
+	"errors"
+	"math/rand"
+	"time"
+)
+
+var errStore = errors.New("the store has failed, and nothing has changed")
+
+// One in this many calls fails. A server writes its log far more often than anything else.
+const oddsForLog, oddsForOthers = 100, 20
+
+// storeErrors end some time after each start, so that the cluster can recover.
+type storeErrors struct{ end time.Time }
+
+func (e *storeErrors) begin() { e.end = time.Now().Add(20 * time.Second) }
+
+// oneIn returns errStore for one in `odds` calls, and otherwise nil.
+func (e *storeErrors) oneIn(odds int) error {
+	if time.Now().Before(e.end) && rand.Intn(odds) == 0 {
+		return errStore
+	}
+	return nil
+}
