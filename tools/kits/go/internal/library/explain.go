@@ -43,6 +43,11 @@ func (j *job) explain(cause string, complaints error, remedy string) error {
 }
 
 func (j *job) explainVersion(err error) error {
+	// Some proxies answer like this for a version that they block, and for one that doesn't exist.
+	if strings.Contains(err.Error(), ": 403 ") {
+		return j.explain("Go's proxy doesn't serve "+j.subject(), err,
+			"Pass --raft-version a version that it serves, such as "+j.manifest.Version+".")
+	}
 	if lacksNetwork.MatchString(err.Error()) || !lacksVersion.MatchString(err.Error()) {
 		return j.explainDownload(err)
 	}

@@ -53,7 +53,7 @@ func TestOnlyAnAnswerOfTheProxyMeansThatAVersionIsMissing(t *testing.T) {
 	for complaint, cause := range map[string]string{
 		"reading " + address + ": 404 Not Found":      "has no version",
 		"invalid version: unknown revision 0a1b2c3":   "has no version",
-		"reading " + address + ": 403 Forbidden":      "can't download",
+		"reading " + address + ": 403 Forbidden":      "doesn't serve",
 		"reading " + address + ": 502 Bad Gateway":    "can't download",
 		`invalid version: Get "` + address + `": EOF`: "can't download",
 		"requires go >= 1.99 (running go 1.26.0)":     "needs a newer Go",
