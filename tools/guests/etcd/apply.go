@@ -3,7 +3,6 @@
 package main
 
 import (
-	"slices"
 	"time"
 
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -25,8 +24,7 @@ func (s *server) applySoon(b batch) {
 }
 
 func (s *server) applyNextBatch() {
-	b := s.batches[0]
-	s.batches = slices.Delete(s.batches, 0, 1)
+	b := takeFirst(&s.batches)
 	couldLeaderVote := s.voterField(s.soft.Lead) != 0
 	for _, e := range b.entries {
 		s.apply(e)

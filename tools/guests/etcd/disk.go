@@ -4,7 +4,6 @@ package main
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -48,7 +47,7 @@ func (w *write) hasSnapshot() bool {
 	return w.snapshot != nil && !raft.IsEmptySnap(field(w.snapshot))
 }
 
-// begin returns true if the write has already ended. Otherwise, takeWrite will return it.
+// begin returns true if the write has already ended. Otherwise, it joins the queue.
 func (d *disk) begin(w *write) (isDone bool) {
 	hasState := !raft.IsEmptyHardState(w.state)
 	if hasState {
@@ -83,12 +82,6 @@ func (d *disk) begin(w *write) (isDone bool) {
 
 func (d *disk) hasDurableWrite() bool {
 	return len(d.writes) > 0 && d.writes[0].awaited <= d.durable
-}
-
-func (d *disk) takeWrite() write {
-	w := d.writes[0]
-	d.writes = slices.Delete(d.writes, 0, 1)
-	return w
 }
 
 // publish lets the library read a write that has ended.

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"runtime/debug"
 	"time"
 
 	"go.etcd.io/raft/v3"
@@ -47,6 +48,7 @@ func main() {
 		fmt.Fprintf(os.Stderr, "%v; adapt private.go to this version of etcd's raft\n", err)
 		os.Exit(2)
 	}
+	debug.SetGCPercent(400) // the library allocates much and keeps little
 	ww.Serve(ww.Raft{
 		Name:    "etcd raft",
 		Version: ww.VersionOf("go.etcd.io/raft/v3"),

@@ -16,13 +16,23 @@ func (s *server) work() {
 		case !s.awaitsAdvance && s.node.HasReady():
 			s.handleReady()
 		case s.disk.hasDurableWrite():
-			s.afterSave(s.disk.takeWrite())
+			s.afterSave(takeFirst(&s.disk.writes))
 		case len(s.batches) > 0 && s.batches[0].due <= s.now:
 			s.applyNextBatch()
 		default:
 			return
 		}
 	}
+}
+
+func takeFirst[T any](queue *[]T) T {
+	first := (*queue)[0]
+	if len(*queue) == 1 {
+		*queue = (*queue)[:0] // the usual case, in which the next item needs no allocation
+	} else {
+		*queue = (*queue)[1:]
+	}
+	return first
 }
 
 func (s *server) handleReady() {
