@@ -68,8 +68,8 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
 // 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
 //
-// It fails between the saving and the restoring of a leader's snapshot, because Whitewater has no
-// state for an earlier index.
+// It fails if the saved snapshot is ahead, because Whitewater has no state for an earlier index.
+// Either a leader's snapshot isn't restored yet, or no command has followed that barrier.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
 	if m.applied < s.snapshots.saved {

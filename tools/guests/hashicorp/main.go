@@ -7,7 +7,9 @@ package main
 import (
 	"fmt"
 	"os"
+	"runtime/debug"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -17,11 +19,12 @@ import (
 )
 
 func main() {
-	if errPrivateFields != nil {
-		fmt.Fprintf(os.Stderr, "the adapter doesn't fit hashicorp/raft %s; adapt version.go:\n%v\n",
-			version, errPrivateFields)
+	if len(misfits) > 0 {
+		fmt.Fprintf(os.Stderr, "in hashicorp/raft %s, %s; adapt version.go\n",
+			version, strings.Join(misfits, ", and "))
 		os.Exit(2)
 	}
+	debug.SetGCPercent(400) // the library allocates for each message, and keeps little
 	sim.Main(sim.Adapter{
 		Raft: ww.Raft{
 			Name:    "hashicorp/raft",

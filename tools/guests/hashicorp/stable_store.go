@@ -66,7 +66,8 @@ func (s *stableStore) Set(name, value []byte) error {
 	case candidateKey:
 		voteTerm := s.number(voteTermKey)
 		if s.heldBack != nil {
-			voteTerm, keys = binary.BigEndian.Uint64(s.heldBack[0].Value), append(keys, s.heldBack...)
+			voteTerm = binary.BigEndian.Uint64(s.heldBack[0].Value)
+			keys = append(keys, s.heldBack...)
 		}
 		if voteTerm == s.term {
 			s.votedFor = idOf(value)

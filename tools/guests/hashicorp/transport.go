@@ -1,5 +1,7 @@
 // The transport. It has the concurrency of the library's NetworkTransport: each connection has a
 // goroutine, which handles heartbeats itself and passes other requests to the main goroutine.
+//
+// Unlike TCP, it never sends a lost message again, so each loss lasts until the timeout.
 
 package main
 

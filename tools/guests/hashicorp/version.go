@@ -9,8 +9,6 @@
 package main
 
 import (
-	"errors"
-
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
@@ -26,11 +24,13 @@ var (
 	matchIndexesOf = private[map[raft.ServerID]uint64]("leaderState.commitment.matchIndexes")
 )
 
-// errPrivateFields names those that are missing, or have another type.
-var errPrivateFields error
+// misfits says which of them are missing, or have another type.
+var misfits []string
 
 func private[T any](path string) func(*raft.Raft) *T {
 	field, err := sim.FindField[raft.Raft, T](path)
-	errPrivateFields = errors.Join(errPrivateFields, err)
+	if err != nil {
+		misfits = append(misfits, err.Error())
+	}
 	return field
 }
