@@ -2,6 +2,8 @@
 #include "tools/whitewater/campaign/explorer.hpp"
 
 #include <filesystem>
+#include <map>
+#include <tuple>
 
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
@@ -26,6 +28,21 @@ namespace {
 constexpr Duration log_interval = seconds(30);
 constexpr Duration page_interval = seconds(5);
 
+// A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
+// before it first loses a write, and shrinking those would use up the default minute. So a campaign
+// with a limit of time first searches for this long, and then shrinks the gravest failure first.
+constexpr Duration head_start_of_search = seconds(60);
+constexpr Duration overtime = seconds(20);  // beyond its limit, in which it still begins to shrink
+
+// The lowest one is the gravest: what a client has seen, and then as in a report.
+using Urgency = std::tuple<bool, Verdict, raft::Gravity>;
+
+Urgency urgency_of(const scenarios::Finding& finding) {
+    const std::optional<raft::Check> check = raft::check_named(finding.name);
+    const bool is_seen = check == raft::Check::durability || check == raft::Check::linearizability;
+    return {!is_seen, finding.verdict, finding.gravity};
+}
+
 struct Explorer {
     const Plan& plan;
     const Runs& runs;
@@ -40,6 +57,8 @@ struct Explorer {
     ProgressLine line{};
     bool is_on_terminal = ProgressLine::is_visible();
     PageFile page{folder.page_file(), PageFile::Name::by_default};
+    std::multimap<Urgency, std::pair<RunId, std::string>> unshrunk{};  // with their IDs
+    std::string last_named{};  // the ID that was printed last
 
     // The campaign may have been killed while it saved or shrank one of them.
     void complete_earlier_failures() {
@@ -53,6 +72,7 @@ struct Explorer {
             if (!was_interrupted(result) && result.verdict == verdict)
                 save_failure(group.first, result);
         }
+        while (!unshrunk.empty() && !options.is_interrupted()) shrink_gravest();
     }
 
     void search() {
@@ -69,17 +89,43 @@ struct Explorer {
              [this](const Activity&) { show_progress(); },
              [this](RunId position) { return plan.at(position.seed); }},
             options, summary);
+        shrink_while_there_is_time();
         line.clear();
+        if (!unshrunk.empty() && !options.is_interrupted())
+            print_err(
+                "the time is up, so {} of the failures aren't shrunk; to shrink them, run\n  {}\n",
+                unshrunk.size(), command_to_resume());
+    }
+
+    std::string command_to_resume() const {
+        return fmt::format("whitewater explore --resume {}{}{}", shell_word(folder.path()),
+                           options.guest ? " " + options.guest->option() : "",
+                           options.has_coverage ? " --coverage" : "");
+    }
+
+    bool searches_first() const {
+        return plan.lasting && options.crew != nullptr && !plan.ends_at_failure;
+    }
+
+    void shrink_while_there_is_time() {
+        while (!unshrunk.empty() && !options.is_interrupted()) {
+            if (searches_first() && at_start.elapsed + watch.elapsed() > *plan.lasting + overtime)
+                return;
+            shrink_gravest();
+            write_page();
+        }
     }
 
     std::string counters() const { return std::filesystem::absolute(folder.counters_folder()); }
 
-    // A program saves its counters after each run, because the next one may kill it.
+    // A program saves its counters after each run, because the next one may kill it. It learns
+    // the folder before its first run, so that it can also save them when it panics.
     Task task() const {
         if (!options.has_coverage) return runs.task();
         std::error_code reported_at_the_end;
         std::filesystem::create_directory(counters(), reported_at_the_end);
         return [run = runs.task(), path = counters()](const Assignment& assignment) {
+            if (activity().program == Activity::Program::none) save_coverage(path);
             Bytes answer = run(assignment);
             save_coverage(path);
             return answer;
@@ -109,6 +155,8 @@ struct Explorer {
             save_failure(run, answer.result);
             write_page();
         }
+        if (!searches_first() || watch.elapsed() >= head_start_of_search)
+            shrink_while_there_is_time();
         show_progress();
         return progress.is_complete(plan) || options.is_interrupted() ? Next::nothing : Next::run;
     }
@@ -119,11 +167,23 @@ struct Explorer {
         const FailureFolder failure = folder.failure(id);
         line.clear();
         print_err("seed {} of {} fails: {}\n", run.seed, scenario.source.file, id);
+        last_named = id;
         WorkerFolderWriter writer(options, line);
         // If only the harm is missing, saving would remove a scenario that somebody may have
         // edited.
         if (!failure.has(failure_files::shrunk) && !writer.save(failure, scenario, result)) return;
-        if (!options.shrinks || !can_shrink(result.verdict)) return;
+        if (options.shrinks && can_shrink(result.verdict))
+            unshrunk.insert({urgency_of(result.findings.front()), {run, id}});
+    }
+
+    void shrink_gravest() {
+        const auto [run, id] = unshrunk.extract(unshrunk.begin()).mapped();
+        const scenarios::Scenario scenario = runs.scenario(run);
+        const FailureFolder failure = folder.failure(id);
+        line.clear();
+        page.forget(failure.path());
+        if (std::exchange(last_named, id) != id) print_err("shrinking {}\n", id);
+        WorkerFolderWriter writer(options, line);
         const auto shrunk = writer.shrink(failure, scenario);
         line.clear();
         if (!shrunk) return;
@@ -178,10 +238,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (!explorer.progress.is_complete(plan)) {
         summary.add_gap(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
                         "go on with --resume");
-        next = next_step(
-            "go on", fmt::format("whitewater explore --resume {}{}{}", shell_word(folder.path()),
-                                 options.guest ? " " + options.guest->option() : "",
-                                 options.has_coverage ? " --coverage" : ""));
+        next = next_step("go on", explorer.command_to_resume());
     }
     const std::string report = summary.report(next, explorer.coverage());
     write_file(folder.report_file(), report);

@@ -189,10 +189,11 @@ void crash(void* of) {
 }  // namespace
 
 void save_coverage(const std::string& folder) {
-    if (activity().program != Activity::Program::running) return;
-    running->out().begin('V');
-    running->out().bytes({folder.data(), folder.size()});
+    if (activity().program == Activity::Program::ended) return;
     try {
+        running->ensure_started();
+        running->out().begin('V');
+        running->out().bytes({folder.data(), folder.size()});
         running->ask('V');
     } catch (const raft::ConsensusFailure& failure) {
         // The disk may be full. That is no finding about the Raft, and can only lower its coverage.

@@ -13,7 +13,8 @@ namespace whitewater::tools {
 // Findings call the program `name` or, if that is empty, by its command.
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name = "");
 
-// Asks the program of this process, if it runs, to save its counters of coverage in the folder.
+// Asks the program of this process to save its counters of coverage in the folder, unless it has
+// just ended.
 void save_coverage(const std::string& folder);
 
 }  // namespace whitewater::tools

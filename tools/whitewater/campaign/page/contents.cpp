@@ -82,7 +82,8 @@ CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint6
         coverage.exercised.push_back({name, counted(count, "run")});
     for (const std::string_view word : scenarios::words_for<scenarios::FaultKind>()) {
         const scenarios::FaultKind kind = *scenarios::value_for<scenarios::FaultKind>(word);
-        const bool is_counted = kind != isolate && kind != bridge && kind < loss;
+        const bool is_counted =
+            kind != isolate && kind != bridge && (kind < loss || kind > reorder);
         if (is_counted && !runs.contains(std::string(word)))
             coverage.never.push_back({std::string(word)});
     }

@@ -17,8 +17,9 @@ class PageFile {
     PageFile(std::string path, Name name) : path_(std::move(path)), name_(name) {}
 
     // Replaces the file in one step. The first failure is reported on standard error. The folder
-    // of a failure is read only once, so it must be complete.
+    // of a failure is read only once, until forget().
     void write(const CampaignPage& page);
+    void forget(const std::string& folder) { stories_.erase(folder); }
     // Says on standard error where the page is, if the last write() succeeded.
     void announce() const;
 
