@@ -33,6 +33,9 @@ namespace {
 
 // After the first violation of a property, the run continues this long to show the consequences.
 constexpr Duration aftermath = seconds(10);
+// Servers whose logs have diverged may reject each other's messages at full speed, and a network
+// that duplicates them lets that grow without bound.
+constexpr std::uint64_t events_of_aftermath = 500'000;
 
 // The state of one run.
 class Run {
@@ -219,8 +222,11 @@ class Run {
     // property was violated some time ago, or somebody pressed Ctrl-C.
     bool is_finished() {
         if (has_failed() || has_reached_limit()) return true;
-        const raft::Violation* broken = cluster_.first_property();
-        if (broken != nullptr && cluster_.world().now() >= broken->at + aftermath) return true;
+        if (const raft::Violation* broken = cluster_.first_property()) {
+            if (cluster_.world().now() >= broken->at + aftermath) return true;
+            if (cluster_.world().recorder().last() >= broken->event + events_of_aftermath)
+                return true;
+        }
         return is_interrupted();
     }
 

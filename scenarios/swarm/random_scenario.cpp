@@ -41,11 +41,10 @@ Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     return setup;
 }
 
-Scenario game_of(Script& script) {
+Scenario game_of(const Script& script) {
     Scenario head;
     head.setup = script.setup();
     head.setup.is_lenient = true;
-    play_game(script);
     Result<Scenario> game =
         parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
     CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
@@ -53,10 +52,16 @@ Scenario game_of(Script& script) {
 }
 
 // Some servers lag during the whole game, so they vote and lead with entries still to apply.
-void slow_down_applying(Script& script, const Draws& draws) {
+void play_with_slow_applying(Script& script, const Draws& draws) {
+    if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
+        draws["old members"].one_in(3)) {
+        script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
+        return stand_with_old_members(script);
+    }
     const NodeSet slow = script.filled({}, script.servers(), draws.between(1, 3));
     const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
     script.add("apply {} slow by {}", names_of(slow), to_text(two_digits(by)));
+    play_game(script);
 }
 
 // These would change what the steps of a base mean, so a swarm with such steps draws only chaos.
@@ -69,7 +74,9 @@ std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, s
     setup.seed = seed;
     Script script(draws["game"], setup, unused_features(draws, swarm));
     if (swarm.applies_late && draws["slow apply"].one_in(4))
-        slow_down_applying(script, draws["slow apply"]);
+        play_with_slow_applying(script, draws["slow apply"]);
+    else
+        play_game(script);
     return game_of(script);
 }
 
@@ -112,6 +119,7 @@ std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
 // NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
 Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
     Script script(draws, setup, missing);
+    play_game(script);
     return game_of(script);
 }
 

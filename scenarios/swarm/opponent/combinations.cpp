@@ -157,6 +157,31 @@ void leave_change_open(Script& script) {
     elect_among(script.servers() - group, first, script);
 }
 
+// With n1 n2 n3, adding n4 and n5 leaves n2 n3 | n1 n4 n5. With five voters, removing two leaves
+// n1 n2 | n3 n4 n5.
+void stand_with_old_members(Script& script) {
+    const NodeId first = script.position.leader;
+    const NodeSet leader = NodeSet::of(first);
+    const NodeSet before = script.position[first].voters;
+    const NodeId slow = script.one_of(before - leader);
+    const NodeSet rivals = script.filled(NodeSet::of(slow), before - leader, before.size() / 2 + 1);
+    const std::uint32_t changes = rivals.size() - (before - rivals).size() + 1;
+    const NodeSet added = script.filled({}, script.servers() - before, changes);
+    const NodeSet removed = script.filled({}, rivals - NodeSet::of(slow), changes - added.size());
+    const Duration change = two_digits((script.setup().raft.heartbeat + script.trip()) * 8);
+    script.add("apply {} slow by {}", names_of(rivals),
+               to_text(change * changes + script.timeout() * 8));
+    for (const NodeId id : added | removed) {
+        script.add("{} {} for {}", added.contains(id) ? "add" : "remove", name_of(id),
+                   to_text(change));
+        script.wait(change);
+    }
+    script.add("partition {} | {}", names_of(rivals), names_of(script.servers() - rivals));
+    script.write(first, Script::Answer::awaited);
+    script.wait(script.timeout() * 3);
+    script.write(slow, Script::Answer::awaited);
+}
+
 // After a power cut, nobody refuses a vote for the sake of a leader.
 void race_candidates(Script& script) {
     const Draws draws = script.draw();

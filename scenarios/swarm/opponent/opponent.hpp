@@ -44,6 +44,9 @@ void restart_under_lease(Script& script);
 void leave_change_open(Script& script);
 // Two servers stand in one term, and the requests of one arrive when the other has won.
 void race_candidates(Script& script);
+// The members change several times, but a majority of the old voters applies none of that. They
+// are then cut off from the leader, which keeps a majority of the new ones.
+void stand_with_old_members(Script& script);
 
 // -- Each of these begins something, and interrupts it in a random phase --------------------------
 
