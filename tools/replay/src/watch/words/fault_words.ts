@@ -13,6 +13,9 @@ const crashes = verbFor('crashes', 'crash');
 const gets = verbFor('gets', 'get');
 const normal: Phrase = (fault) => `Messages ${linkWords(fault)} arrive normally again`;
 const diskMends = disk('works again');
+const applies = verbFor('applies', 'apply');
+const applyMends: Phrase = (fault, servers) =>
+  `${applies(fault, servers)} committed entries at once again`;
 const clockMends = clock('run', () => ' at the right speed again');
 
 const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
@@ -51,6 +54,13 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   log_rots: [disk('has a flipped bit')],
   snapshot_rots: [disk('has a flipped bit')],
   disk_mends: [diskMends],
+
+  apply_slow: [
+    (fault, servers) =>
+      `${applies(fault, servers)} committed entries ${durationWords(fault.by)} late`,
+    applyMends,
+  ],
+  apply_mends: [applyMends],
 
   clock_step: [
     clock('jump', ({ by }) => ` ${durationWords(Math.abs(by))} ${by < 0 ? 'back' : 'ahead'}`),

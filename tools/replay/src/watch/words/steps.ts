@@ -12,7 +12,8 @@ import { deedOf, durationWords, nodeList } from './phrases.js';
 // These only wait or check, so a viewer needn't see them.
 const noise = new Set(['at', 'wait', 'await', 'expect', 'let', 'watch']);
 
-const repairs = new Set(['heal', 'restart', 'resume', 'release', 'disk_mends', 'clock_mends']);
+const repairs = new Set(['heal', 'restart', 'resume', 'release', 'disk_mends', 'clock_mends',
+  'apply_mends']);
 
 // Returns the rows in order. Leaves out the liveness phase, which Watch doesn't show.
 export function stepsOf(run: Run, report: Report): StepRow[] {
