@@ -66,7 +66,8 @@ foreach(guest etcd hashicorp python)
 endforeach()
 
 # The kit for Go
-foreach(part example build determinism explanations go_test leaks races transports units)
+foreach(part example build determinism explanations go_test leaks races transports units
+    library coverage defaults)
   whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()

@@ -123,8 +123,8 @@ TEST(ForgetfulStarts, HappenOnlyOnRequest) {
 }
 
 TEST(WordsOfTheWorld, CanBeNames) {
-    for (const char* name :
-         {"garbling", "sector", "backup", "restore", "read_index", "rejected", "in", "joint"})
+    for (const char* name : {"garbling", "sector", "backup", "restore", "read_index", "rejected",
+                             "in", "joint", "apply"})
         EXPECT_TRUE(parse(
             fmt::format("let {0} = n1\ndisk {0} full\ncrash n2 {0}\nexpect {0} is down\n", name),
             ""))

@@ -16,6 +16,8 @@ _whitewater() {
         words=$("$program" cluster --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p')
     elif [[ ${COMP_WORDS[COMP_CWORD - 1]} == --fail-on ]]; then
         words='advice hazard'
+    elif [[ $before == *' --raft '"$word" && $word == @* ]]; then
+        words=$("$program" list --rafts 2> /dev/null | cut -d ' ' -f 1)
     elif [[ $word == @* ]]; then
         words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all"
     else

@@ -1,0 +1,63 @@
+// Tests the limits at which shrinking ends, and that the report names them.
+#include "tests/tools/guests/support.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+
+namespace whitewater::tools::work_limits_test {
+namespace {
+
+using scenarios::Cutoff;
+using scenarios::Shrunk;
+
+SimulationOptions with_jobs(unsigned jobs) {
+    SimulationOptions options;
+    options.jobs = jobs;
+    options.is_interrupted = [] { return false; };
+    return options;
+}
+
+Shrunk shrunk_within(WorkLimits limits, const SimulationOptions& options = with_jobs(1)) {
+    const char* failing =
+        "mutation no_dedup\nload c1 append 100% on 1 keys every 20ms for 1s\n"
+        "drop reply from all to c1 50%\nwait 1s\n";
+    PoolExecutor executor(
+        options, [] {}, limits);
+    return scenarios::Shrinker(executor)
+        .shrink(scenarios::parse(failing, "").value())
+        .value_or(Shrunk());
+}
+
+TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
+    const Shrunk whole = shrunk_within({});
+    EXPECT_EQ(whole.cutoff, Cutoff::none);
+    SimulationOptions of_crew = with_jobs(3);
+    of_crew.crew = std::make_shared<Crew>();
+    for (const WorkLimits limits :
+         {WorkLimits{.runs = whole.runs / 2}, WorkLimits{.events = 20'000}}) {
+        const Shrunk part = shrunk_within(limits);
+        EXPECT_EQ(part.cutoff, Cutoff::runs);
+        EXPECT_LE(part.runs, whole.runs / 2);
+        const Shrunk again = shrunk_within(limits, of_crew);
+        EXPECT_EQ(print(again.scenario), print(part.scenario));
+        EXPECT_EQ(again.runs, part.runs);
+    }
+}
+
+TEST(WorkLimits, OfTimeAreNamedInTheReport) {
+    const SimulationOptions options = with_jobs(1);
+    PoolExecutor late(options, [] {}, {.time = std::chrono::seconds(0)});
+    EXPECT_TRUE(late.is_interrupted());
+    Shrunk shrunk = shrunk_within({.runs = 5});
+    shrunk.cutoff = late.cutoff();
+
+    const FailureFolder folder(temporary_file("folder"));
+    std::filesystem::create_directories(folder.path());
+    ProgressLine progress;
+    ASSERT_TRUE(WorkerFolderWriter(options, progress).add(folder, shrunk, {{}, 7, late.cutoff()}));
+    const std::string report = folder.text_of(failure_files::report);
+    EXPECT_HAS(report, "Shrinking stopped after 4 runs at its limit of time");
+    EXPECT_HAS(report, "The search stopped at its limit of time");
+}
+
+}  // namespace
+}  // namespace whitewater::tools::work_limits_test
