@@ -98,6 +98,7 @@ TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
                    "cannot be combined");
     expect_refused(result_of(explore_command, {"--swarm", "--coverage"}), "needs a library");
     expect_refused(result_of(explore_command, {"--swarm", "--raft=@ectd"}), "did you mean '@etcd'");
+    expect_refused(result_of(explore_command, {"--swarm", "--raft=etcd"}), "did you mean '@etcd'");
     expect_refused(result_of(explore_command, {"--swarm", "--raft", root_}), "--raft-source DIR");
     ::setenv("XDG_CACHE_HOME", (adapter_ + "/builder").c_str(), 1);
     expect_refused(with(run_command, {}), "set XDG_CACHE_HOME");
@@ -112,6 +113,14 @@ TEST_F(NamedLibrary, CoverageCountsEachRunOfACampaign) {
         with(explore_command, {"--coverage", "--seeds=1..6", "--no-shrink", "--out", out_});
     EXPECT_HAS(result.out, "never ran\n  a.x: vote\ncoverage: 70.0% of the library's statements");
     EXPECT_HAS(testing::read_file(out_ + "/coverage.tsv"), "a.x\t1\tstep\t8\t7\n");
+    EXPECT_HAS(with(explore_command, {"--resume", out_}).out, "coverage: 70.0%");
+}
+
+TEST_F(NamedLibrary, BuilderThatOutlivesItsCommandCannotReachTheNextBuild) {
+    write("builder", "#!/bin/sh\necho \"$2\" > earlier; exit 1");
+    expect_refused(with(run_command, {}), "cannot build");
+    write("builder", std::string(builder) + "touch \"$(cat earlier)/adapter.so\"; true");
+    EXPECT_HAS(with(run_command, {}).out, "mine 1.0.0");
 }
 
 TEST(Coverage, LeavesOutWhatTheAdapterReplacesAndSaysSo) {

@@ -3,7 +3,6 @@
 
 #include <filesystem>
 #include <map>
-#include <tuple>
 
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
@@ -33,15 +32,6 @@ constexpr Duration page_interval = seconds(5);
 // with a limit of time first searches for this long, and then shrinks the gravest failure first.
 constexpr Duration head_start_of_search = seconds(60);
 constexpr Duration overtime = seconds(20);  // beyond its limit, in which it still begins to shrink
-
-// The lowest one is the gravest: what a client has seen, and then as in a report.
-using Urgency = std::tuple<bool, Verdict, raft::Gravity>;
-
-Urgency urgency_of(const scenarios::Finding& finding) {
-    const std::optional<raft::Check> check = raft::check_named(finding.name);
-    const bool is_seen = check == raft::Check::durability || check == raft::Check::linearizability;
-    return {!is_seen, finding.verdict, finding.gravity};
-}
 
 struct Explorer {
     const Plan& plan;
@@ -98,9 +88,8 @@ struct Explorer {
     }
 
     std::string command_to_resume() const {
-        return fmt::format("whitewater explore --resume {}{}{}", shell_word(folder.path()),
-                           options.guest ? " " + options.guest->option() : "",
-                           options.has_coverage ? " --coverage" : "");
+        return fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
+                           options.guest ? " " + options.guest->option() : "");
     }
 
     bool searches_first() const {

@@ -4,12 +4,17 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/junit.hpp"
 
 namespace whitewater::tools {
+
+// The lowest one is the failure to look at first: one that a client has seen, or else the gravest.
+using Urgency = std::tuple<bool, scenarios::Verdict, raft::Gravity>;
+Urgency urgency_of(const scenarios::Finding& finding);
 
 struct CampaignPage;
 

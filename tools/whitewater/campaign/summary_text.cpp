@@ -96,6 +96,12 @@ std::string Summary::line_of(const Problem& problem, const Ending& ending) const
     return indented({is_said ? what : what + ": " + problem.finding.sentence});
 }
 
+Urgency urgency_of(const scenarios::Finding& finding) {
+    const std::optional<raft::Check> check = raft::check_named(raft::check_in(finding.id));
+    const bool is_seen = check == raft::Check::durability || check == raft::Check::linearizability;
+    return {!is_seen, finding.verdict, finding.gravity};
+}
+
 std::string Summary::report(std::string next, const std::string& coverage) const {
     Words faults;
     for (const auto& [kind, runs] : faults_) faults.push_back(kind);
@@ -116,7 +122,7 @@ std::string Summary::report(std::string next, const std::string& coverage) const
                                 printable(plan_.scenarios[i].name), printable(warning));
     const auto order = [](const auto& each) {
         const auto& [example, first, runs] = each.second;
-        return std::tuple(example.verdict, example.gravity, first);
+        return std::pair(urgency_of(example), first);
     };
     const auto worst =
         std::min_element(total_.failures.begin(), total_.failures.end(),

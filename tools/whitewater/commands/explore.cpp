@@ -122,6 +122,14 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
     return {};
 }
 
+// A campaign that has counted its coverage goes on with that, or the counts would be incomplete.
+void resume_coverage(Parsed& parsed) {
+    if (!is_given(parsed, "resume") || !names_library(text_of(parsed, "raft"))) return;
+    std::error_code none;
+    if (std::filesystem::exists(CampaignFolder(text_of(parsed, "resume")).counters_folder(), none))
+        parsed.options.try_emplace("coverage");
+}
+
 std::string folder_for(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
         if (is_given(parsed, option)) return text_of(parsed, option);
@@ -142,6 +150,7 @@ int explore_command(const Words& words) {
         .needs_file = false};
     if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;
 
+    resume_coverage(parsed);
     ExploreOptions options;
     Plan plan;
     if (const auto errors = read_options(parsed, options, plan); !errors.empty())

@@ -101,6 +101,8 @@ Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source
 
 Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
     const Result<Bytes> content = read_file(file);
+    if (!content && manifest_of("@" + file))
+        return about("--raft", fmt::format("there is no file {0}; did you mean '@{0}'?", file));
     if (!content) return content.errors();
     const Result<const ww_raft*> raft = load_shared_object(file);
     if (!raft) return raft.errors();

@@ -18,6 +18,8 @@ namespace whitewater::tools {
 namespace fs = std::filesystem;
 
 BuildCache::~BuildCache() {
+    std::error_code next_time;
+    if (!unfinished_.empty()) fs::remove_all(unfinished_, next_time);
     if (lock_ >= 0) ::close(lock_);
 }
 
@@ -47,17 +49,18 @@ void BuildCache::lock() {
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
 }
 
-fs::path BuildCache::begin_entry() const {
-    fs::remove_all(unfinished_);  // of a build that has failed, or was interrupted
-    fs::create_directory(unfinished_);
+// Each build has its own folder, because a builder outlives a Whitewater that is killed. That of
+// @libraft would otherwise write its result into the next build, which may be that of @etcd.
+fs::path BuildCache::begin_entry() {
+    std::string name = folder_ / "unfinished-XXXXXX";
+    if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
+    unfinished_ = name;
+    fs::permissions(unfinished_, fs::status(folder_).permissions());
     return unfinished_;
 }
 
 fs::path BuildCache::end_entry(const std::string& name) const {
-    if (find(name))
-        fs::remove_all(unfinished_);
-    else
-        fs::rename(unfinished_, folder_ / name);
+    if (!find(name)) fs::rename(unfinished_, folder_ / name);
     remove_unused();
     return folder_ / name;
 }

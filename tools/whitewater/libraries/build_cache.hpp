@@ -24,7 +24,7 @@ class BuildCache {
     // Waits until no other process builds, and keeps them out for as long as this object lives.
     void lock();
     // Returns an empty folder to build in. REQUIRES: lock().
-    std::filesystem::path begin_entry() const;
+    std::filesystem::path begin_entry();
     // Turns that folder into an entry, unless there is one of this name, and returns the entry.
     // Removes those that weren't used for long.
     std::filesystem::path end_entry(const std::string& name) const;
@@ -33,7 +33,7 @@ class BuildCache {
     void remove_unused() const;
 
     std::filesystem::path folder_ = folder();
-    std::filesystem::path unfinished_ = folder_ / "unfinished";
+    std::filesystem::path unfinished_;
     int lock_ = -1;
 };
 

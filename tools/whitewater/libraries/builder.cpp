@@ -65,7 +65,7 @@ std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
     if (!request.version.empty() && !is_exact_version(request.version)) return std::nullopt;
     const std::uint64_t files =
         combine(hash_of_tree(manifest.folder), hash_of_tree(manifest.builder.parent_path()));
-    return combine(hash_text(without_v(request.version), files), request.has_coverage ? 1 : 0);
+    return hash_text(without_v(request.version), files);
 }
 
 // Builds the adapter in the folder, and returns the hash of its file.
@@ -116,8 +116,8 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
     const std::string toolchain =
         output_in(manifest.folder, manifest.toolchain + " 2>&1").value_or("");
     const auto entry_for = [&](std::uint64_t hash) {
-        return fmt::format("{}-{:016x}", manifest.folder.filename().string(),
-                           hash_text(toolchain, hash));
+        return fmt::format("{}-{:016x}{}", manifest.folder.filename().string(),
+                           hash_text(toolchain, hash), request.has_coverage ? "-coverage" : "");
     };
     try {
         BuildCache cache;

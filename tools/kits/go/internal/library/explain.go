@@ -17,6 +17,7 @@ var (
 	needsNewerGo = regexp.MustCompile(`requires go ?>= ?|toolchain not available|download go1`)
 	lacksNetwork = regexp.MustCompile(`GOPROXY=off|dial tcp|(Get|read) "http|` +
 		`: (40[137]|429|5\d\d) `)
+	lacksCache   = regexp.MustCompile(`create module cache|module cache not found`)
 	lacksVersion = regexp.MustCompile(`: (404|410) |no such file|unknown revision|` +
 		`invalid version|no matching versions|version "[^"]*" invalid`)
 	failsToDownload = regexp.MustCompile(lacksNetwork.String() + `|reading \w+://|verifying `)
@@ -60,6 +61,10 @@ func (j *job) explainDownload(err error) error {
 	if needsNewerGo.MatchString(err.Error()) {
 		return j.explain(j.subject()+" needs a newer Go", err, builder.InstallGo)
 	}
+	if lacksCache.MatchString(err.Error()) {
+		return j.explain("Go has no place for the modules of "+j.subject(), err,
+			"Set GOMODCACHE to a folder that you may write to.")
+	}
 	return j.explain("Go can't download the modules for "+j.subject(), err,
 		"The first build needs a network. Check the connection and `go env GOPROXY`.")
 }
@@ -95,6 +100,9 @@ func (j *job) explainBuild(build *builder.Build, err error) error {
 }
 
 func (j *job) explainMisfit(errors misfit) error {
+	if j.Source == "" && (j.Version == "" || j.Version == j.manifest.Version) {
+		return j.explain("the adapter doesn't compile", errors, "Mend it in "+j.folder+".")
+	}
 	return j.explain("the adapter doesn't compile against "+j.subject(), errors,
 		fmt.Sprintf("It is written for %s, and the file to adapt is %s.\n"+
 			"Copy its folder, adapt the copy, and pass --raft FOLDER.",
