@@ -38,21 +38,21 @@ chmod +x "$2/adapter"
 class NamedLibrary : public ::testing::Test {
   protected:
     NamedLibrary() {
-        fs::remove_all(root_);
-        fs::create_directories(adapter_);
-        ::setenv("XDG_CACHE_HOME", (root_ + "/cache").c_str(), 1);
+        fs::remove_all(root);
+        fs::create_directories(adapter);
+        ::setenv("XDG_CACHE_HOME", (root + "/cache").c_str(), 1);
         write("library.json", R"({"library": "mine", "version": "1.0.0", "builder": "builder"})");
         write("command", python_program(idle_raft));
         write("builder", builder);
-        fs::permissions(adapter_ + "/builder", fs::perms::owner_all);
+        fs::permissions(adapter + "/builder", fs::perms::owner_all);
     }
     ~NamedLibrary() override { ::unsetenv("XDG_CACHE_HOME"); }
 
     void write(const std::string& name, const std::string& text) const {
-        write_bytes(adapter_ + "/" + name, as_bytes(text));
+        write_bytes(adapter + "/" + name, as_bytes(text));
     }
     CommandResult with(int (*command)(const Words&), Words words) const {
-        words.insert(words.end(), {short_scenario(), "--raft", adapter_});
+        words.insert(words.end(), {short_scenario(), "--raft", adapter});
         return result_of(command, words);
     }
     static void expect_refused(const CommandResult& result, const char* words) {
@@ -60,33 +60,33 @@ class NamedLibrary : public ::testing::Test {
         EXPECT_HAS(result.err, words);
     }
     std::string failure_found_with(Words words) const {
-        words.insert(words.end(), {"--seed=1", "--no-shrink", "--out", out_});
+        words.insert(words.end(), {"--seed=1", "--no-shrink", "--out", out});
         EXPECT_EQ(with(explore_command, words).code, 4);
-        return fs::directory_iterator(out_ + "/failures")->path();
+        return fs::directory_iterator(out + "/failures")->path();
     }
 
-    const std::string root_ = temporary_file("it's here");
-    const std::string adapter_ = root_ + "/adapter";
-    const std::string out_ = root_ + "/out";
+    const std::string root = temporary_file("it's here");
+    const std::string adapter = root + "/adapter";
+    const std::string out = root + "/out";
 };
 
 TEST_F(NamedLibrary, FolderOfAFailureKeepsTheExactVersionUnlessAnotherIsAskedFor) {
     const std::string failure = failure_found_with({"--raft-version", "main"});
     EXPECT_HAS(testing::read_file(failure + "/REPRODUCE"), "--raft-version 2.1.0");
-    fs::remove_all(root_ + "/cache");
+    fs::remove_all(root + "/cache");
     EXPECT_HAS(result_of(replay_command, {failure}).out, "mine 2.1.0");
     EXPECT_HAS(result_of(replay_command, {failure, "--raft-version=3.0.0"}).out, "mine 3.0.0");
 }
 
 TEST_F(NamedLibrary, ChangedCheckoutIsBuiltAgainAndAMissingOneIsNamed) {
-    fs::create_directory(adapter_ + "/fork");
+    fs::create_directory(adapter + "/fork");
     write("fork/version", "before");
-    const std::string failure = failure_found_with({"--raft-source", adapter_ + "/fork"});
+    const std::string failure = failure_found_with({"--raft-source", adapter + "/fork"});
     write("fork/version", "after");
     EXPECT_HAS(result_of(replay_command, {failure}).out, "mine after");
-    fs::rename(adapter_ + "/fork", root_ + "/moved");
+    fs::rename(adapter + "/fork", root + "/moved");
     expect_refused(result_of(replay_command, {failure}), "name it with --raft-source");
-    EXPECT_HAS(result_of(replay_command, {failure, "--raft-source", root_ + "/moved"}).out,
+    EXPECT_HAS(result_of(replay_command, {failure, "--raft-source", root + "/moved"}).out,
                "mine after");
 }
 
@@ -99,8 +99,8 @@ TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
     expect_refused(result_of(explore_command, {"--swarm", "--coverage"}), "needs a library");
     expect_refused(result_of(explore_command, {"--swarm", "--raft=@ectd"}), "did you mean '@etcd'");
     expect_refused(result_of(explore_command, {"--swarm", "--raft=etcd"}), "did you mean '@etcd'");
-    expect_refused(result_of(explore_command, {"--swarm", "--raft", root_}), "--raft-source DIR");
-    ::setenv("XDG_CACHE_HOME", (adapter_ + "/builder").c_str(), 1);
+    expect_refused(result_of(explore_command, {"--swarm", "--raft", root}), "--raft-source DIR");
+    ::setenv("XDG_CACHE_HOME", (adapter + "/builder").c_str(), 1);
     expect_refused(with(run_command, {}), "set XDG_CACHE_HOME");
     write("library.json", R"({"builder": 7})");
     expect_refused(with(run_command, {}), "library.json: \"builder\": type must be string");
@@ -110,10 +110,10 @@ TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
 
 TEST_F(NamedLibrary, CoverageCountsEachRunOfACampaign) {
     const CommandResult result =
-        with(explore_command, {"--coverage", "--seeds=1..6", "--no-shrink", "--out", out_});
+        with(explore_command, {"--coverage", "--seeds=1..6", "--no-shrink", "--out", out});
     EXPECT_HAS(result.out, "never ran\n  a.x: vote\ncoverage: 70.0% of the library's statements");
-    EXPECT_HAS(testing::read_file(out_ + "/coverage.tsv"), "a.x\t1\tstep\t8\t7\n");
-    EXPECT_HAS(with(explore_command, {"--resume", out_}).out, "coverage: 70.0%");
+    EXPECT_HAS(testing::read_file(out + "/coverage.tsv"), "a.x\t1\tstep\t8\t7\n");
+    EXPECT_HAS(with(explore_command, {"--resume", out}).out, "coverage: 70.0%");
 }
 
 TEST_F(NamedLibrary, BuilderThatOutlivesItsCommandCannotReachTheNextBuild) {

@@ -27,44 +27,44 @@ Bytes tell_process(const Assignment& assignment) {
 
 class CrewTest : public ::testing::Test {
   protected:
-    CrewTest() { crew_.set_task(tell_process); }
+    CrewTest() { crew.set_task(tell_process); }
 
     void expect_next(Pool& pool, std::uint64_t seed, std::uint64_t input_size = 0) {
         const Outcome outcome = pool.next().value_or(Outcome());
         Reader from(outcome.answer);
-        EXPECT_EQ(processes_.insert(from.u64()).second, outcome.is_alone) << seed;
+        EXPECT_EQ(processes.insert(from.u64()).second, outcome.is_alone) << seed;
         EXPECT_EQ(from.u64(), seed);
         EXPECT_EQ(from.u64(), input_size);
     }
 
-    Crew crew_;
-    std::set<std::uint64_t> processes_;
+    Crew crew;
+    std::set<std::uint64_t> processes;
 };
 
 TEST_F(CrewTest, ServesASearchAndThePoolsThatInterruptItWithOneProcess) {
     constexpr std::size_t large = 1'000'000;
-    Pool search({{0, 1, 30}}, crew_, {.batch = 4});
+    Pool search({{0, 1, 30}}, crew, {.batch = 4});
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         expect_next(search, seed);
-        Pool round({{0, 50, 60}}, crew_,
+        Pool round({{0, 50, 60}}, crew,
                    {.input_of = [](std::uint64_t of) { return Bytes(large + of); }});
         expect_next(round, 50, large + 50);
     }
     EXPECT_FALSE(search.next().has_value());
-    EXPECT_EQ(processes_.size(), 1U);
+    EXPECT_EQ(processes.size(), 1U);
 }
 
 TEST_F(CrewTest, BlamesNoSeedForADeathInARecalledOrder) {
     for (int round = 0; round < 20; ++round) {
-        Pool pool({{0, 100, 101}}, crew_, {.batch = 2});
+        Pool pool({{0, 100, 101}}, crew, {.batch = 2});
         expect_next(pool, 100);
     }
 }
 
 TEST_F(CrewTest, ReplacesAWorkerWhoseProgramHasEnded) {
-    Pool pool({{0, 199, 202}}, crew_, {.batch = 4});
+    Pool pool({{0, 199, 202}}, crew, {.batch = 4});
     for (std::uint64_t seed = 199; seed <= 202; ++seed) expect_next(pool, seed);
-    EXPECT_EQ(processes_.size(), 2U);
+    EXPECT_EQ(processes.size(), 2U);
 }
 
 }  // namespace
