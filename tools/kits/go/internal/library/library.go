@@ -4,6 +4,7 @@
 package library
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -82,6 +83,7 @@ func newJob(request Request) (*job, error) {
 	if err != nil {
 		return nil, err
 	}
+	text = bytes.TrimPrefix(text, []byte("\uFEFF")) // some editors begin a file with this mark
 	if err := json.Unmarshal(text, &j.manifest); err != nil {
 		return nil, fmt.Errorf("%s: %v", name, err)
 	}
