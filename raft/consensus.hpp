@@ -96,7 +96,8 @@ struct Promise {
     enum class Kind : std::uint8_t { none, vote, ack };
     Kind kind = Kind::none;
     Term term;
-    Index match;  // ack: the log matches the leader's up to here
+    Index match;            // ack: the log matches the leader's up to here
+    bool is_fetch = false;  // ack: but only if the leader has the sender's entry at `match`
 };
 
 // Why a server refuses its vote, or rejects entries. Traces store these numbers.
@@ -260,6 +261,9 @@ struct ConsensusFailure {
     std::string relation{};  // only for old programs: it follows the name in the signature
     std::string variant{};   // follows the name in the finding's ID, so it never changes
     NodeId server{};         // the one that failed, if that is known
+    // If a guest has reported a crash as fields. Then `relation` is its message.
+    std::string kind{};
+    std::vector<std::string> frames{};
 };
 
 // Lets consensus look ahead in the state machine, which gets the commands only after a step.
@@ -278,6 +282,12 @@ class StateMachine {
     // Returns how long committed entries must wait now. The replica obeys that for
     // Effects::committed. An implementation that uses Effects::applied must do so itself.
     virtual Duration delay() const { return {}; }
+
+    // Only the harness of a guest asks these two, because no server could know them.
+    // Returns true if this entry of the server's log is committed, or if nobody can tell.
+    virtual bool is_committed(EntryId /*entry*/) const { return true; }
+    // Returns the end of the entries that each new server writes by itself before it takes part.
+    virtual Index first_entries() const { return {}; }
 };
 
 class Consensus {

@@ -27,6 +27,7 @@ constexpr MessageKind message_kinds[] = {
     MessageKind::install_snapshot_reply,
     MessageKind::timeout_now,
     MessageKind::other,
+    MessageKind::append_entries_reply,
 };
 
 bool is_reply(MessageKind kind) {
@@ -56,6 +57,8 @@ std::optional<MessageContent> content_of(const ww_message& message) {
 // A granted vote and an acknowledgement are promises.
 Promise promise_of(const ww_message& message) {
     if (message.accepted != WW_ACCEPTED || message.term == 0) return {};
+    if (message.kind == WW_FETCH)
+        return {Promise::Kind::ack, {message.term}, {message.index}, true};
     if (message.kind == WW_REQUEST_VOTE_REPLY) return {Promise::Kind::vote, {message.term}, {}};
     if (message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY)
         return {Promise::Kind::ack, {message.term}, {message.index}};
@@ -148,7 +151,8 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         Guest::perform(h, "save", demand_of(whole), [&](Guest& g) { g.save(whole); });
     };
     send = [](ww_harness* h, const ww_message* given) {
-        const ww_message whole = complete(*given);
+        ww_message whole = complete(*given);
+        if (whole.kind == WW_FETCH) whole.accepted = WW_ACCEPTED;
         Demand demand;
         demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
@@ -165,11 +169,11 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         Guest::perform(h, "serve_read", {}, [&](Guest& g) { g.serve_read(id, {index}); });
     };
     fail = [](ww_harness* h, const char* reason) {
-        Guest::perform(h, "fail", {}, [&](Guest& g) {
-            const std::string why = reason == nullptr ? "it gave no reason" : reason;
-            g.fail("failure", "reported", why);
-            g.failure_->relation = why;
-        });
+        const char* why = reason == nullptr ? "it gave no reason" : reason;
+        Guest::perform(h, "fail", {}, [&](Guest& g) { g.fail({0, "", why, nullptr, 0}); });
+    };
+    crashed = [](ww_harness* h, const ww_crash* given) {
+        Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
         Guest::perform(h, "take_snapshot", {}, [&](Guest& g) {
@@ -186,6 +190,10 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         Guest::perform(h, "report", {}, [](Guest& g) {
             if (g.server_ != nullptr) g.report();
         });
+    };
+    report_status = [](ww_harness* h, const ww_status* given) {
+        Guest::perform(h, "report_status", {},
+                       [&](Guest& g) { g.call_.report(complete(*given), g.members_.size()); });
     };
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;
@@ -219,6 +227,18 @@ void Guest::fail(std::string name, std::string variant, std::string sentence) {
                                 "", std::move(variant), settings_.self};
 }
 
+void Guest::fail(const ww_crash& crash) {
+    const auto text = [](const char* given) { return std::string(given == nullptr ? "" : given); };
+    const std::string kind = text(crash.kind);
+    const std::string message = text(crash.message);
+    fail("failure", "reported", kind + (kind.empty() || message.empty() ? "" : ": ") + message);
+    failure_->relation = message;
+    failure_->kind = kind;
+    if (crash.frames == nullptr) return;
+    for (const char* frame : std::span(crash.frames, crash.frame_count))
+        failure_->frames.push_back(text(frame));
+}
+
 void Guest::save(ww_save save) {
     if (save.id != 0 && save.id <= last_save_)
         return fail("adapter", "save_id",
@@ -226,7 +246,14 @@ void Guest::save(ww_save save) {
     CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
           save.term, save.voted_for);
     CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
+    // Earlier versions of the header let a save that keeps the log have any count.
+    CHECK(save.first_index != 0 || save.entry_count == 0 || adapter_.functions().header_version < 5,
+          "there is no index 0; if your log begins there, add 1 to each index");
     if (save.first_index == 0) save.entry_count = 0;
+    for (const ww_entry& entry : std::span(save.entries, save.entry_count))
+        CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
+              "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,
+              entry.tag);
     if (save.snapshot.index != 0 || save.compact_index != 0) find_entries();
     last_save_ = std::max(last_save_, save.id);
     const std::size_t first_change = call_.changes.size();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -125,8 +126,13 @@ Observation& Disk::observe(ObservationKind kind, EntryId entry,
     return observation;
 }
 
+// The checkers only compare a command's wrapper, so its hash serves as the tag.
 Entry Disk::encoded(const ww_entry& entry) {
     const ByteView data = view_of(entry.data);
+    if (entry.kind == WW_WRAPPED_COMMAND) {
+        const auto hash = static_cast<std::uint32_t>(hash_text(as_text(data.first(entry.tag))));
+        return encoded({entry.term, WW_COMMAND, hash, bytes_of(data.subspan(entry.tag))});
+    }
     tagged_.resize(tag_size);
     store_le(entry.tag, tagged_.data());
     tagged_.insert(tagged_.end(), data.begin(), data.end());

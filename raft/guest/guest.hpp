@@ -125,6 +125,7 @@ class Guest final : public Consensus {
     void note(std::string_view line);
     void stall(std::uint64_t duration_us, std::string_view place);
     void fail(std::string name, std::string variant, std::string sentence);
+    void fail(const ww_crash& crash);
 
     // -- applying.cpp: what it applies
     void apply(std::uint64_t index, ByteView command);

@@ -170,6 +170,9 @@ struct Step {
     std::uint32_t ordinal = 0;  // the number of earlier steps with the same cause
     Layout layout;
     Spot at;
+    // "ideally": the step states a quality of service, and no promise of Raft. The word isn't part
+    // of `text`, so it changes neither the run nor the ID of a failure.
+    bool is_quality = false;
     friend bool operator==(const Step&, const Step&) = default;
 };
 

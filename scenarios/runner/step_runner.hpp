@@ -51,6 +51,8 @@ class StepRunner {
 
     // Returns the failure of a step. No step runs after it.
     const std::optional<Finding>& failure() const { return failure_; }
+    // Returns the first failure of each step with `ideally`. The steps go on after these.
+    const std::vector<Finding>& missed_qualities() const { return missed_qualities_; }
     // With `lenient on`, returns the first step that failed and was skipped.
     const std::optional<Finding>& first_skipped() const { return first_skipped_; }
     // Returns true if the step of failure() has failed because an operation got no answer in time.
@@ -183,6 +185,7 @@ class StepRunner {
     std::uint64_t answered_operations_ = 0;  // operations without `->`
     std::optional<Finding> failure_;
     std::optional<Finding> first_skipped_;
+    std::vector<Finding> missed_qualities_;
     bool has_missed_answer_ = false;
 };
 
