@@ -26,8 +26,9 @@ include(tools/cmake/openings.cmake)
 # Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
 # those in the folders WITHOUT, which belong to other layers.
 function(whitewater_layer name)
-  cmake_parse_arguments(ARG "" "FOLDER" "WITHOUT;LINKS" ${ARGN})
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${ARG_FOLDER}/*.cpp)
+  cmake_parse_arguments(ARG "" "" "FOLDER;WITHOUT;LINKS" ${ARGN})
+  list(TRANSFORM ARG_FOLDER APPEND /*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${ARG_FOLDER})
   foreach(folder ${ARG_WITHOUT})
     list(FILTER sources EXCLUDE REGEX "^${folder}/")
   endforeach()
@@ -65,7 +66,7 @@ whitewater_layer(trace FOLDER sim/trace
     $<BUILD_INTERFACE:${LIBDEFLATE}> $<INSTALL_INTERFACE:deflate>)
 target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
-whitewater_layer(scenarios FOLDER scenarios/runner
+whitewater_layer(scenarios FOLDER scenarios/runner scenarios/judge
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)

@@ -141,6 +141,15 @@ Replica::State Replica::state_after(const std::optional<raft::Restore>& restore,
     return state;
 }
 
+bool Replica::is_committed(raft::EntryId entry) const {
+    return listener_.checker() == nullptr ||
+           listener_.checker()->is_committed(machine_.id(), entry);
+}
+
+raft::Index Replica::first_entries() const {
+    return listener_.checker() == nullptr ? raft::Index{} : listener_.checker()->first_entries();
+}
+
 void Replica::take_snapshot() {
     snapshot_ = applied_;
     const Bytes state = store_.snapshot();
@@ -193,6 +202,7 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
         promise.term = message.promise.term;
         promise.entry.index = message.promise.match;
         promise.detail = message.precedes_save ? 1 : 0;
+        if (message.promise.is_fetch) promise.detail |= 2U;
         listener_.on_observation(promise);
     }
     const std::string_view words = as_text(bytes.last(message.text_size));
@@ -204,8 +214,9 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     const sim::Seq sent =
         machine_.send(message.to, label, bytes.first(bytes.size() - words.size()));
     if (sent != 0)
-        listener_.on_sent(
-            {machine_.id(), message.to, message.kind, message.term, message.precedes_save}, sent);
+        listener_.on_sent({machine_.id(), message.to, message.kind, message.term,
+                           message.precedes_save, message.index},
+                          sent);
 }
 
 raft::Observation Replica::observation(raft::ObservationKind kind) const {

@@ -43,6 +43,12 @@ class ReplicaListener {
     virtual void on_left(NodeId) {}
     // A thread of its consensus sleeps for this long.
     virtual void on_stall(NodeId, Duration) {}
+    // Follows on_read_served().
+    virtual void on_read_index(const raft::ServedRead&) {}
+
+    // Only somebody who sees the whole cluster can answer these.
+    virtual raft::Index last_acknowledged() const { return {}; }  // to any client
+    virtual const raft::SafetyChecker* checker() const { return nullptr; }
 };
 
 struct ReplicaSettings {
@@ -101,8 +107,9 @@ class Replica : public sim::Process, private raft::StateMachine {
         Asker asker;
         std::string question;  // a key, or an encoded transaction
         bool is_transaction = false;
-        bool is_answered = false;  // by consensus
-        raft::Index at{};          // serve the read once this index is applied
+        bool is_answered = false;    // by consensus
+        raft::Index at{};            // serve the read once this index is applied
+        raft::Index acknowledged{};  // the last write that a client knew of when the read arrived
     };
     // Committed entries that wait for a slow state machine.
     struct LateBatch {
@@ -111,6 +118,8 @@ class Replica : public sim::Process, private raft::StateMachine {
     };
 
     Duration delay() const override { return machine_.apply_delay(); }
+    bool is_committed(raft::EntryId entry) const override;
+    raft::Index first_entries() const override;
     State state_after(const std::optional<raft::Restore>& restore,
                       const std::vector<raft::Committed>& entries) const override;
     void execute_effects();

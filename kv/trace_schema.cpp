@@ -72,6 +72,10 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(of_voters, "of_voters");
     add(to_elect, "to_elect");
     add(to_commit, "to_commit");
+    add(resumes_term, "resumes_term", Type::flag);
+    add(paired_terms, "paired_terms", Type::flag);
+    add(read_index, "read_index");
+    add(acknowledged, "acknowledged");
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");
@@ -133,7 +137,7 @@ sim::Schema trace_schema() {
         {"effect", {"nothing", "executed", "duplicate", "outdated", "opened", "expired"}},
         {"evidence",
          {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
-          "votes_received", "acks_sent", "matches", "configurations", "changes"}},
+          "votes_received", "acks_sent", "matches", "configurations", "changes", "members"}},
         {"operation", {"get", "put", "delete", "append", "cas"}},
         {"result",
          {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none", "refused",

@@ -93,6 +93,12 @@ enum class TraceDetail : std::uint8_t {
     of_voters,
     to_elect,
     to_commit,
+    // of a first `members`: the raft::Traits that matter to a trace
+    resumes_term,
+    paired_terms,
+    // of `read_served`: a raft::ServedRead
+    read_index,
+    acknowledged,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal

@@ -17,8 +17,9 @@ enum class ObservationKind : std::uint8_t {
     role_changed,  // role, term, peer = leader it follows (nobody if unknown)
     term_changed,  // term
     voted,         // term, peer = candidate (nobody: a new term cleared the vote)
-    vote_received,    // a candidate counted a vote: term, peer = voter
-    appended,         // entry, hash = of the log up to and including it, detail = EntryKind
+    vote_received,  // a candidate counted a vote: term, peer = voter
+    appended,       // entry, hash = of the log up to and including it, detail = EntryKind,
+    //   peer = the server itself if this is one of the first entries that it writes alone
     truncated,        // entry.index = first index removed
     commit_advanced,  // entry = last committed, hash = of the log up to it, term = current term
     applied,          // entry, hash = of the state machine after it, detail = its effect, in the
@@ -28,7 +29,7 @@ enum class ObservationKind : std::uint8_t {
     persisted,        // the write `token` and all earlier ones are durable
     vote_sent,        // a granted vote left the machine: term, peer = candidate
     ack_sent,         // an append acknowledgement left: term, peer = leader, entry.index = match
-                      //   For both, detail = 1 if Outgoing::precedes_save
+                      //   For both, detail = 1 if Outgoing::precedes_save; plus 2 for a fetch
     read_confirmed,   // the server may serve reads at entry.index; term
     dropped,          // the server ignored a message: peer = sender, detail = DropReason
     unreported,       // nobody can observe this about the server: detail = Evidence
@@ -60,8 +61,9 @@ enum class Evidence : std::uint8_t {
     matches,         // match_advanced
     configurations,  // configured, as soon as an entry is appended
     changes,         // configured, for each configuration that a leader uses
+    members,         // configured, at all
 };
-inline constexpr std::size_t evidence_count = 13;
+inline constexpr std::size_t evidence_count = 14;
 
 enum class DropReason : std::uint8_t {
     malformed,

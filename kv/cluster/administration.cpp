@@ -54,7 +54,8 @@ void Cluster::report_replaced(NodeId node) {
 }
 
 void Cluster::members_changed() {
-    emitter_.emit_members(membership_.committed());
+    const sim::Seq event = emitter_.emit_members(membership_.committed());
+    safety_.members_committed(membership_.committed(), world_.now(), event);
     settings_.client.servers = configuration().voters();
     if (!settings_.client.readers.is_empty()) settings_.client.readers = configuration().members();
     for (const NodeId id : clients_) {

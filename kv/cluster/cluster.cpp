@@ -51,6 +51,8 @@ Cluster::Cluster(const ClusterSettings& settings)
     if (settings.raft.follower_reads == raft::Switch::on) settings_.client.readers = servers_;
     if (configuration().voters() != servers_) members_changed();
     safety_.declare(settings.quorums);
+    safety_.declare_traits(settings.traits);
+    emitter_.emit_traits(configuration(), settings.traits);
     membership_.declare(settings.quorums);
     for (const raft::QuorumSize size : settings.quorums)
         if (size.voters <= servers_.size()) emitter_.emit_quorum(configuration(), size);
@@ -164,6 +166,7 @@ void Cluster::on_sent(const raft::SentMessage& message, sim::Seq sent) {
 void Cluster::on_proposed(NodeId node, raft::EntryId entry, const Command& command) {
     emitter_.emit_proposed(node, command.op, entry);
     operations_.proposed(entry, command.op);
+    last_proposal_ = std::max(last_proposal_, entry);
     operations_.served(command.op, node, views_[node].role, views_[node].term);
 }
 
@@ -186,6 +189,17 @@ void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& comman
 void Cluster::on_read_served(NodeId node, OperationId op, raft::Index applied) {
     emitter_.emit_read(node, op, applied);
     operations_.served(op, node, views_[node].role, views_[node].term);
+}
+
+void Cluster::on_read_index(const raft::ServedRead& read) {
+    if (world_.recorder().is_tracing()) {
+        sim::DetailList details;
+        details.add(TraceDetail::read_index, read.index.value)
+            .add(TraceDetail::acknowledged, read.acknowledged.value);
+        world_.recorder().annotate(details.view());
+    }
+    safety_.read_served(read, world_.now(), world_.recorder().last());
+    report_new_violations();
 }
 
 // Only the trace needs the deadline. It changes with almost every message from the leader.
@@ -247,6 +261,7 @@ void Cluster::on_result(NodeId client, const Task& task, const OperationResult& 
                              result.term != 0 && result.response.outcome == Outcome::ok;
     if (!was_written) return;
     const raft::EntryId entry{raft::Term{result.term}, raft::Index{result.index}};
+    last_acknowledged_ = std::max(last_acknowledged_, entry.index);
     safety_.acknowledged(entry, result.by, world_.now(), event);
     report_new_violations();
 }

@@ -47,6 +47,7 @@ struct ClusterSettings {
     sim::Sink* trace = nullptr;                     // may be null; must outlive the cluster
     raft::Gravity fail_on = raft::Gravity::advice;  // lighter violations are only advice
     raft::QuorumSizes quorums{};
+    raft::Traits traits{};
 };
 
 class Cluster final : public ReplicaListener, public ClientListener {
@@ -87,6 +88,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // REQUIRES for these two: the server is up, and it isn't paused.
     void take_snapshot(NodeId node);
     void ask(NodeId node, const raft::Input& request);
+    // Tells the checkers what the administrator is about to ask for.
+    void requested(const raft::MemberRequest& request) { safety_.requested(request); }
     // Starts an empty server with the ID of one that has lost its disk, unless some leader could
     // still count on the old one. Returns false if waiting may not help, which needs a consensus
     // without `can_replace`.
@@ -155,6 +158,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void check_converged();
     std::uint64_t largest_snapshot() const { return largest_snapshot_; }  // in bytes, so far
     std::uint64_t elections() const { return elections_; }
+    raft::EntryId last_proposal() const { return last_proposal_; }  // that a leader has appended
 
     void on_observation(const raft::Observation& observation) override;
     void on_sent(const raft::SentMessage& message, sim::Seq sent) override;
@@ -162,6 +166,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_applied(NodeId node, raft::EntryId entry, const Command& command,
                     Store::Taken taken) override;
     void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
+    void on_read_index(const raft::ServedRead& read) override;
+    raft::Index last_acknowledged() const override { return last_acknowledged_; }
+    const raft::SafetyChecker* checker() const override { return &safety_; }
     void on_election_due(NodeId node, LocalTime due) override;
     void on_lease(NodeId node, std::optional<LocalTime> end) override;
     void on_snapshot(std::uint64_t size) override;
@@ -194,6 +201,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     Membership membership_;
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
     std::map<NodeId, Lease> leases_;
+    raft::EntryId last_proposal_;
+    raft::Index last_acknowledged_;
     raft::Term last_led_;  // the highest term that had a leader
     Time unsettled_at_;    // by an election or a committed configuration
     bool has_seen_pre_vote_ = false;

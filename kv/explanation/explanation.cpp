@@ -6,6 +6,7 @@
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/guest_log.hpp"
+#include "kv/observe/membership.hpp"
 
 namespace whitewater::kv {
 
@@ -77,6 +78,9 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
             explanation.sentences.back().log = log.take_lines_of(seq_of(step));
     }
     find_cause(confirmed, explanation);
+    const raft::Traits traits = traits_in(trace);
+    for (Sentence& each : explanation.sentences)
+        each.text = in_terms_of(traits, std::move(each.text));
     return explanation;
 }
 

@@ -100,6 +100,25 @@ raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {
     return sizes;
 }
 
+raft::Traits traits_in(const sim::Trace& trace) {
+    raft::Traits traits;
+    for (const sim::Record& event : trace.records) {
+        if (has_kind(event, TraceKind::recovered)) break;
+        const sim::Details details = trace.details_of(event.seq);
+        traits.resumes_term |= details.find(TraceDetail::resumes_term).has_value();
+        traits.has_paired_terms |= details.find(TraceDetail::paired_terms).has_value();
+    }
+    return traits;
+}
+
+raft::MemberRequest wishes_of(RequestKind kind, NodeSet who, NodeSet learners) {
+    if (kind == RequestKind::add || kind == RequestKind::promote) return {.voters = who};
+    if (kind == RequestKind::add_learner) return {.learners = who};
+    if (kind == RequestKind::remove) return {.absent = who};
+    if (kind != RequestKind::members) return {};
+    return {who, learners, NodeSet::first(max_nodes) - who - learners};
+}
+
 Configuration parse_configuration(std::string_view text) {
     const std::string_view voters = text.substr(0, text.find(','));
     const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");

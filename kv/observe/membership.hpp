@@ -7,8 +7,10 @@
 #include <vector>
 
 #include "kv/observe/server_view.hpp"
+#include "kv/trace_schema.hpp"
 #include "raft/configuration_log.hpp"
 #include "raft/safety/quorums/quorums.hpp"
+#include "raft/safety/safety.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::kv {
@@ -51,6 +53,10 @@ class Membership {
 
 // Returns the sizes of quorums that the Raft of a trace has declared.
 raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace);
+raft::Traits traits_in(const sim::Trace& trace);
+
+// Returns what a request for these servers wants them, and the others, to be.
+raft::MemberRequest wishes_of(RequestKind kind, NodeSet who, NodeSet learners);
 
 // The inverse of describe(). Throws CheckFailure if the text is no configuration.
 raft::Configuration parse_configuration(std::string_view text);

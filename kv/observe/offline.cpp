@@ -77,6 +77,7 @@ class OfflineJudge {
         : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
         safety_.findings().ignore({trace.known.begin(), trace.known.end()});
         safety_.declare(quorum_sizes_in(trace));
+        safety_.declare_traits(traits_in(trace));
         safety_.findings().fail_on(
             raft::gravity_named(trace.fail_on).value_or(raft::default_fail_on(trace.raft)));
     }
@@ -100,8 +101,9 @@ class OfflineJudge {
         }
         if (event.kind == sim::Kind::send && is_node(event.node) && is_node(event.peer)) {
             const auto kind = static_cast<raft::MessageKind>(event.label);
-            return safety_.sent({event.node, event.peer, kind, raft::Term{event.term}}, event.time,
-                                event.seq);
+            return safety_.sent(
+                {event.node, event.peer, kind, raft::Term{event.term}, false, {event.a}},
+                event.time, event.seq);
         }
         if (event.kind == sim::Kind::crash && up_.contains(event.node)) {
             up_.erase(event.node);
@@ -110,6 +112,11 @@ class OfflineJudge {
         if (has_kind(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
         if (has_kind(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
         if (has_kind(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
+        if (has_kind(event, TraceKind::read_served)) add_read(event);
+        if (has_kind(event, TraceKind::requested)) add_request(event);
+        if (has_kind(event, TraceKind::members))
+            safety_.members_committed({entry_of(event), configuration_of(trace_, event.seq)},
+                                      event.time, event.seq);
         if (has_kind(event, TraceKind::converged))
             safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
                               event.seq);
@@ -145,6 +152,25 @@ class OfflineJudge {
         if (call == ordinals_.end()) return;
         safety_.findings().add(raft::Check::exactly_once,
                                executed_again(call->second.first, call->second.second, event));
+    }
+
+    // Older traces lack the details of these two.
+    void add_read(const sim::Record& event) {
+        const sim::Details details = trace_.details_of(event.seq);
+        const auto index = [&](TraceDetail key) {
+            return raft::Index{static_cast<std::uint64_t>(details.find(key).value_or(0))};
+        };
+        if (details.is_empty()) return;
+        safety_.read_served(
+            {event.node, index(TraceDetail::read_index), index(TraceDetail::acknowledged)},
+            event.time, event.seq);
+    }
+
+    void add_request(const sim::Record& event) {
+        const sim::Details details = trace_.details_of(event.seq);
+        if (details.is_empty()) return;
+        safety_.requested(wishes_of(RequestKind{event.label}, details.nodes(sim::DetailKey::nodes),
+                                    details.nodes(TraceDetail::learners)));
     }
 
     void add_call(const sim::Record& event, std::string_view text) {

@@ -156,6 +156,14 @@ sim::Seq TraceEmitter::emit_stall(NodeId node, Duration duration) {
     return timeline_.recorder.record(std::move(event));
 }
 
+void TraceEmitter::emit_traits(const raft::Configuration& first, const raft::Traits& traits) {
+    sim::DetailList details;
+    if (traits.resumes_term) details.add(TraceDetail::resumes_term, true);
+    if (traits.has_paired_terms) details.add(TraceDetail::paired_terms, true);
+    if (!details.view().is_empty())
+        record_with(first, record(TraceKind::members, nobody), timeline_.recorder, details);
+}
+
 sim::Seq TraceEmitter::emit_converged() {
     return timeline_.recorder.record(record(TraceKind::converged, nobody));
 }

@@ -7,6 +7,7 @@
 #include "kv/observe/server_view.hpp"
 #include "kv/trace_schema.hpp"
 #include "raft/configuration_log.hpp"
+#include "raft/judge/traits.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/names.hpp"
 #include "raft/safety/quorums/quorums.hpp"
@@ -40,6 +41,7 @@ class TraceEmitter {
     sim::Seq emit_request(std::string_view text, RequestKind kind, const raft::Configuration& who,
                           std::optional<Duration> lasting);
     sim::Seq emit_stall(NodeId node, Duration duration);
+    void emit_traits(const raft::Configuration& first, const raft::Traits& traits);
     sim::Seq emit_converged();
     // `ordinal` counts the violations of this check, from 1. The first form leads to no finding.
     sim::Seq emit_violation(std::string_view text);

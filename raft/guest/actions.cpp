@@ -308,9 +308,9 @@ void Guest::report() {
     ww_status status{};
     status.struct_size = sizeof status;
     adapter_.functions().status(server_, &status);
-    const Index committed{std::max(status.commit_index, status.applied_index)};
+    const Index applied{status.applied_index};
     // Within a call, the log may still have entries that a later save replaces.
-    if (!harness_->is_in_call && committed > reporter_.bootstrapped()) apply_others(committed);
+    if (!harness_->is_in_call && applied > reporter_.bootstrapped()) apply_others(applied);
     call_.report(status, members_.size());
 }
 

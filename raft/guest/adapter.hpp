@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
+#include "raft/judge/traits.hpp"
 #include "raft/types.hpp"
 #include "sim/base/bytes.hpp"
 
@@ -50,6 +51,7 @@ class Adapter {
     bool supports(std::uint64_t feature) const { return (raft_.supports & feature) != 0; }
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
     std::vector<Option> options() const;
+    Traits traits() const;
 
     // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.
     void* start(ww_harness& harness, const ww_start& from) const;

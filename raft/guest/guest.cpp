@@ -276,6 +276,7 @@ void Guest::end_call() {
     const ww_status& status = latest_status();
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
     said_applied_ = {status.applied_index};
+    may_follow_commit_ = true;
     lease_end_us_ = std::min(lease_end_us_, static_cast<std::int64_t>(status.lease_end_us));
     if (adapter_.needs(WW_NEEDS_SAVES_FIRST))
         std::stable_partition(call_.actions.begin(), call_.actions.end(), [](const auto& action) {
@@ -321,7 +322,9 @@ void Guest::synced(const Synced& sync) {
         last = saves_.front().last;
     }
     reporter_.persisted(durable_, last);
+    may_follow_commit_ = false;  // not before the checkers know of this save
     go_on();
+    may_follow_commit_ = true;
 }
 
 // Plays more of the call, or delivers one event that had to wait. So the state machine has all
@@ -329,6 +332,7 @@ void Guest::synced(const Synced& sync) {
 void Guest::go_on() {
     if (is_blocked()) return;
     if (call_.leaves || played_ < call_.actions.size()) return play();
+    if (has_open_commit()) return follow_commit();
     if (saved_ != 0) return deliver({WW_SAVED, {}, std::exchange(saved_, 0)});
     if (is_early_state_due()) {
         const Snapshot state = *std::exchange(early_state_, std::nullopt);
@@ -347,7 +351,8 @@ void Guest::go_on() {
 void Guest::conclude() {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
-    const bool has_work = is_busy() || saved_ != 0 || !waiting_.empty() || is_early_state_due();
+    const bool has_work =
+        is_busy() || saved_ != 0 || !waiting_.empty() || is_early_state_due() || has_open_commit();
     effects_->has_more = failure_ || (has_work && !is_blocked() && !effects_->has_left);
     const std::uint64_t every = settings_.snapshot_every;
     const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||

@@ -50,7 +50,10 @@ class Guest final : public Consensus {
     void step(LocalTime now, const Input& input, Effects& effects) override;
     void resume(Effects& effects) override;
 
-    void attach(const StateMachine& machine) override { state_machine_ = &machine; }
+    void attach(const StateMachine& machine) override {
+        state_machine_ = &machine;
+        reporter_.attach(machine);
+    }
     std::string stacks() const override;
 
     // Not used: Effects::applied says what to apply.
@@ -149,6 +152,8 @@ class Guest final : public Consensus {
     void play(const Refused& refused);
     void play(const ReadAnswer& answer);
     void play(const Call::Reporting& reporting);
+    bool has_open_commit() const;
+    void follow_commit();
     void place_commands(Call::Part changes);
     ByteRange copy_out(ByteRange range);
 
@@ -177,6 +182,7 @@ class Guest final : public Consensus {
     std::int64_t next_retirement_us_ = 0;
     NodeId successor_;  // of the latest try to retire
 
+    bool may_follow_commit_ = false;  // a call or a save has ended since follow_commit()
     Token durable_;
     Token blocked_until_;          // the last blocking save
     std::deque<Save> saves_;       // that are not durable yet

@@ -50,6 +50,7 @@ class Observer {
     // Reports a new configuration, which is from `entry`.
     void configuration(const ww_status& status, EntryId entry);
     // Returns false if the match indexes show that the last reported voters can't commit `index`.
+    // Only older programs call it.
     bool could_commit(const ww_status& status, Index index) const;
     // Returns true if it has reported that its last configuration is committed.
     bool is_settled() const { return commit_ >= configured_.index; }
@@ -57,6 +58,7 @@ class Observer {
     // Reports that nobody can observe this.
     void missing(Evidence evidence);
 
+    NodeId self() const { return self_; }
     // These return what it has reported last.
     Role role() const { return role_; }
     Term term() const { return term_; }

@@ -99,6 +99,24 @@ void Guest::play(const Call::Reporting& reporting) {
     lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
 }
 
+// Returns true if the last commit index doesn't count yet, or covers a next entry without a
+// command.
+bool Guest::has_open_commit() const {
+    if (!may_follow_commit_ || failure_) return false;
+    const Index claimed{latest_status().commit_index};
+    if (claimed <= std::max(applied_, reporter_.bootstrapped())) return false;
+    return claimed > observer_.commit() || skip_others(disk_.log(), claimed) > applied_;
+}
+
+// The checkers now know all actions so far, so the commit index may have become true. An adapter
+// need not mention entries without a command, so the state machine passes those that it covers.
+void Guest::follow_commit() {
+    may_follow_commit_ = false;
+    reporter_.reports(latest_status());
+    apply_others(observer_.commit());
+    play();
+}
+
 ByteRange Guest::copy_out(ByteRange range) {
     return append(part_of(call_.bytes, range), effects_->bytes);
 }

@@ -1,7 +1,8 @@
-// Infers the order of roles, commits, and configurations within a call.
+// Places roles, commits, and configurations among the actions of a call.
 #include "raft/guest/reporter.hpp"
 
 #include <algorithm>
+#include <span>
 
 namespace whitewater::raft::guest {
 
@@ -51,47 +52,59 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
     show_members(status);
 }
 
-// Messages carry the commit index, so no receiver may know it before the checkers do.
+// A message relies on the commit index that it shows. If the adapter shows none, any message of a
+// leader may carry the one that it last reported.
 void Reporter::sends(std::size_t at, const Outgoing& message) {
     const ww_status& status = call_.status_from(at);
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
         observer_.role() != Role::leader && leads_in(status, message.term))
         observer_.role(status);
-    const Index commit{status.commit_index};
-    if (observer_.role() == Role::leader && commit > observer_.commit() && commit < first_hidden())
-        show_knowledge(status, commit);
+    has_sent_ = true;
+    shows_commits_ |= message.kind == MessageKind::append_entries && message.content;
+    const Index shown = message.content ? message.content->commit : Index{};
+    // If the message is held, or is ahead of the log that we know, its receiver will be judged.
+    if (message.after > durable_ || shown > disk_.log().last().index) return;
+    if (observer_.role() == Role::leader)
+        show_commit(status, shows_commits_ ? shown : std::min(claimed_, disk_.log().last().index));
+    else if (shown > observer_.commit())
+        show_commit(status, shown);
 }
 
+// All that it applies before its next save counts as one commit.
 void Reporter::relies_on(std::size_t at, Index index) {
     if (index <= observer_.commit()) return;
     const ww_status& status = call_.status_from(at);
     show_log_up_to(status, index);
     if (leads_in(status, observer_.term())) observer_.role(status);
-    // If a later save brings more to commit, then what it applies until that one is committed now.
-    Index commit{status.commit_index};
-    if (const Index hidden = first_hidden(); commit >= hidden) {
-        commit = index;
-        for (const Applied& each : call_.applied)
-            if (each.entry.index < hidden) commit = std::max(commit, each.entry.index);
-    }
     if (status.commit_index == 0 && index > bootstrapped_) observer_.missing(Evidence::commits);
-    if (commit > observer_.commit()) show_knowledge(status, commit);
+    for (; at < call_.actions.size() && index.value < status.commit_index; ++at) {
+        if (std::holds_alternative<Call::Saving>(call_.actions[at])) break;
+        const auto* applying = std::get_if<Call::Applying>(&call_.actions[at]);
+        if (applying != nullptr && applying->entries.end > 0)
+            index = std::max(index, call_.applied[applying->entries.end - 1].entry.index);
+    }
+    show_commit(status, index);
 }
 
 void Reporter::reports(const ww_status& status) {
-    const Index commit{status.commit_index};
-    if (commit > observer_.commit()) show_log_up_to(status, commit);
+    claimed_ = {status.commit_index};
     const bool is_elected = status.role == WW_LEADER && observer_.role() != Role::leader;
-    waits_to_lead_ = is_elected && own_vote_ > durable_ && commit <= observer_.commit();
+    waits_to_lead_ = is_elected && own_vote_ > durable_;
     if (waits_to_lead_) return observer_.term({status.term});
     if (is_elected) observer_.role(status);
-    if (commit > observer_.commit()) show_knowledge(status, commit);
+    // A server that takes up members when it applies their entry relies on that entry.
+    const bool may_have_applied =
+        adapter_.supports(WW_APPLIES_MEMBERS) && claimed_ > observer_.commit();
+    show_commit(status,
+                may_have_applied ? source_of_members(status).value_or(EntryId{}).index : Index{});
     if (observer_.role() == Role::leader && Term{status.term} != observer_.term())
         observer_.step_down();
     observer_.role(status);
-    observer_.knowledge(status, disk_.log(), bootstrapped_);
+    ww_status counted = status;
+    counted.commit_index = std::min(claimed_, observer_.commit()).value;
+    observer_.knowledge(counted, disk_.log(), bootstrapped_);
     show_members(status);
-    settled_ = std::min(durable_last_, commit);
+    settled_ = std::min(durable_last_, claimed_);
     has_reported_ = true;
 }
 
@@ -112,16 +125,26 @@ void Reporter::show_changes(const ww_status& status, Call::Part changes) {
     const auto last = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.end);
     const Term term = last->term;
     if (observer_.role() == Role::leader && !leads_in(status, observer_.term()) &&
-        (term > observer_.term() || std::any_of(first, last, removes_entries))) {
-        const Index commit{status.commit_index};
-        if (commit > observer_.commit() && commit < first_hidden()) show_knowledge(status, commit);
+        (term > observer_.term() || std::any_of(first, last, removes_entries)))
         observer_.step_down();
-    }
     if (term > observer_.term()) observer_.term(term);
     const bool follows = status.role == WW_FOLLOWER || status.role == WW_LEARNER;
     if (follows && observer_.role() != Role::leader && Term{status.term} == observer_.term())
         observer_.role(status);
-    for (auto change = first; change != last; ++change) observer_.wrote(*change);
+    // An entry of the current term may be a leader's, its own or another server's.
+    const bool may_have_leader =
+        status.role == WW_LEADER || status.leader != 0 || last->peer == observer_.self();
+    for (Observation change : std::span(first, last)) {
+        const bool is_first = !has_sent_ && change.kind == ObservationKind::appended &&
+                              EntryKind{change.detail} != EntryKind::command &&
+                              (change.entry.term < term || !may_have_leader) &&
+                              change.entry.index == next(written_alone_);
+        if (is_first) {
+            change.peer = observer_.self();
+            written_alone_ = change.entry.index;
+        }
+        observer_.wrote(change);
+    }
     shown_ = changes.end + 1;
 }
 
@@ -145,41 +168,46 @@ Index Reporter::first_hidden() const {
     return first;
 }
 
-// Reports a higher commit index, and the members that were counted for it.
-void Reporter::show_knowledge(const ww_status& status, Index commit) {
-    if (observer_.role() == Role::leader && Term{status.term} != observer_.term() &&
-        hears_a_leader())
-        observer_.step_down();
-    if (!adapter_.supports(WW_APPLIES_MEMBERS)) {
+bool Reporter::is_committed(Index index) const {
+    return index < first_hidden() && index >= disk_.log().base().index &&
+           (machine_ == nullptr || machine_->is_committed(disk_.log().id_at(index)));
+}
+
+Index Reporter::first_entries() const {
+    return std::max(bootstrapped_, machine_ == nullptr ? Index{} : machine_->first_entries());
+}
+
+// Reports the commit index of the status if it is true, and otherwise the part that is relied on.
+void Reporter::show_commit(const ww_status& status, Index relied_on) {
+    Index commit = std::min(Index{status.commit_index}, relied_on);
+    const Index saved = std::min(Index{status.commit_index}, disk_.log().last().index);
+    if (saved > std::max(commit, observer_.commit()) && is_committed(saved)) commit = saved;
+    if (commit <= observer_.commit()) return;
+    show_log_up_to(status, commit);
+    if (!adapter_.supports(WW_APPLIES_MEMBERS) || status.members == nullptr) {
         show_members(status);
     } else if (const std::optional<EntryId> source = source_of_members(status);
-               source && source->index > bootstrapped_ && source->index < commit) {
+               source && source->index > first_entries() && source->index < commit) {
         // It may have applied the new members and then committed more by counting those.
         observer_.missing(Evidence::configurations);
     }
-    if (commit > observer_.commit()) observer_.commit(commit, disk_.log(), bootstrapped_);
+    observer_.commit(commit, disk_.log(), bootstrapped_);
 }
 
-// A leader may have committed one configuration and appended the next. Then the commit is first,
-// unless only the new voters can have made it.
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
+    // No list means the initial members, but not after it has committed others.
+    const Index in_force{adapter_.supports(WW_APPLIES_MEMBERS) ? status.applied_index
+                                                               : status.commit_index};
+    if (status.members == nullptr && disk_.configured_at(in_force).index > first_entries())
+        observer_.missing(Evidence::members);
     const std::optional<EntryId> source = source_of_members(status);
     // It waits until a save brings the new entry, or removes the one in use.
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
-    const bool is_first = source->index <= bootstrapped_;
+    const bool is_first = source->index <= first_entries();
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);
     if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
-    if (observer_.role() == Role::leader && !observer_.is_settled()) {
-        Index commit{status.commit_index};
-        if (commit >= source->index)
-            commit = std::max(observer_.configured().index,
-                              disk_.log().first_with_term_at_least(observer_.term()));
-        if (commit > observer_.commit() && commit < source->index &&
-            observer_.could_commit(status, commit))
-            observer_.commit(commit, disk_.log(), bootstrapped_);
-    }
     observer_.configuration(status, is_first ? EntryId{} : *source);
 }
 
@@ -209,12 +237,8 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
 bool Reporter::may_have_passed_one_before(EntryId source, const ww_status& status) const {
     if (observer_.role() != Role::leader || adapter_.supports(WW_APPLIES_MEMBERS)) return false;
     const Index durable = disk_.configured_at(durable_last_).index;
-    const Index known = std::max({observer_.configured().index, settled_, bootstrapped_});
+    const Index known = std::max({observer_.configured().index, settled_, first_entries()});
     return known < durable && durable < source.index && durable.value <= status.commit_index;
-}
-
-bool Reporter::hears_a_leader() const {
-    return is_from_a_leader(call_.message) || call_.message == MessageKind::other;
 }
 
 }  // namespace whitewater::raft::guest

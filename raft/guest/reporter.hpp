@@ -11,13 +11,17 @@
 
 namespace whitewater::raft::guest {
 
-// A status comes only after the actions, and one call may hold several steps of a library. So this
-// class infers an order in which a correct server could have taken them. It moves only changes of
-// the server's memory, never an action:
+// A status comes only after the actions, and one call may hold several steps of a library. This
+// class moves only changes of the server's memory, never an action:
 //
 // - A server leads from the first action that only a leader can make, or else from its status.
-// - A leader steps down as late as possible, so it has committed before.
 // - Entries are in the log before they are committed or applied, even if their save comes later.
+// - A commit index counts once it is true, or once something relies on it.
+//
+// The last rule needs no guess about when the index rose. The only voter n1 appends entry 7, and
+// raises its commit index to 7 before it saves. That has harmed nobody, so the checkers hear of it
+// when the save has ended. But if n1 applies entry 7 before that, or tells a learner of the commit,
+// they hear of it at that action, and object.
 //
 // `at` is the position of the action that is about to take effect.
 class Reporter {
@@ -29,6 +33,9 @@ class Reporter {
     // Entries up to `last` were there, and committed, before the first start.
     void set_bootstrapped(Index last) { bootstrapped_ = last; }
     Index bootstrapped() const { return bootstrapped_; }
+
+    // The machine knows what is committed in fact. Without one, every commit index is true.
+    void attach(const StateMachine& machine) { machine_ = &machine; }
 
     void begin_call() { shown_ = 0; }
     void saves(std::size_t at, const Call::Saving& saving);
@@ -43,18 +50,25 @@ class Reporter {
     void show_changes(const ww_status& status, Call::Part changes);
     void show_log_up_to(const ww_status& status, Index index);
     Index first_hidden() const;
-    void show_knowledge(const ww_status& status, Index commit);
+    void show_commit(const ww_status& status, Index relied_on);
+    bool is_committed(Index index) const;
+    Index first_entries() const;
     void show_members(const ww_status& status);
     std::optional<EntryId> source_of_members(const ww_status& status) const;
     bool may_have_passed_one_before(EntryId source, const ww_status& status) const;
-    bool hears_a_leader() const;
 
     const Adapter& adapter_;
     const Call& call_;
     const Disk& disk_;
     Observer& observer_;
+    const StateMachine* machine_ = nullptr;
     Index bootstrapped_;
-    std::size_t shown_ = 0;  // the count of the call's changes that were reported
+    Index
+        written_alone_;  // the end of the entries that it may have made up itself, as a new server
+    bool has_sent_ = false;
+    bool shows_commits_ = false;  // its messages have the optional fields
+    Index claimed_;               // the commit index of its last status
+    std::size_t shown_ = 0;       // the count of the call's changes that were reported
     Token durable_;
     Index durable_last_;
     Index settled_;  // the log was durable and committed up to here at the last status

@@ -11,7 +11,7 @@ void Checkers::observe(const Observation& o) {
     ObservedServer& s = server(o.node);
     switch (o.kind) {
         case ObservationKind::recovered:
-            known_hazards_.restarted(o.node, {o.term, o.peer});
+            ledger_.restarted(o.node, {o.term, o.peer});
             return recovered(s, o);
         case ObservationKind::role_changed:
             return role_changed(s, o);
@@ -52,8 +52,8 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::leased:
             return leased(s, Time{static_cast<std::int64_t>(o.hash)});
         case ObservationKind::unreported:
-            return findings_.skip_without(static_cast<Evidence>(o.detail));
-        case ObservationKind::read_confirmed:  // covered by the linearizability checker
+            return findings().skip_without(static_cast<Evidence>(o.detail));
+        case ObservationKind::read_confirmed:  // judged when the read is served
         case ObservationKind::transferring:
         case ObservationKind::overloaded:
         case ObservationKind::dropped:
@@ -68,7 +68,25 @@ const Checkers::Election* Checkers::election_in(Term term) const {
     return nullptr;
 }
 
-void Checkers::add_violation(Check check, Gravity gravity, ViolationDetails details) {
+ObservedCluster Checkers::observed() const {
+    const auto can_commit = [this](NodeSet holders, Index index) {
+        for (const Configuration& members : {configuration_at(committed_, index).configuration,
+                                             configurations_.back().configuration})
+            if (is_majority(holders, members) || quorums_.is_declared_enough(holders, members))
+                return true;
+        return false;
+    };
+    const auto voters_from = [this](Index index) {
+        const ConfigurationEntry& first = configuration_at(committed_, index);
+        NodeSet voters;
+        for (const ConfigurationEntry& each : configurations_)
+            if (each.id.index >= first.id.index) voters = voters | each.configuration.voters();
+        return voters;
+    };
+    return {servers_, committed_, committed_in_, can_commit, voters_from};
+}
+
+Violation Checkers::violation_at_event(Check check, ViolationDetails details) {
     Violation violation = violation_of(check, details.variant, std::move(details.sentence));
     std::erase(details.involved, nobody);
     details.involved.erase(std::unique(details.involved.begin(), details.involved.end()),
@@ -76,15 +94,13 @@ void Checkers::add_violation(Check check, Gravity gravity, ViolationDetails deta
     if (!details.involved.empty())
         violation.signature =
             old_signature(violation.id, {name_of(server(details.involved.front()).role)});
-    violation.gravity = gravity;
     violation.at = now_;
     violation.event = event_;
     violation.involved = std::move(details.involved);
     violation.entries = std::move(details.entries);
     violation.events = {event_};
     if (details.earlier_event != 0) violation.events.push_back(details.earlier_event);
-    if (findings_.ignores_any()) return add_unless_it_follows(check, std::move(violation));
-    findings_.add(check, std::move(violation));
+    return violation;
 }
 
 // Keeps what is not committed, because later entries may still be compared with it.

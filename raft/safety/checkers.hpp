@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "raft/configuration_log.hpp"
+#include "raft/judge/ledger.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/entries.hpp"
 #include "raft/safety/findings.hpp"
-#include "raft/safety/known/known_hazards.hpp"
 #include "raft/safety/observed_server.hpp"
 #include "raft/safety/quorums/quorums.hpp"
 #include "raft/safety/safety.hpp"
@@ -29,15 +29,24 @@ struct ViolationDetails {
     std::vector<NodeId> involved;
     std::vector<EntryId> entries{};
     std::uint64_t earlier_event = 0;  // the one that it conflicts with; 0: none or unknown
+    std::string danger{};  // follows the sentence, unless the judge finds that there is none
+
+    ViolationDetails with_danger(std::string text) && {
+        danger = std::move(text);
+        return std::move(*this);
+    }
 };
 
-// Says why a violation can do no harm in its situation, which makes it advice. It continues the
-// words "That is harmless". If it is empty, the violation has the gravity of its check.
-using Excuse = std::string_view;
+// Returns the end of a violation's text, with a space before it: the danger, or why there is none.
+inline std::string outlook(Excuse excuse, std::string_view danger = {}) {
+    if (!excuse.empty()) return fmt::format(" That is harmless {}.", excuse);
+    return danger.empty() ? "" : fmt::format(" {}", danger);
+}
 
 // Implements SafetyChecker with two kinds of methods. A method named after an event, such as
 // voted(), runs the checks that the event concerns and then records the event. A method named after
-// a check compares, reports a violation if there is one, and changes nothing else.
+// a check compares, reports a violation if there is one, and changes nothing else. It forgives
+// nothing: it names the facts, and raft/judge/table.cpp decides.
 class Checkers {
   public:
     explicit Checkers(const Configuration& first)
@@ -59,30 +68,45 @@ class Checkers {
     void crashed(ObservedServer& server);
     void converged(NodeSet nodes);
     void prune(Index first_kept);
-    std::string known_cause_of(Symptom symptom) const;
+    void read_covers_writes(const ServedRead& read);
+    void requested(const MemberRequest& request);
+    void members_as_requested(const ConfigurationEntry& committed);
+    bool is_committed(const ObservedServer& s, EntryId entry) const;
+    Index first_entries() const { return first_entries_.index; }
+    std::string known_cause_of(Symptom symptom) const {
+        return ledger_.known_cause_of(symptom, observed());
+    }
 
     ObservedServer& server(NodeId id) { return servers_[id.value]; }
-    Findings& findings() { return findings_; }
+    Findings& findings() { return ledger_.findings; }
+    Traits& traits() { return ledger_.traits; }
     Quorums& quorums() { return quorums_; }
     std::uint64_t comparisons(Check check) const {
-        return findings_.is_skipped(check) ? 0 : comparisons_[static_cast<std::size_t>(check)];
+        return is_skipped(check) ? 0 : comparisons_[static_cast<std::size_t>(check)];
     }
 
     void count_comparison(Check check) { ++comparisons_[static_cast<std::size_t>(check)]; }
-    // Reports a violation of `check`. Calls `describe` for the details only if they will be kept.
+    // Reports a violation of `check` to the judge. Calls `describe` for the details only if they
+    // will be kept.
     template <class Describe>
     void report(Check check, Describe describe) {
-        report(check, {}, describe);
+        report_with(check, {}, describe);
     }
     template <class Describe>
+    void report_with(Check check, Facts facts, Describe describe) {
+        const std::optional<Excuse> excuse = ledger_.excuse_for(check, facts);
+        if (!excuse) return;
+        report(check, *excuse, [&] {
+            ViolationDetails details = describe();
+            details.sentence += outlook(*excuse, details.danger);
+            return details;
+        });
+    }
+    // The same for a violation that has been judged.
+    template <class Describe>
     void report(Check check, Excuse excuse, Describe describe) {
-        const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
-        if (findings_.fails(gravity)) {
-            if (!findings_.has_room(check, gravity)) return findings_.count_only(check);
-        } else if (gravity == Gravity::advice && !advised_.insert({check, excuse}).second) {
-            return;
-        }
-        add_violation(check, gravity, describe());
+        if (ledger_.wants(check, excuse))
+            ledger_.add(violation_at_event(check, describe()), excuse, observed());
     }
 
   private:
@@ -96,6 +120,7 @@ class Checkers {
         NodeId leader;
         Term term;
         bool is_repeated = false;  // it led that term before a restart, too
+        Facts facts{};             // about that restart
     };
     // A write that succeeded according to the server that answered the client.
     struct AcknowledgedWrite {
@@ -113,12 +138,14 @@ class Checkers {
     void role_changed(ObservedServer& s, const Observation& o);
     void elected(ObservedServer& s);
     void election_safety(const ObservedServer& s);
-    void election_safety_of_restart(const ObservedServer& s, Term term, Excuse excuse);
+    void election_safety_of_restart(const ObservedServer& s, Term term, Facts facts);
     void quorum_recount_of_votes(ObservedServer& s);
     void quorum_recount_of_sizes(const ObservedServer& s);
     void quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId listener);
     void voted(ObservedServer& s, CastVote vote);
     void vote_once_per_term(const ObservedServer& s, CastVote vote);
+    void keeps_saved_vote(const ObservedServer& s, CastVote written);
+    bool is_for_winner(CastVote vote) const;
     void vote_received(ObservedServer& s, NodeId voter, Term term);
     void counts_votes_sent(ObservedServer& s, NodeId voter, Term term);
     void monotonic_term(const ObservedServer& s, Term term);
@@ -139,7 +166,7 @@ class Checkers {
     std::string leadership_of(const ObservedServer& s) const;
     void leader_append_only(const ObservedServer& s, Index from);
     void log_matching(EntryId entry, const KnownEntry& reported, const KnownEntry& known,
-                      Excuse excuse);
+                      Facts facts);
     bool contiguous_log(ObservedServer& s, EntryId entry);
     void contiguous_log_of_terms(const ObservedServer& s, EntryId entry);
     void removes_only_conflicts(ObservedServer& s, Index from);
@@ -151,6 +178,7 @@ class Checkers {
     void extend_committed(const ObservedServer& s, EntryId entry, Term in);
     void leader_completeness_at_election(const ObservedServer& s);
     void leader_completeness_at_commit(const ObservedServer& s, EntryId entry, Term in);
+    NodeSet confirmed_copies(const ObservedServer& s, EntryId entry) const;
     void quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry);
     void commits_own_term_only(const ObservedServer& s, EntryId entry);
     void leader_commits_first(const ObservedServer& s, EntryId entry);
@@ -160,13 +188,12 @@ class Checkers {
     // -- quorums/commitment.cpp: what is committed in fact
     // Returns the term in which this entry of the server's log was committed. Returns nullopt if it
     // isn't committed, or if the committed log reaches its index already.
-    std::optional<Term> term_of_commit(const ObservedServer& s, EntryId entry);
-    Excuse excuse_for_commit(const ObservedServer& s, EntryId entry);
+    std::optional<Term> term_of_commit(const ObservedServer& s, EntryId entry) const;
+    Facts facts_of_commit(const ObservedServer& s, EntryId entry);
     // Adds the entry to the committed log if it is committed, although nobody has said so.
     void discover_commit(const ObservedServer& s, EntryId entry);
     void discover_committed_changes(const ObservedServer& s, EntryId before);
-    void discover_unclaimed_commit(const ObservedServer& s, EntryId entry);
-    bool had_quorum_in_its_term(EntryId entry);
+    bool had_quorum_in_its_term(EntryId entry) const;
     bool is_with_all_voters(const ObservedServer& s, EntryId entry) const;
     // Returns the configurations with which a candidate that lacks the entry may stand.
     std::vector<ConfigurationEntry> configurations_without(EntryId entry) const;
@@ -175,7 +202,7 @@ class Checkers {
     // -- states.cpp: what is applied
     void applied(ObservedServer& s, const Observation& o);
     bool state_machine_safety_of_commits(const ObservedServer& s, EntryId entry);
-    void state_machine_safety_of_order(const ObservedServer& s, Index index, Excuse excuse);
+    void state_machine_safety_of_order(const ObservedServer& s, Index index, Facts facts);
     bool state_machine_safety_of_entries(const ObservedServer& s, EntryId entry);
     void state_machine_safety_of_states(const ObservedServer& s, Index index, std::uint64_t hash);
     void apply_within_commit(const ObservedServer& s, Index index);
@@ -186,6 +213,8 @@ class Checkers {
     void match_advanced(ObservedServer& s, const Observation& o);
     bool persisted_before_sent_of_vote(const ObservedServer& s, const Observation& o);
     bool persisted_before_sent_of_ack(const ObservedServer& s, const Observation& o);
+    EntryId leaders_entry(Term term, Index index) const;
+    Facts facts_of_late_ack(const ObservedServer& s, const Observation& o) const;
     bool persisted_before_sent_of_request(const ObservedServer& s, const SentMessage& request);
     void match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match);
     void monotonic_match(const ObservedServer& s, NodeId follower, Index match);
@@ -227,7 +256,7 @@ class Checkers {
                                        const Configuration& before);
     bool may_use_earlier_entry(const ObservedServer& s, EntryId entry) const;
     bool uses_removed_configuration(const ObservedServer& s) const;
-    void latest_configuration(const ObservedServer& s, Excuse otherwise);
+    void latest_configuration(const ObservedServer& s, Facts facts);
     // Returns the configuration whose voters the server has to count.
     const Configuration& counted_by(const ObservedServer& s) const;
     bool is_majority_for(const ObservedServer& s, NodeSet nodes) const;
@@ -244,15 +273,14 @@ class Checkers {
     void exclusive_lease_at_commit(const ObservedServer& s, Term in);
     void exclusive_lease_of_holders(const ObservedServer& s);
 
-    // -- known/consequences.cpp
-    ObservedCluster observed() const;
-    void add_unless_it_follows(Check check, Violation violation);
-
     // -- checkers.cpp
+    ObservedCluster observed() const;
+    bool has(EvidenceSet evidence) const { return ledger_.findings.has(evidence); }
+    bool is_skipped(Check check) const { return ledger_.findings.is_skipped(check); }
     // Returns the first election of that term, or nullptr if there was none.
     const Election* election_in(Term term) const;
     EntryId committed_at(Index index) const { return {committed_.term_at(index), index}; }
-    void add_violation(Check check, Gravity gravity, ViolationDetails details);
+    Violation violation_at_event(Check check, ViolationDetails details);
 
     std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID
     std::vector<EntryId> configurations_in_doubt_;
@@ -269,9 +297,10 @@ class Checkers {
     std::vector<AcknowledgedWrite> uncommitted_;  // acknowledged, but not committed so far
     Index first_kept_{1};
 
-    Findings findings_;
-    KnownHazards known_hazards_;
-    std::set<std::pair<Check, Excuse>> advised_;  // advice that doesn't fail is described once
+    EntryId first_entries_;  // the last of those that each new server writes by itself
+    std::optional<MemberRequest>
+        requested_;  // the first members and all requests, once there is one
+    Ledger ledger_;
     std::array<std::uint64_t, check_count> comparisons_{};
     Time now_;
     std::uint64_t event_ = 0;
@@ -305,12 +334,6 @@ inline std::string end_of(const TermRuns& log) {
     // The term is unknown if the log has no entries after its base.
     if (last.term == Term{}) return fmt::format("ended at index {}", last.index.value);
     return "ended with entry " + text(last);
-}
-
-// Returns the end of a violation's text, with a space before it: the danger, or why there is none.
-inline std::string outlook(Excuse excuse, std::string_view danger = {}) {
-    if (!excuse.empty()) return fmt::format(" That is harmless {}.", excuse);
-    return danger.empty() ? "" : fmt::format(" {}", danger);
 }
 
 // Returns "only n1 and n2", or "none".

@@ -15,7 +15,7 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     if (o.entry.term == Term{} && o.entry.index <= s.snapshot) return;  // it has lost the term
     if (!commit_within_log(s, o.entry)) return;
     log_matching_of_prefix(s, o.entry, o.hash);
-    if (!findings_.has(committed_log)) return;
+    if (!has(committed_log)) return;
     const bool is_leader = s.role == Role::leader;
     if (is_leader && !committed_.holds(o.entry)) {
         commits_own_term_only(s, o.entry);
@@ -78,27 +78,17 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
 // entry has replicated it on a majority of the servers". Replicated means durable (§3.8). Counts
 // the acknowledgements to this leader in its term that were durable when they were sent, and the
 // leader's own log if that is durable.
-//
-// Fewer are enough if the entry is committed in fact. That isn't even unusual for a Raft that
-// declares smaller quorums, or whose new configuration is known only after this commit.
 // Cost: O(voters).
 void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry) {
-    if (findings_.is_skipped(Check::quorum_recount)) return;
+    if (is_skipped(Check::quorum_recount)) return;
     count_comparison(Check::quorum_recount);
     const Configuration& members = counted_by(s);
-    NodeSet holders;
-    for (NodeId voter : members.voters()) {
-        const bool holds =
-            voter == s.self ? s.disk.holds(entry) : s.followers[voter].durable >= entry.index;
-        if (holds) holders.insert(voter);
-    }
+    const NodeSet holders = confirmed_copies(s, entry);
     if (is_majority(holders, members)) return;
-    const Excuse excuse = excuse_for_commit(s, entry);
-    const bool is_usual = quorums_.is_declared_enough(holders, members) ||
-                          members != configuration_of(s) ||
-                          findings_.is_skipped(Check::latest_configuration);
-    if (is_usual && !excuse.empty()) return;
-    report(Check::quorum_recount, excuse, [&] {
+    const Facts facts{{Fact::declared_quorum, quorums_.is_declared_enough(holders, members)},
+                      {Fact::members_in_flux,
+                       members != configuration_of(s) || is_skipped(Check::latest_configuration)}};
+    report_with(Check::quorum_recount, facts | facts_of_commit(s, entry), [&] {
         const bool is_for_change =
             !members.is_joint() && quorums_.meets_every_election(holders, members);
         const char* danger = is_for_change ? "While the members change, a leader can be elected "
@@ -106,10 +96,20 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
                                            : "";
         return details({"acknowledgements", {s.self}, {entry}},
                        "{}, leader of term {}, committed entry {} without a majority: of the "
-                       "voters {}, {} had confirmed it as durable.{}",
-                       s.self, s.term, entry, voters_in(members), only(holders),
-                       outlook(excuse, danger));
+                       "voters {}, {} had confirmed it as durable.",
+                       s.self, s.term, entry, voters_in(members), only(holders))
+            .with_danger(danger);
     });
+}
+
+NodeSet Checkers::confirmed_copies(const ObservedServer& s, EntryId entry) const {
+    NodeSet holders;
+    for (const NodeId voter : counted_by(s).voters()) {
+        const bool holds =
+            voter == s.self ? s.disk.holds(entry) : s.followers[voter].durable >= entry.index;
+        if (holds) holders.insert(voter);
+    }
+    return holders;
 }
 
 // §3.6.2, Figure 3.7: "only log entries from the leader's current term are committed by counting
@@ -118,35 +118,31 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
 void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::commits_own_term_only);
     if (entry.term == s.term) return;
-    const Excuse excuse = excuse_for_commit(s, entry);
-    report(Check::commits_own_term_only, excuse, [&] {
-        return details(
-            {"other_term", {s.self}, {entry}},
-            "{}, leader of term {}, advanced its commit index to entry {}, which is from another "
-            "term.{}",
-            s.self, s.term, entry,
-            outlook(excuse, "A later leader can still overwrite it, even if a majority has it."));
+    report_with(Check::commits_own_term_only, facts_of_commit(s, entry), [&] {
+        return details({"other_term", {s.self}, {entry}},
+                       "{}, leader of term {}, advanced its commit index to entry {}, which is "
+                       "from another "
+                       "term.",
+                       s.self, s.term, entry)
+            .with_danger("A later leader can still overwrite it, even if a majority has it.");
     });
 }
 
 // §3.5: "the leader decides when it is safe to apply a log entry" and "once a follower learns that
-// a log entry is committed, it applies the entry". But a follower may know first, for example if it
-// and the leader are a majority. And a leader may have stepped down before its commit is seen.
+// a log entry is committed, it applies the entry".
 // Cost: one comparison.
 void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::leader_commits_first);
     if (s.role == Role::leader) return;
-    const Excuse excuse = excuse_for_commit(s, entry);
-    const Election* election = election_in(entry.term);
-    if (!excuse.empty() && election != nullptr && election->leader == s.self) return;
-    report(Check::leader_commits_first, excuse, [&] {
+    const Facts facts{{Fact::made_the_entry, is_for_winner({entry.term, s.self})}};
+    report_with(Check::leader_commits_first, facts | facts_of_commit(s, entry), [&] {
         const std::string committed = committed_.last().index == Index{}
                                           ? "anything"
                                           : "anything after entry " + text(committed_.last());
         return details(
             {"too_early", {s.self}, {entry}},
-            "{}, a {}, advanced its commit index to entry {} before any leader had committed {}.{}",
-            s.self, name_of(s.role), entry, committed, outlook(excuse));
+            "{}, a {}, advanced its commit index to entry {} before any leader had committed {}.",
+            s.self, name_of(s.role), entry, committed);
     });
 }
 

@@ -46,7 +46,7 @@ const ConfigurationEntry& Checkers::configuration_at(const TermRuns& log, Index 
 const Configuration& Checkers::counted_by(const ObservedServer& s) const {
     const Configuration& latest = configuration_of(s);
     if (s.configuration == latest) return latest;
-    const bool is_taken_at_its_word = findings_.is_skipped(Check::latest_configuration);
+    const bool is_taken_at_its_word = is_skipped(Check::latest_configuration);
     return is_taken_at_its_word || s.configuration == saved_by(s) ? s.configuration : latest;
 }
 
@@ -62,7 +62,7 @@ bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) con
         return each.id < entry && each.configuration == s.configuration;
     };
     return !s.disk.holds(entry) &&
-           (!findings_.has({Evidence::changes}) ||
+           (!has({Evidence::changes}) ||
             std::any_of(configurations_.begin(), configurations_.end(), is_in_use));
 }
 
@@ -117,16 +117,16 @@ void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, Entr
     count_comparison(Check::one_change_at_a_time);
     discover_committed_changes(s, entry);
     if (committed_.holds(before)) return;
-    Excuse excuse = "here, because the majorities of all configurations in use overlap";
+    bool overlap = true;
     for (const ConfigurationEntry& each : configurations_without(entry))
         if (s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
-            excuse = {};
-    report(Check::one_change_at_a_time, excuse, [&] {
-        return details(
-            {"not_committed", {s.self}, {before}},
-            "{} began the configuration '{}' before the one in entry {} was committed.{}", s.self,
-            describe(s.configuration), before,
-            outlook(excuse, "Three configurations are now in use."));
+            overlap = false;
+    const Facts facts{{Fact::majorities_overlap, overlap}};
+    report_with(Check::one_change_at_a_time, facts, [&] {
+        return details({"not_committed", {s.self}, {before}},
+                       "{} began the configuration '{}' before the one in entry {} was committed.",
+                       s.self, describe(s.configuration), before)
+            .with_danger("Three configurations are now in use.");
     });
 }
 
@@ -138,24 +138,25 @@ void Checkers::one_change_at_a_time_of_terms(const ObservedServer& s, EntryId en
     const bool is_single_step = !before.is_joint() && !s.configuration.is_joint() &&
                                 !have_same_voters(before, s.configuration);
     if (!is_single_step || entry.term != s.term) return;
-    discover_unclaimed_commit(s, {s.term, next(s.log.last_before(s.term))});
+    discover_commit(s, {s.term, next(s.log.last_before(s.term))});
     if (committed_.last().term >= s.term) return;
     std::optional<ConfigurationEntry> rival;
     for (const ConfigurationEntry& each : configurations_without(entry))
         if (!s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
             rival = each;
-    const Excuse excuse = rival ? Excuse{} : "only if no earlier leader has begun another change";
-    report(Check::one_change_at_a_time, excuse, [&] {
+    const Facts facts{{Fact::no_rival_change, !rival}};
+    report_with(Check::one_change_at_a_time, facts, [&] {
         const std::string danger =
             rival ? fmt::format(
                         "An earlier leader had begun '{}', and a majority of each can "
                         "decide without the other.",
                         describe(rival->configuration))
                   : "";
-        return details(
-            {"before_own_term", {s.self}, {entry}},
-            "{} began the configuration '{}' before it had committed an entry of its term {}.{}",
-            s.self, describe(s.configuration), s.term, outlook(excuse, danger));
+        return details({"before_own_term", {s.self}, {entry}},
+                       "{} began the configuration '{}' before it had committed an entry of its "
+                       "term {}.",
+                       s.self, describe(s.configuration), s.term)
+            .with_danger(danger);
     });
 }
 
@@ -173,21 +174,54 @@ bool Checkers::uses_removed_configuration(const ObservedServer& s) const {
 // §4.1: "each server always uses the latest configuration found in its log". That includes going
 // back after a truncation, and reading it from a snapshot. It matters when the server counts votes.
 // quorum_recount judges how it counts copies. Cost: one comparison for each write and vote.
-void Checkers::latest_configuration(const ObservedServer& s, Excuse otherwise) {
+void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
     if (configurations_.size() == 1) return;
     count_comparison(Check::latest_configuration);
     const Configuration& latest = configuration_of(s);
     if (s.configuration == latest) return;
-    Excuse excuse = uses_removed_configuration(s) ? Excuse{} : otherwise;
-    if (s.configuration == saved_by(s)) excuse = "if it switches when its write has ended";
-    if (have_same_voters(s.configuration, latest)) excuse = "because the voters are the same";
-    report(Check::latest_configuration, excuse, [&] {
+    if (uses_removed_configuration(s)) facts = {};
+    facts.add({{Fact::uses_saved_members, s.configuration == saved_by(s)},
+               {Fact::same_voters, have_same_voters(s.configuration, latest)}});
+    report_with(Check::latest_configuration, facts, [&] {
         return details({"not_in_use", {s.self}},
                        "{} used the configuration '{}', but the latest one in its log and its "
-                       "snapshot was '{}'.{}",
-                       s.self, describe(s.configuration), describe(latest),
-                       outlook(excuse, "It may count the wrong servers."));
+                       "snapshot was '{}'.",
+                       s.self, describe(s.configuration), describe(latest))
+            .with_danger("It may count the wrong servers.");
     });
+}
+
+// A request never expires, because a forwarded proposal may arrive long after a later one.
+void Checkers::requested(const MemberRequest& request) {
+    const Configuration& first = configurations_.front().configuration;
+    const MemberRequest before = requested_.value_or(MemberRequest{
+        first.voters(), first.learners(), NodeSet::first(max_nodes) - first.members()});
+    requested_ = {before.voters | request.voters, before.learners | request.learners,
+                  before.absent | request.absent};
+}
+
+// Each server is what it was at first, or what some request wanted it to be. On the way between
+// voting and being absent, it may be a learner (§4.2.1). No other check sees a demotion of n3 that
+// removes n3, because the administrator repeats the request, and that adds n3 again.
+// Without any request, as in a journal, there is nothing to compare. Cost: O(1).
+void Checkers::members_as_requested(const ConfigurationEntry& committed) {
+    if (!requested_) return;
+    count_comparison(Check::members_as_requested);
+    const auto forbid = [&](NodeSet servers, const char* variant, const char* standing) {
+        if (servers.is_empty()) return;
+        report(Check::members_as_requested, [&] {
+            return details({variant, {servers.lowest()}, {committed.id}},
+                           "Entry {} was committed with the configuration '{}', but no request had "
+                           "asked for {} to be {}.",
+                           committed.id, describe(committed.configuration), servers.lowest(),
+                           standing);
+        });
+    };
+    const Configuration& now = committed.configuration;
+    const MemberRequest& asked = *requested_;
+    forbid(now.voters() - asked.voters, "voter", "a voter");
+    forbid(now.learners() - asked.learners - (asked.voters & asked.absent), "learner", "a learner");
+    forbid(NodeSet::first(max_nodes) - now.members() - asked.absent, "removed", "removed");
 }
 
 }  // namespace whitewater::raft

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 // because the list would only grow.
 void Checkers::acknowledged(EntryId entry, NodeId by) {
     acknowledged_before_durable(entry, by);
-    if (findings_.is_skipped(Check::durability)) return;
+    if (is_skipped(Check::durability)) return;
     if (is_node(by)) discover_commit(server(by), entry);
     if (committed_.holds(entry)) {
         last_acknowledged_ = std::max(last_acknowledged_, entry.index);
@@ -103,7 +103,7 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
     const auto require = [&](EntryId entry) {
         count_comparison(Check::durability);
         if (!s.log.holds(entry)) return report_loss(entry, "converged_log", "log");
-        const bool is_state_known = findings_.has({Evidence::states});
+        const bool is_state_known = has({Evidence::states});
         if (is_state_known && s.applied < entry.index)
             report_loss(entry, "converged_state", "state");
     };
@@ -132,9 +132,23 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     });
 }
 
+// §6.4: a read "must return the results of the latest committed write". A server that allows one at
+// too low an index often has applied more by chance, and then no client notices.
+// Cost: one comparison.
+void Checkers::read_covers_writes(const ServedRead& read) {
+    count_comparison(Check::read_covers_writes);
+    if (read.index >= read.acknowledged) return;
+    report(Check::read_covers_writes, [&] {
+        return details({"stale_index", {read.by}},
+                       "{} allowed a read at index {}, but the write at index {} had been "
+                       "acknowledged to a client before the read arrived. The read may miss it.",
+                       read.by, read.index, read.acknowledged);
+    });
+}
+
 // Returns a sentence that says where a lost write is still on disk, or "" if that is unknown.
 std::string Checkers::remaining_copies(EntryId entry) const {
-    if (!findings_.has({Evidence::disk})) return {};
+    if (!has({Evidence::disk})) return {};
     const NodeSet holders = durable_holders(entry, configurations_.back().configuration.voters());
     return holders.is_empty()
                ? " The write is now on no voter's disk."

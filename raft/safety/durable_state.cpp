@@ -43,6 +43,7 @@ void DurableState::apply(const Change& change) {
             if (change.term != term_) {
                 term_before_ = term_;
                 last_in_term_before_ = last_written_;
+                last_on_entering_ = change.index;
             }
             term_ = change.term;
             vote_ = change.vote;
@@ -53,9 +54,16 @@ void DurableState::apply(const Change& change) {
 }
 
 void DurableState::note_last_entry() {
-    if (log_.term_at(last_written_) != term_) return;
-    if (reached_.empty() || reached_.back().term != term_) reached_.push_back({term_, {}});
-    reached_.back().index = std::max(reached_.back().index, last_written_);
+    if (log_.term_at(last_written_) == term_) count_in_its_term({term_, last_written_});
+}
+
+void DurableState::count_in_its_term(EntryId entry) {
+    auto after = reached_.end();
+    while (after != reached_.begin() && (after - 1)->term > entry.term) --after;
+    if (after != reached_.begin() && (after - 1)->term == entry.term)
+        *(after - 1) = std::max(*(after - 1), entry);
+    else
+        reached_.insert(after, entry);
 }
 
 bool DurableState::had_in_its_term(EntryId entry) const {

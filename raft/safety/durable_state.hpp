@@ -58,6 +58,10 @@ class DurableState {
     // index.
     Index last_in(Term term) const;
 
+    // Returns the last index of the write that brought the current durable term.
+    Index last_on_entering_term() const { return last_on_entering_; }
+    // Counts an entry for had_in_its_term() that was saved together with the next term.
+    void count_in_its_term(EntryId entry);
     // Returns true if the disk ever held this entry while the durable term was that of the entry.
     bool had_in_its_term(EntryId entry) const;
 
@@ -88,6 +92,7 @@ class DurableState {
     Index last_written_;  // last() when that write completed
     Term term_before_;    // the durable term before term_
     Index last_in_term_before_;
+    Index last_on_entering_;
     std::vector<EntryId> reached_;  // for each durable term, the last entry of that term, if any
 
     std::vector<Change> changes_;  // a queue; those before head_ have been applied

@@ -7,12 +7,6 @@
 
 namespace whitewater::raft {
 
-namespace {
-
-constexpr Excuse while_unheard = "as long as no other server hears from it";
-
-}  // namespace
-
 void Checkers::term_changed(ObservedServer& s, Term term) {
     monotonic_term(s, term);
     if (term != s.term) s.counted = {};
@@ -32,7 +26,13 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
 void Checkers::elected(ObservedServer& s) {
     election_safety(s);
     if (std::exchange(s.led_in, s.term) == s.term) return;  // it only goes on
-    s.followers = {};
+    // Acknowledgements may reach a leader after a restart, if it then resumes its term.
+    if (std::exchange(s.elected_in, s.term) == s.term) {
+        for (const NodeId id : NodeSet::first(max_nodes)) s.followers[id].match = {};
+    } else {
+        s.followers = {};
+        s.sent_up_to = {};
+    }
     durability_at_election(s);
     leader_completeness_at_election(s);
     quorum_recount_of_votes(s);
@@ -50,11 +50,13 @@ void Checkers::election_safety(const ObservedServer& s) {
     const Election* other = election_in(s.term);
     if (other == nullptr) return;
     if (other->leader == s.self) {
-        if (s.led_in == s.term)
-            return election_safety_of_restart(s, s.term, "because it didn't restart in between");
+        if (s.led_in == s.term) return election_safety_of_restart(s, s.term, Fact::never_restarted);
         const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
-        if (is_alone) unproven_.push_back({.leader = s.self, .term = s.term, .is_repeated = true});
-        return election_safety_of_restart(s, s.term, is_alone ? while_unheard : Excuse{});
+        const bool has_kept_all =
+            s.started_in == s.term && s.disk.vote() == s.self && s.recovering_to >= s.sent_up_to;
+        const Facts facts{{Fact::kept_its_term, has_kept_all}};
+        if (is_alone) unproven_.push_back({s.self, s.term, true, facts});
+        return election_safety_of_restart(s, s.term, facts | Facts{{Fact::unheard, is_alone}});
     }
     report(Check::election_safety, [&] {
         const char* rival = server(other->leader).leads_in(s.term)
@@ -66,13 +68,12 @@ void Checkers::election_safety(const ObservedServer& s) {
     });
 }
 
-void Checkers::election_safety_of_restart(const ObservedServer& s, Term term, Excuse excuse) {
-    report(Check::election_safety, excuse, [&] {
+void Checkers::election_safety_of_restart(const ObservedServer& s, Term term, Facts facts) {
+    report_with(Check::election_safety, facts, [&] {
         const Election* first = election_in(term);
-        return details(
-            {"elected_twice", {s.self}, {}, first == nullptr ? 0 : first->event},
-            "{} was elected leader of term {} twice.{}", s.self, term,
-            outlook(excuse, "It may now send different entries with the same index and term."));
+        return details({"elected_twice", {s.self}, {}, first == nullptr ? 0 : first->event},
+                       "{} was elected leader of term {} twice.", s.self, term)
+            .with_danger("It may now send different entries with the same index and term.");
     });
 }
 
@@ -103,40 +104,36 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
         s.vote.term == s.term && s.vote.candidate != nobody && s.vote.candidate != s.self;
     const bool may_be_unproven =
         !has_voted && !has_voted_for_other && (earlier == nullptr || earlier->leader == s.self) &&
-        (is_majority_for(s, votes | self) || findings_.is_skipped(Check::quorum_recount));
+        (is_majority_for(s, votes | self) || is_skipped(Check::quorum_recount));
     if (may_be_unproven && earlier == nullptr)
         unproven_.push_back({.leader = s.self, .term = s.term});
-    const Excuse excuse = may_be_unproven ? while_unheard : Excuse{};
-    report(Check::quorum_recount, excuse, [&] {
+    const Facts facts{{Fact::unheard, may_be_unproven}};
+    report_with(Check::quorum_recount, facts, [&] {
         const Configuration& members = counted_by(s);
         return details({"votes", {s.self}},
                        "{} became leader of term {} without a majority: of the voters {}, {} had "
-                       "given it a durable vote in that term.{}",
-                       s.self, s.term, voters_in(members), only(votes & members.voters()),
-                       outlook(excuse));
+                       "given it a durable vote in that term.",
+                       s.self, s.term, voters_in(members), only(votes & members.voters()));
     });
 }
 
-// A commit with less than a majority was excused because elections seemed to need more than one.
+// A Raft that declares small commits must keep to its large elections.
 void Checkers::quorum_recount_of_sizes(const ObservedServer& s) {
     const Configuration& members = counted_by(s);
     const NodeSet votes = (s.counted | NodeSet::of(s.self)) & members.voters();
-    if (members.is_joint() || !is_majority(votes, members)) return;  // not all were reported
-    quorums_.elected_by(votes, members);
-    const std::uint32_t voters = members.voters().size();
-    const std::uint32_t copies = quorums_.fewest_copies(voters);
-    if (copies == 0 || copies + votes.size() > voters) return;
+    if (!is_majority(votes, members)) return;  // not all were reported
+    if (quorums_.can_elect(votes, members)) return;
     report(Check::quorum_recount, [&] {
         return details(
             {"disjoint_quorums", {s.self}},
-            "{0} became leader of term {1} with {2} of {3} votes, although {4} of {3} copies had "
-            "been enough to commit an entry. Such an election can miss all copies.",
-            s.self, s.term, votes.size(), voters, copies);
+            "{} became leader of term {} with {} of {} votes, but this Raft declares that it needs "
+            "more. Such an election can miss all copies of a committed entry.",
+            s.self, s.term, votes.size(), members.voters().size());
     });
 }
 
 void Checkers::quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId listener) {
-    report(Check::quorum_recount, [&] {
+    report_with(Check::quorum_recount, unproven.facts, [&] {
         return details(
             {"votes", {unproven.leader, listener}},
             "{} acted as leader of term {} towards {} without {}. After a crash, it may lead that "
@@ -155,11 +152,13 @@ void Checkers::voted(ObservedServer& s, CastVote vote) {
     s.vote = vote;
 }
 
+bool Checkers::is_for_winner(CastVote vote) const {
+    const Election* election = election_in(vote.term);
+    return election != nullptr && election->leader == vote.candidate;
+}
+
 // §3.4: "each server will vote for at most one candidate in a given term". Compares with the latest
 // vote. After a restart, that is the latest vote that was durable or sent (see crashed()).
-//
-// Only votes that are counted can elect two leaders. A server that saves its term and its vote in
-// two writes has its old vote in between, and some save the leader as their vote.
 // Cost: two comparisons.
 void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     if (s.vote.candidate == nobody) return;
@@ -171,16 +170,30 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     const bool is_given = conflicts(s.vote_sent);
     if (!is_given && !conflicts(s.vote)) return;
     const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
-    const Election* election = election_in(vote.term);
-    Excuse excuse = is_given ? Excuse{} : "as long as only one of the votes is used";
-    if (election != nullptr && election->leader == vote.candidate)
-        excuse = "because that candidate had already won";
-    report(Check::vote_once_per_term, excuse, [&] {
+    const Facts facts{{Fact::vote_was_unused, !is_given},
+                      {Fact::vote_is_for_winner, is_for_winner(vote)}};
+    report_with(Check::vote_once_per_term, facts, [&] {
         return details(
-            {"two_votes", {s.self, first, vote.candidate}},
-            "{} voted for {} in term {}, although it had already voted for {} in that term.{}",
-            s.self, vote.candidate, vote.term, first,
-            outlook(excuse, "Both candidates may count its vote."));
+                   {"two_votes", {s.self, first, vote.candidate}},
+                   "{} voted for {} in term {}, although it had already voted for {} in that term.",
+                   s.self, vote.candidate, vote.term, first)
+            .with_danger("Both candidates may count its vote.");
+    });
+}
+
+// §3.8: the vote is saved "to prevent the server from voting twice in the same term". A second
+// candidate of that term is rare, so this doesn't wait for one. Cost: three comparisons.
+void Checkers::keeps_saved_vote(const ObservedServer& s, CastVote written) {
+    if (written.term != s.written_term || s.written_vote == nobody) return;
+    count_comparison(Check::keeps_saved_vote);
+    if (written.candidate == s.written_vote) return;
+    const Facts facts{{Fact::vote_was_unused, !s.has_given_vote_in(written.term)},
+                      {Fact::vote_is_for_winner, is_for_winner(written)}};
+    report_with(Check::keeps_saved_vote, facts, [&] {
+        return details({written.candidate == nobody ? "erased" : "changed", {s.self}},
+                       "{} saved {} in term {}, although it had saved {} in that term.", s.self,
+                       vote_for(written.candidate), written.term, vote_for(s.written_vote))
+            .with_danger("It may now help to elect a second leader.");
     });
 }
 
@@ -208,17 +221,15 @@ void Checkers::counts_votes_sent(ObservedServer& s, NodeId voter, Term term) {
 }
 
 // §3.3: a server's current term "increases monotonically over time", even across restarts. After a
-// crash, the comparison is with the durable term (see crashed()). To lose a term that isn't durable
-// is no worse than a crash. Cost: one comparison.
+// crash, the comparison is with the durable term (see crashed()). Cost: one comparison.
 void Checkers::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
-    const Excuse excuse = term < s.disk.term() ? Excuse{} : "as long as its saved terms only rise";
-    report(Check::monotonic_term, excuse, [&] {
-        return details(
-            {"decreased", {s.self}}, "{} went back from term {} to term {}.{}", s.self, s.term,
-            term,
-            outlook(excuse, "It may now vote again in a term in which it has already voted."));
+    const Facts facts{{Fact::term_was_unsaved, term >= s.disk.term()}};
+    report_with(Check::monotonic_term, facts, [&] {
+        return details({"decreased", {s.self}}, "{} went back from term {} to term {}.", s.self,
+                       s.term, term)
+            .with_danger("It may now vote again in a term in which it has already voted.");
     });
 }
 

@@ -11,7 +11,7 @@ const KnownEntry* EntryTable::find(EntryId entry) {
 
 KnownEntry* EntryTable::slot_of(EntryId entry) {
     KnownEntry* known = by_index_.find(entry.index);
-    if (known == nullptr || known->term == Term{}) return nullptr;
+    if (known == nullptr || known->is_blank()) return nullptr;
     while (known->term != entry.term) {
         if (known->sibling == 0) return nullptr;
         known = &siblings_[known->sibling - 1];
@@ -22,7 +22,7 @@ KnownEntry* EntryTable::slot_of(EntryId entry) {
 void EntryTable::add(const KnownEntry& entry, Index index) {
     if (index < by_index_.first()) return;
     KnownEntry& slot = by_index_.grow_to(index);
-    if (slot.term == Term{}) {
+    if (slot.is_blank()) {
         slot = entry;
         return;
     }

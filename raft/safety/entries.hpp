@@ -53,11 +53,13 @@ class IndexTable {
 
 // An entry as the first server that had it reported it.
 struct KnownEntry {
-    Term term;                 // 0: no entry is known at this index
+    Term term;                 // 0 only for the first entries of some Rafts
     Term parent;               // the term of the entry before; 0 if unknown
     std::uint64_t prefix = 0;  // the hash of the log up to and including this entry
     NodeId first_server;
     std::uint32_t sibling = 0;  // used by EntryTable
+
+    bool is_blank() const { return term == Term{} && first_server == nobody; }
 };
 
 // All entries that any server ever had (allLogs in raft.tla), without their contents. Most indexes

@@ -25,6 +25,7 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
     "match indexes are unknown",
     "configurations take effect when they are applied",
     "a leader may have passed through a configuration within one call",
+    "the members are unknown",
 };
 
 }  // namespace

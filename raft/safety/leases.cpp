@@ -2,19 +2,20 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
 
 namespace {
 
-std::string overlap(const ObservedServer& s, const char* action, const ObservedServer& holder,
-                    Excuse excuse) {
-    const std::string danger =
-        fmt::format("{} would answer reads without asking anybody, and miss the writes of {}.",
-                    name_of(holder.self), name_of(s.self));
-    return fmt::format("{} {} in term {} while {} had a lease in term {}.{}", name_of(s.self),
-                       action, s.term.value, name_of(holder.self), holder.lease_term.value,
-                       outlook(excuse, danger));
+ViolationDetails overlap(const char* variant, const ObservedServer& s, const char* action,
+                         const ObservedServer& holder) {
+    return details({variant, {s.self, holder.self}},
+                   "{} {} in term {} while {} had a lease in term {}.", s.self, action, s.term,
+                   holder.self, holder.lease_term)
+        .with_danger(
+            fmt::format("{} would answer reads without asking anybody, and miss the writes of {}.",
+                        name_of(holder.self), name_of(s.self)));
 }
 
 }  // namespace
@@ -35,23 +36,20 @@ void Checkers::exclusive_lease_at_commit(const ObservedServer& s, Term in) {
         const ObservedServer& other = server(id);
         count_comparison(Check::exclusive_lease);
         if (other.lease_end <= now_ || other.lease_term >= in) continue;
-        report(Check::exclusive_lease, [&]() -> ViolationDetails {
-            return {overlap(s, "committed an entry", other, {}), "commit", {s.self, id}};
-        });
+        report(Check::exclusive_lease,
+               [&] { return overlap("commit", s, "committed an entry", other); });
     }
 }
 
-// Two holders give the same answers until the later one commits something.
 void Checkers::exclusive_lease_of_holders(const ObservedServer& s) {
     for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
         const ObservedServer& other = server(id);
         count_comparison(Check::exclusive_lease);
         if (other.lease_end <= now_) continue;
         const bool is_one_behind = std::min(s.term, other.lease_term) < committed_in_.last().term;
-        const Excuse excuse = is_one_behind ? Excuse{} : "as long as the later one commits nothing";
-        report(Check::exclusive_lease, excuse, [&]() -> ViolationDetails {
-            return {overlap(s, "had a lease", other, excuse), "two_leases", {s.self, id}};
-        });
+        const Facts facts{{Fact::no_commit_between, !is_one_behind}};
+        report_with(Check::exclusive_lease, facts,
+                    [&] { return overlap("two_leases", s, "had a lease", other); });
     }
 }
 

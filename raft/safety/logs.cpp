@@ -29,8 +29,6 @@ void owe(OwedEntry& owed, const ObservedServer& s, std::pair<Index, Index> range
     if (last >= range.first && last > owed.entry.index) owed = {entry_at(s.log, last), event};
 }
 
-constexpr Excuse if_put_back = "only if it had promised none of them, or writes them again at once";
-
 }  // namespace
 
 // If the log already has an entry at this index, the server overwrote it without reporting
@@ -44,6 +42,9 @@ void Checkers::appended(ObservedServer& s, const Observation& o) {
     record_entry(s, o.entry, o.hash);
     s.log.extend(o.entry.term, o.entry.index);
     s.disk.appended(o.entry);
+    if (o.peer != s.self || o.entry.index != next(first_entries_.index) || !has({Evidence::roles}))
+        return;
+    if (elections_.empty() || elections_.front().term > o.entry.term) first_entries_ = o.entry;
 }
 
 void Checkers::truncated(ObservedServer& s, Index from) {
@@ -73,7 +74,7 @@ void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_
                                entry.index > committed_.last().index &&
                                (holders_of(entry) - NodeSet::of(s.self)).is_empty();
     if (!is_made_again) return log_matching(entry, reported, *known, {});
-    log_matching(entry, reported, *known, "as long as no other server gets the first one");
+    log_matching(entry, reported, *known, Fact::only_copy);
     entries_.replace(reported, entry.index);
     std::erase_if(configurations_, [entry](const auto& each) { return each.id == entry; });
 }
@@ -108,14 +109,14 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     count_comparison(Check::leader_append_only);
     if (index > s.log.last().index) return;
     const EntryId first = entry_at(s.log, index);
-    Excuse excuse;
-    if (holders_of(first) == NodeSet::of(s.self)) excuse = "as long as no other server gets them";
-    if (s.led_in != s.term) excuse = "here, because its term was over and none was committed";
-    if (committed_.holds(first)) excuse = {};
-    report(Check::leader_append_only, excuse, [&] {
+    const bool is_open = !committed_.holds(first);
+    const Facts facts{{Fact::only_copy, is_open && holders_of(first) == NodeSet::of(s.self)},
+                      {Fact::term_is_over, is_open && s.led_in != s.term}};
+    report_with(Check::leader_append_only, facts, [&] {
         return details({"removed_own_entries", {s.self}, {entry_at(s.log, index)}},
-                       "{}, {}, removed {} from its own log.{}", s.self, leadership_of(s),
-                       entries_from(s.log, index), outlook(excuse, "A leader may only append."));
+                       "{}, {}, removed {} from its own log.", s.self, leadership_of(s),
+                       entries_from(s.log, index))
+            .with_danger("A leader may only append.");
     });
 }
 
@@ -124,10 +125,10 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
 // describe `entry`. Their hashes cover the whole prefix, so one comparison with the first server
 // that had the entry is a comparison with all servers. Cost: two comparisons.
 void Checkers::log_matching(EntryId entry, const KnownEntry& reported, const KnownEntry& known,
-                            Excuse excuse) {
+                            Facts facts) {
     count_comparison(Check::log_matching);
     if (!differ(reported, known)) return;
-    report(Check::log_matching, excuse, [&] {
+    report_with(Check::log_matching, facts, [&] {
         const ObservedServer& s = server(reported.first_server);
         const bool parents_differ =
             reported.parent != known.parent && reported.parent != Term{} && known.parent != Term{};
@@ -150,8 +151,8 @@ void Checkers::log_matching(EntryId entry, const KnownEntry& reported, const Kno
         return details({parents_differ ? "different_predecessor" : "different_contents",
                         {s.self, known.first_server},
                         {entry}},
-                       "{}{}", what,
-                       outlook(excuse, "Logs that share an entry must be identical up to it."));
+                       "{}", what)
+            .with_danger("Logs that share an entry must be identical up to it.");
     });
 }
 
@@ -168,13 +169,12 @@ bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
     }
     if (std::exchange(s.beyond_gap, entry.index) != Index{}) return false;  // the same gap
     const Index missing = previous(entry.index);
-    const bool may_be_covered = missing <= committed_.last().index || !findings_.has(committed_log);
-    const Excuse excuse = may_be_covered ? "if a snapshot fills the gap in time" : Excuse{};
-    report(Check::contiguous_log, excuse, [&] {
-        return details(
-            {"gap", {s.self}, {entry}}, "{} appended entry {} to its log, which {}.{}", s.self,
-            entry, end_of(s.log),
-            outlook(excuse, fmt::format("The next entry must have index {}.", expected.value)));
+    const bool may_be_covered = missing <= committed_.last().index || !has(committed_log);
+    const Facts facts{{Fact::committed, may_be_covered}};
+    report_with(Check::contiguous_log, facts, [&] {
+        return details({"gap", {s.self}, {entry}}, "{} appended entry {} to its log, which {}.",
+                       s.self, entry, end_of(s.log))
+            .with_danger(fmt::format("The next entry must have index {}.", expected.value));
     });
     return false;
 }
@@ -204,11 +204,11 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     if (!leader.log.holds(removed)) return;
     owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
         event_);
-    report(Check::removes_only_conflicts, if_put_back, [&] {
+    report_with(Check::removes_only_conflicts, Fact::only_in_memory, [&] {
         return details(
             {"matching_entries", {s.self, leader.self}, {removed}},
-            "{} removed {} from its log, although {}, leader of term {}, has entry {}, too.{}",
-            s.self, entries_from(s.log, from), leader.self, s.term, removed, outlook(if_put_back));
+            "{} removed {} from its log, although {}, leader of term {}, has entry {}, too.",
+            s.self, entries_from(s.log, from), leader.self, s.term, removed);
     });
 }
 
@@ -219,11 +219,11 @@ void Checkers::keeps_committed(ObservedServer& s, Index from) {
     if (from > s.commit) return;
     const Index agreed = previous(TermRuns::first_difference(s.log, committed_));
     owe(s.owed_as_committed, s, {from, std::min(s.commit, agreed)}, event_);
-    report(Check::keeps_committed, if_put_back, [&] {
+    report_with(Check::keeps_committed, Fact::only_in_memory, [&] {
         return details({"removed", {s.self}, {entry_at(s.log, from)}},
                        "{} removed {} from its log, although it knew that the log was committed up "
-                       "to index {}.{}",
-                       s.self, entries_from(s.log, from), s.commit, outlook(if_put_back));
+                       "to index {}.",
+                       s.self, entries_from(s.log, from), s.commit);
     });
 }
 

@@ -94,6 +94,16 @@ struct ObservedServer {
     OwedEntry owed_as_committed{};
     Index beyond_gap{};  // the last entry that it appended after a gap. `log` ends before the gap
 
+    NodeId written_vote{};             // with `written_term`
+    std::optional<Term> elected_in{};  // like `led_in`, but a restart keeps it, and `followers`
+    Index sent_up_to{};                // as the leader of that term
+    // The term of each recent vote for another server, and the last entry of that candidate.
+    std::vector<std::pair<Term, EntryId>> supported{};
+
+    bool has_given_vote_in(Term t) const {
+        return vote_sent.term == t && vote_sent.candidate != nobody;
+    }
+
     bool leads_in(Term t) const { return role == Role::leader && term == t; }
 
     // Returns the votes that were sent to it in that term. The reference lasts until the next call.

@@ -15,7 +15,7 @@ constexpr std::string_view about_order =
     "in the wrong order, --saves-first lets the saves take effect first.";
 
 std::string_view remark_on(const Observation& sent) {
-    return sent.detail == 1 ? about_order : "";
+    return (sent.detail & 1) != 0 ? about_order : "";
 }
 
 }  // namespace
@@ -28,29 +28,49 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
     if (vote.term >= s.vote_sent.term) s.vote_sent = vote;
     if (vote.term >= s.vote.term) s.vote = vote;
     if (!is_node(vote.candidate)) return;
-    VotesForCandidate& votes = server(vote.candidate).votes_in(vote.term);
+    ObservedServer& candidate = server(vote.candidate);
+    std::erase_if(s.supported, [&](const auto& old) { return old.first < s.disk.term(); });
+    if (candidate.term == vote.term && candidate.asked_in == vote.term)
+        s.supported.emplace_back(vote.term, candidate.log.last());
+    VotesForCandidate& votes = candidate.votes_in(vote.term);
     votes.sent.insert(s.self);
     if (is_durable) votes.durable.insert(s.self);
 }
 
-// Adds the acknowledgement to those that its leader may count, if that still leads the term.
+// Adds the acknowledgement to those that its leader may count, if that has led no later term.
 void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
+    // n2 fetches after its entry 7 of term 2, but the leader has another one. That promises
+    // nothing.
+    const bool is_fetch = (o.detail & 2) != 0;
+    if (is_fetch && o.entry.index <= s.log.last().index &&
+        !s.log.holds(leaders_entry(o.term, o.entry.index)))
+        return;
     const bool is_durable = persisted_before_sent_of_ack(s, o);
+    if (is_durable && s.disk.term() > o.term && s.disk.holds({o.term, o.entry.index}))
+        s.disk.count_in_its_term({o.term, o.entry.index});
     s.promised = std::max(s.promised, std::min(o.entry.index, s.log.last().index));
     if (o.peer != s.self) s.followed_in = std::max(s.followed_in, o.term);
-    if (!is_node(o.peer) || !server(o.peer).leads_in(o.term)) return;
+    if (!is_node(o.peer) || server(o.peer).elected_in != o.term) return;
     FollowerAcks& acks = server(o.peer).followers[s.self];
     acks.sent = std::max(acks.sent, o.entry.index);
     if (is_durable) acks.durable = std::max(acks.durable, o.entry.index);
 }
 
+// Returns the entry that the leader of that term has at `index`, or will have.
+EntryId Checkers::leaders_entry(Term term, Index index) const {
+    const Election* election = election_in(term);
+    if (election == nullptr || index > election->log.last().index) return {term, index};
+    return entry_at(index > election->log.base() ? election->log : committed_, index);
+}
+
 // Checks only the first request of each term, whether it asks for votes or comes from the leader.
-// If a request for votes was excused, the leader's first one is checked, too.
+// If a request for votes came too early, the leader's first one is checked, too.
 void Checkers::sent(const SentMessage& m) {
     const bool is_from_leader =
         m.kind == MessageKind::append_entries || m.kind == MessageKind::install_snapshot;
     if (!is_from_leader && m.kind != MessageKind::request_vote) return;
     ObservedServer& s = server(m.from);
+    if (is_from_leader && s.elected_in == m.term) s.sent_up_to = std::max(s.sent_up_to, m.index);
     if (m.term > s.requested_in && (is_from_leader || m.term > s.asked_in)) {
         if (!is_from_leader) s.asked_in = m.term;
         if (persisted_before_sent_of_request(s, m)) s.requested_in = m.term;
@@ -74,7 +94,9 @@ bool Checkers::persisted_before_sent_of_vote(const ObservedServer& s, const Obse
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() > vote.term) return true;
     if (s.disk.term() == vote.term && s.disk.vote() == vote.candidate) return true;
-    report(Check::persisted_before_sent, [&] {
+    const Facts facts{{Fact::vote_is_for_winner,
+                       s.disk.term() == vote.term && is_for_winner({vote.term, s.disk.vote()})}};
+    report_with(Check::persisted_before_sent, facts, [&] {
         return details({"vote", {s.self, vote.candidate}},
                        "{} sent {} its vote for term {} before the vote was durable: its disk had "
                        "term {} and {}. After a crash, it may vote again in term {}.{}",
@@ -104,8 +126,14 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
     }
     if (is_term_durable && is_long_enough && agrees) return true;
     const bool is_old = is_long_enough && agrees && s.disk.log().term_at(match) < o.term;
-    const Excuse excuse = is_old ? "because it confirmed no entry of that term" : Excuse{};
-    report(Check::persisted_before_sent, excuse, [&] {
+    const Facts facts = facts_of_late_ack(s, o) | Facts{{Fact::confirms_old_entries, is_old}};
+    report_with(Check::persisted_before_sent, facts, [&] {
+        if (s.disk.term() > o.term && s.disk.last() >= match)
+            return details({"acknowledgement", {s.self, o.peer}, {entry_at(s.log, match)}},
+                           "{} acknowledged to {} in term {} that it has the log up to index {}, "
+                           "but it had entered term {} without these entries. It may have voted "
+                           "for a candidate that lacks them.",
+                           s.self, o.peer, o.term, match, s.disk.term());
         const bool is_other_entry = is_term_durable && is_long_enough;
         const std::string why =
             is_other_entry ? fmt::format("but it has entry {} there, not the leader's",
@@ -114,36 +142,52 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
                                          s.disk.term().value, s.disk.last().value);
         const char* danger = is_other_entry ? "The leader may count a copy that doesn't exist."
                                             : "The leader may count a copy that a crash can lose.";
-        return details(
-            {is_other_entry ? "other_entries" : "acknowledgement",
-             {s.self, o.peer},
-             {entry_at(s.log, match)}},
-            "{} acknowledged to {} in term {} that it has the log up to index {}, {}.{}{}", s.self,
-            o.peer, o.term, match, why, outlook(excuse, danger), remark_on(o));
+        return details({is_other_entry ? "other_entries" : "acknowledgement",
+                        {s.self, o.peer},
+                        {entry_at(s.log, match)}},
+                       "{} acknowledged to {} in term {} that it has the log up to index {}, {}.",
+                       s.self, o.peer, o.term, match, why)
+            .with_danger(danger + std::string(remark_on(o)));
     });
-    return false;
+    return facts.has(Fact::saved_with_later_term) && facts.has(Fact::no_vote_for_worse_log);
+}
+
+// Says what became of the entries if the disk has a later term than their acknowledgement.
+Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) const {
+    if (s.disk.term() <= o.term) return {};
+    const EntryId entry = leaders_entry(o.term, o.entry.index);
+    const auto lacks_it = [&](const Election& e) {
+        return e.term > o.term && e.term <= s.disk.term() &&
+               leaders_entry(e.term, entry.index) != entry;
+    };
+    const auto is_worse = [&](const auto& vote) {
+        return vote.first > o.term && vote.second < entry;
+    };
+    const bool is_saved = s.disk.holds(entry);
+    return {
+        {Fact::saved_with_later_term, is_saved && s.disk.last_on_entering_term() >= entry.index},
+        {Fact::replaced_by_later_leader,
+         !is_saved && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
+        {Fact::no_vote_for_worse_log,
+         std::none_of(s.supported.begin(), s.supported.end(), is_worse)}};
 }
 
 // persisted_before_sent, for requests of candidates and leaders. A server that forgets its term
 // could start a second election in it. Then it would count the votes that its first request got,
 // although its log may be shorter now. Or it would lead the term twice, with different entries.
 //
-// So a candidate whose whole log is durable may ask at once, as etcd's raft does.
-//
 // Nothing else must be durable. A candidate counts its own vote only later, and quorum_recount
 // checks that this vote is durable then. So hashicorp/raft may save it while it asks the others. A
 // leader may write its entries while it sends them (§10.2.1). Pre-votes, refusals, and timeout_now
-// promise nothing. Returns false if the request was excused.
+// promise nothing. Returns false if the next request can show something new.
 // Cost: one comparison for each term of a server.
 bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
                                                 const SentMessage& request) {
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() >= request.term) return true;
     const bool is_for_votes = request.kind == MessageKind::request_vote;
-    const Excuse excuse = is_for_votes && s.disk.holds(s.log.last())
-                              ? "here, because its whole log was on disk"
-                              : Excuse{};
-    report(Check::persisted_before_sent, excuse, [&] {
+    const Facts facts{{Fact::whole_log_is_saved, is_for_votes && s.disk.holds(s.log.last())}};
+    report_with(Check::persisted_before_sent, facts, [&] {
         const std::uint64_t term = request.term.value;
         const std::string to = name_of(request.to);
         const std::string what =
@@ -158,32 +202,30 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
                 : fmt::format("After a crash, it may lead term {} again, with other entries.",
                               term);
         return details({is_for_votes ? "vote_request" : "replication", {s.self, request.to}},
-                       "{} {} before that term was durable: its disk had term {}.{}{}", s.self,
-                       what, s.disk.term(), outlook(excuse, danger),
-                       request.precedes_save ? about_order : "");
+                       "{} {} before that term was durable: its disk had term {}.", s.self, what,
+                       s.disk.term())
+            .with_danger(danger + std::string(request.precedes_save ? about_order : ""));
     });
-    return excuse.empty();
+    return !facts.has(Fact::whole_log_is_saved);
 }
 
 // §3.5: matchIndex is the "highest log entry known to be replicated on server". The leader can know
-// only what was acknowledged to it in its term. But it may assume more, for example after it has
-// sent a snapshot, if that can't lead to a wrong commit. Cost: one comparison.
+// only what was acknowledged to it in its term. Cost: one comparison.
 void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match) {
     if (s.role != Role::leader || follower == s.self) return;
     count_comparison(Check::match_is_acknowledged);
     const Index sent = s.followers[follower].sent;
     if (match <= sent) return;
-    Excuse excuse;
-    if (match <= s.log.last().index && server(follower).disk.holds(entry_at(s.log, match)))
-        excuse = "here, because the follower had these entries on disk";
-    if (match <= committed_.last().index) excuse = "here, because these entries were committed";
-    if (!findings_.has(committed_log | EvidenceSet{Evidence::disk}))
-        excuse = "if these entries were committed, or on the follower's disk";
-    report(Check::match_is_acknowledged, excuse, [&] {
+    const bool is_saved =
+        match <= s.log.last().index && server(follower).disk.holds(entry_at(s.log, match));
+    const Facts facts{{Fact::follower_has_entries, is_saved},
+                      {Fact::committed, match <= committed_.last().index},
+                      {Fact::unverifiable, !has(committed_log | EvidenceSet{Evidence::disk})}};
+    report_with(Check::match_is_acknowledged, facts, [&] {
         return details({"too_high", {s.self, follower}, {entry_at(s.log, match)}},
                        "{}, leader of term {}, set its match index for {} to {}, but {} had "
-                       "acknowledged only entries up to index {} in that term.{}",
-                       s.self, s.term, follower, match, follower, sent, outlook(excuse));
+                       "acknowledged only entries up to index {} in that term.",
+                       s.self, s.term, follower, match, follower, sent);
     });
 }
 

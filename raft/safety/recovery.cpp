@@ -9,12 +9,14 @@ namespace whitewater::raft {
 void Checkers::persisting(ObservedServer& s, const Observation& o) {
     monotonic_term_on_disk(s, o.term);
     keeps_promised_entries(s);
+    keeps_saved_vote(s, {o.term, o.peer});
     s.written_term = o.term;
+    s.written_vote = o.peer;
     s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
 }
 
 void Checkers::persisted(ObservedServer& s, Token token) {
-    latest_configuration(s, "as long as it counts no votes");
+    latest_configuration(s, Fact::only_lags);
     s.disk.persisted(token);
     if (!unproven_.empty()) prove_election(s);
 }
@@ -53,6 +55,8 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
     }
     s.is_disk_damaged = false;
     s.term = s.written_term = s.started_in = o.term;
+    s.written_vote = o.peer;
+    s.supported.clear();
     if (o.peer != nobody) {
         vote_once_per_term(s, {o.term, o.peer});
         if (o.term >= s.vote.term) s.vote = {o.term, o.peer};
@@ -95,14 +99,13 @@ void Checkers::durable_state_recovered(const ObservedServer& s, CastVote vote) {
     if (s.disk.vote() == nobody || vote.term != s.disk.term()) return;
     count_comparison(Check::durable_state_recovered);
     if (vote.candidate == s.disk.vote()) return;
-    const bool is_given = s.vote_sent.term == vote.term && s.vote_sent.candidate != nobody;
-    const Excuse excuse = is_given ? Excuse{} : "because nobody could count that vote";
-    report(Check::durable_state_recovered, excuse, [&] {
+    const Facts facts{{Fact::vote_was_unused, !s.has_given_vote_in(vote.term)}};
+    report_with(Check::durable_state_recovered, facts, [&] {
         return details(
-            {"vote", {s.self}},
-            "{} restarted in term {} with {}, although its vote for {} had been durable.{}", s.self,
-            vote.term, vote_for(vote.candidate), s.disk.vote(),
-            outlook(excuse, "It may now vote twice in that term."));
+                   {"vote", {s.self}},
+                   "{} restarted in term {} with {}, although its vote for {} had been durable.",
+                   s.self, vote.term, vote_for(vote.candidate), s.disk.vote())
+            .with_danger("It may now vote twice in that term.");
     });
 }
 
@@ -113,12 +116,11 @@ void Checkers::durable_state_recovered(const ObservedServer& s) {
     if (s.must_recover.index == Index{}) return;
     count_comparison(Check::durable_state_recovered);
     if (s.log.holds(s.must_recover)) return;
-    const Excuse excuse =
-        s.log.holds(s.must_keep) ? "because it had promised it to nobody" : Excuse{};
-    report(Check::durable_state_recovered, excuse, [&] {
+    const Facts facts{{Fact::never_promised, s.log.holds(s.must_keep)}};
+    report_with(Check::durable_state_recovered, facts, [&] {
         return details({"entries", {s.self}, {s.must_recover}},
-                       "{} restarted without entry {}, which had been durable. Its log {}.{}",
-                       s.self, s.must_recover, end_of(s.log), outlook(excuse));
+                       "{} restarted without entry {}, which had been durable. Its log {}.", s.self,
+                       s.must_recover, end_of(s.log));
     });
 }
 

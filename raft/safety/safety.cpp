@@ -18,6 +18,10 @@ void SafetyChecker::declare(QuorumSizes sizes) {
     checkers_->quorums().declare(std::move(sizes));
 }
 
+void SafetyChecker::declare_traits(const Traits& traits) {
+    checkers_->traits() = traits;
+}
+
 void SafetyChecker::observe(const Observation& observation, Time now, std::uint64_t event) {
     CHECK(is_node(observation.node), "{} is not a server", name_of(observation.node));
     checkers_->set_event(now, event);
@@ -33,6 +37,30 @@ void SafetyChecker::sent(const SentMessage& message, Time now, std::uint64_t eve
 void SafetyChecker::acknowledged(EntryId entry, NodeId by, Time now, std::uint64_t event) {
     checkers_->set_event(now, event);
     checkers_->acknowledged(entry, by);
+}
+
+void SafetyChecker::read_served(const ServedRead& read, Time now, std::uint64_t event) {
+    CHECK(is_node(read.by), "{} is not a server", name_of(read.by));
+    checkers_->set_event(now, event);
+    checkers_->read_covers_writes(read);
+}
+
+void SafetyChecker::requested(const MemberRequest& request) {
+    checkers_->requested(request);
+}
+
+void SafetyChecker::members_committed(const ConfigurationEntry& members, Time now,
+                                      std::uint64_t event) {
+    checkers_->set_event(now, event);
+    checkers_->members_as_requested(members);
+}
+
+bool SafetyChecker::is_committed(NodeId server, EntryId entry) const {
+    return checkers_->is_committed(checkers_->server(server), entry);
+}
+
+Index SafetyChecker::first_entries() const {
+    return checkers_->first_entries();
 }
 
 void SafetyChecker::crashed(NodeId node) {

@@ -6,7 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "raft/configuration.hpp"
+#include "raft/configuration_log.hpp"
 #include "raft/consensus.hpp"
+#include "raft/judge/traits.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/findings.hpp"
 #include "raft/safety/names.hpp"
@@ -25,6 +28,21 @@ struct SentMessage {
     MessageKind kind{};
     Term term;                   // in which it was sent; 0: unknown, so it isn't checked
     bool precedes_save = false;  // see Outgoing
+    Index index{};               // of the last entry that it carries
+};
+
+// A read without a log entry.
+struct ServedRead {
+    NodeId by;
+    Index index;         // at which consensus has allowed it
+    Index acknowledged;  // the last write that a client knew of when the read arrived
+};
+
+// What a request wants these servers to be.
+struct MemberRequest {
+    NodeSet voters{};
+    NodeSet learners{};
+    NodeSet absent{};
 };
 
 // A failure that is no violation of a check.
@@ -60,7 +78,7 @@ enum class Symptom : std::uint8_t {
 // the check.
 //
 //     elections.cpp           election_safety, quorum_recount (of votes), vote_once_per_term,
-//                             counts_votes_sent, monotonic_term
+//                             counts_votes_sent, monotonic_term, keeps_saved_vote
 //     logs.cpp                leader_append_only, log_matching, contiguous_log,
 //                             removes_only_conflicts, keeps_committed
 //     commits.cpp             leader_completeness, quorum_recount (of acknowledgements),
@@ -68,11 +86,12 @@ enum class Symptom : std::uint8_t {
 //                             monotonic_commit
 //     states.cpp              state_machine_safety, apply_within_commit
 //     snapshots.cpp           state_machine_safety (of snapshots)
-//     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration
+//     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration,
+//                             members_as_requested
 //     leases.cpp              exclusive_lease
 //     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
 //     recovery.cpp            durable_state_recovered
-//     durability.cpp          durability, acknowledged_before_durable
+//     durability.cpp          durability, acknowledged_before_durable, read_covers_writes
 //
 // A check is either a property, which users rely on, or a rule, by which Raft keeps its properties.
 // A broken rule often explains the broken property that follows. Checking continues after both.
@@ -91,8 +110,9 @@ class SafetyChecker {
     SafetyChecker& operator=(SafetyChecker&&) noexcept;
 
     // Tells the checker of quorums that aren't majorities. Call it before the first observation.
-    // This excuses nothing that is unsafe. Without it, the checker learns the sizes from elections.
+    // This excuses nothing that is unsafe. Without it, an election needs a majority.
     void declare(QuorumSizes sizes);
+    void declare_traits(const Traits& traits);
 
     // Checks one observation. A violation will refer to it by `now` and `event`, which is your
     // number for it, such as its place in a trace. REQUIRES: is_node(observation.node).
@@ -105,6 +125,15 @@ class SafetyChecker {
     // Reports that server `by` told a client that its write, the log entry `entry`, succeeded.
     // `by` may be `nobody` if the server is unknown.
     void acknowledged(EntryId entry, NodeId by, Time now, std::uint64_t event);
+
+    void read_served(const ServedRead& read, Time now, std::uint64_t event);
+    // These report a request to change the members, and a configuration that is now committed.
+    void requested(const MemberRequest& request);
+    void members_committed(const ConfigurationEntry& members, Time now, std::uint64_t event);
+
+    // These two answer for StateMachine, and change nothing.
+    bool is_committed(NodeId server, EntryId entry) const;
+    Index first_entries() const;
 
     // Reports that a server's process ended. Its memory is lost, but the disk may still hold some
     // of what was not yet durable. The server's next `recovered` says what it found.

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/judge/table.hpp"
 #include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft {

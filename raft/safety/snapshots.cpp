@@ -9,8 +9,7 @@ namespace whitewater::raft {
 // If nobody knows what is committed, the snapshot has to say it: it may be loaded later.
 void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
     discover_commit(s, o.entry);
-    if (!findings_.has(committed_log) && s.log.holds(o.entry) &&
-        s.log.base() <= committed_.last().index)
+    if (!has(committed_log) && s.log.holds(o.entry) && s.log.base() <= committed_.last().index)
         committed_.extend_from(s.log, o.entry.index);
     if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
     s.snapshot = o.entry.index;
@@ -62,7 +61,7 @@ const TermRuns& Checkers::log_up_to(EntryId last) const {
 
 void Checkers::restored(ObservedServer& s, const Observation& o) {
     if (o.entry.index < s.applied)
-        state_machine_safety_of_order(s, o.entry.index, "because a snapshot took its state back");
+        state_machine_safety_of_order(s, o.entry.index, Fact::restored_snapshot);
     apply_within_commit(s, o.entry.index);
     state_machine_safety_of_contents(s, o);
     s.applied = o.entry.index;
@@ -71,7 +70,7 @@ void Checkers::restored(ObservedServer& s, const Observation& o) {
 // State Machine Safety, for snapshots (§5.1): the last entry of a snapshot is the one that was
 // committed at that index. Returns true if it is. Cost: one lookup.
 bool Checkers::state_machine_safety_of_snapshots(const ObservedServer& s, EntryId last) {
-    if (!findings_.has(committed_log)) return true;
+    if (!has(committed_log)) return true;
     count_comparison(Check::state_machine_safety);
     if (committed_.holds(last)) return true;
     report(Check::state_machine_safety, [&] {

@@ -5,7 +5,7 @@
 namespace whitewater::raft {
 
 void Checkers::applied(ObservedServer& s, const Observation& o) {
-    if (!findings_.has({Evidence::states})) return;
+    if (!has({Evidence::states})) return;
     discover_commit(s, o.entry);
     state_machine_safety_of_order(s, o.entry.index, {});
     apply_within_commit(s, o.entry.index);
@@ -39,27 +39,28 @@ bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId 
 }
 
 // 2. A state machine applies each index once and in order. Cost: one comparison.
-void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index index, Excuse excuse) {
+void Checkers::state_machine_safety_of_order(const ObservedServer& s, Index index, Facts facts) {
     count_comparison(Check::state_machine_safety);
     const Index expected = next(s.applied);
     if (index == expected) return;
-    report(Check::state_machine_safety, excuse, [&] {
+    report_with(Check::state_machine_safety, facts, [&] {
         const bool is_again = index < expected;
         const std::string what =
             is_again ? fmt::format("again, although it had already applied the log up to index {}",
                                    s.applied.value)
                      : fmt::format("without applying index {} first", expected.value);
-        return details(
-            {is_again ? "applied_again" : "applied_with_gap", {s.self}, {entry_at(s.log, index)}},
-            "{} applied index {} {}.{}", s.self, index, what,
-            outlook(excuse, "Its state no longer matches its log."));
+        return details({is_again ? "applied_again" : "applied_with_gap",
+                        {s.self},
+                        {entry_at(s.log, index)}},
+                       "{} applied index {} {}.", s.self, index, what)
+            .with_danger("Its state no longer matches its log.");
     });
 }
 
 // 3. What a server applies is what was committed at that index. Returns true if it is, or if that
 // is unknown. Cost: one lookup in the committed log.
 bool Checkers::state_machine_safety_of_entries(const ObservedServer& s, EntryId entry) {
-    if (!findings_.has(committed_log)) return true;
+    if (!has(committed_log)) return true;
     count_comparison(Check::state_machine_safety);
     if (committed_.holds(entry)) return true;
     const bool is_beyond = entry.index > committed_.last().index;

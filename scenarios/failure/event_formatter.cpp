@@ -7,6 +7,7 @@
 #include <array>
 #include <optional>
 
+#include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/words.hpp"
@@ -148,7 +149,7 @@ const Phrase* phrase_for(std::string_view kind) {
 }
 
 EventFormatter::EventFormatter(const sim::Trace& trace)
-    : trace_(trace), names_(trace.schema), phrases_(256, nullptr) {
+    : trace_(trace), names_(trace.schema), traits_(kv::traits_in(trace)), phrases_(256, nullptr) {
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
         phrases_[static_cast<std::size_t>(row.kind)] = phrase_for(with_underscores(row.name));
     std::map<std::pair<NodeId, std::uint64_t>, Seq> begun;  // by node and token
@@ -190,7 +191,8 @@ bool EventFormatter::is_notable(const Record& record) const {
 
 std::string EventFormatter::describe(const Record& record) const {
     const Phrase* const phrase = phrase_of(record);
-    return phrase == nullptr ? by_schema(record) : expand(phrase->words, record).text;
+    return in_terms_of(traits_,
+                       phrase == nullptr ? by_schema(record) : expand(phrase->words, record).text);
 }
 
 std::vector<std::string> EventFormatter::remarks(const Record& record) const {

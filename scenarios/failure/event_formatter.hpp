@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/judge/traits.hpp"
 #include "sim/trace.hpp"
 #include "sim/trace/names.hpp"
 
@@ -102,6 +103,7 @@ class EventFormatter {
 
     const sim::Trace& trace_;
     sim::Names names_;
+    raft::Traits traits_;
     std::vector<const Phrase*> phrases_;                 // by kind; null if there is none
     std::map<OperationId, sim::Seq> operations_;         // the event of each request
     std::vector<std::pair<sim::Seq, sim::Seq>> writes_;  // the end and the beginning of each

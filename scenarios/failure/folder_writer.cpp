@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "scenarios/failure/judge.hpp"
 #include "scenarios/failure/words.hpp"
+#include "scenarios/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/printable.hpp"

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "raft/judge/table.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -27,6 +28,7 @@ std::string remedy_for(raft::EvidenceSet missing) {
         {{commits}, "ww_status.commit_index"},
         {{votes_received}, "ww_status.votes_received"},
         {{matches}, "ww_status.match_index"},
+        {{members}, "ww_status.members"},
         {{votes_sent, acks_sent},
          "ww_message.kind of each message (WW_PLAIN_MESSAGE if it promises nothing), and its term "
          "and accepted for each reply"},
@@ -49,13 +51,18 @@ void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<
 }
 
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list) {
-    for (const std::string& finding : known)
-        add_once({"known." + finding, "the finding " + finding, "it is known"}, list);
+    for (const std::string& word : known) {
+        const raft::JudgeRow& row = *row_for(word, raft::Fact::known);
+        add_once(
+            {std::string(row.exemption) + word, "the finding " + word, std::string(row.reason)},
+            list);
+    }
 }
 
 void exempt_consequence(const std::string& id, const std::string& word,
                         std::vector<Exemption>& list) {
-    add_once({"consequence." + id, id, "the known finding " + word + " led to that", "",
+    const raft::JudgeRow& row = *row_for(id, raft::Fact::follows_from_known);
+    add_once({std::string(row.exemption) + id, id, fmt::format(fmt::runtime(row.reason), word), "",
               "known." + word},
              list);
 }

@@ -7,6 +7,7 @@
 #include <new>
 #include <utility>
 
+#include "raft/judge/table.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "sim/base/hash.hpp"
@@ -55,7 +56,6 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
-    if (failure.name.starts_with("audit:")) finding.gravity = raft::Gravity::advice;
     if (failure.server != nobody) finding.servers = {failure.server};
     if (id == "failure.reported" || id == "exit.program" || id == "exception.uncaught") {
         const std::string& reason = failure.relation;  // in a guest's words
@@ -126,7 +126,9 @@ std::string_view gravity_of(const Finding& finding) {
     const Verdict verdict = finding.verdict;
     const bool is_about_raft = verdict == Verdict::safety || verdict == Verdict::not_linearizable ||
                                verdict == Verdict::liveness || verdict == Verdict::expectation;
-    return is_about_raft ? name_of(finding.gravity) : "";
+    const raft::JudgeRow* row = raft::row_for(finding.id, {});
+    const bool is_blameless = row != nullptr && row->ruling == raft::Ruling::blameless;
+    return is_about_raft && !is_blameless ? name_of(finding.gravity) : "";
 }
 
 void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {

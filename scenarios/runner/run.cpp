@@ -1,14 +1,16 @@
-// The main loop of a run, and the decision on its verdict.
+// The main loop of a run, which hands all that its observers find to the judge.
 #include "scenarios/runner/run.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "raft/safety/known/follows.hpp"
+#include "raft/judge/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
+#include "scenarios/runner/audit_order.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
@@ -17,13 +19,11 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/audit_order.hpp"
-#include "scenarios/runner/judge/feature_watch.hpp"
-#include "scenarios/runner/judge/figures.hpp"
-#include "scenarios/runner/judge/forgetful_starts.hpp"
-#include "scenarios/runner/judge/history.hpp"
-#include "scenarios/runner/judge/known.hpp"
-#include "scenarios/runner/judge/state_differences.hpp"
+#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/runner/observers/figures.hpp"
+#include "scenarios/runner/observers/forgetful_starts.hpp"
+#include "scenarios/runner/observers/history.hpp"
+#include "scenarios/runner/observers/state_differences.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
@@ -44,9 +44,10 @@ class Run {
         : fitted_(scenario, options.guest),
           scenario_(fitted_.scenario()),
           options_(options),
+          judge_(judge_for(options)),
           planted_(scenario.setup.mutation.value_or("")),
           collector_(options.trace == nullptr ? discarded_ : *options.trace),
-          cluster_(settings(scenario_, options, collector_, features_)),
+          cluster_(settings()),
           steps_(scenario_, cluster_, options.seed) {
         steps_.administrator().avoid(fitted_.lacking());
         for (const FaultKind kind : options.inert) steps_.make_inert(kind);
@@ -58,7 +59,7 @@ class Run {
         else
             run_to_the_end();
         activity_.is_simulating = false;
-        judge();
+        conclude();
         if (options_.trace != nullptr)
             cluster_.world().recorder().trim(options_.trace->schema, {"fault", "request", "check"});
         activity_.is_simulating = true;  // the servers still have to be destroyed
@@ -66,35 +67,31 @@ class Run {
     }
 
   private:
-    static kv::ClusterSettings settings(const Scenario& scenario, const RunOptions& options,
-                                        sim::Collector& collector, FeatureWatch& features) {
-        kv::ClusterSettings settings = cluster_settings(scenario.setup, options.seed);
+    kv::ClusterSettings settings() {
+        kv::ClusterSettings settings = cluster_settings(scenario_.setup, options_.seed);
         settings.consensus =
-            options.raft.empty() ? options.consensus : features.watching(options.consensus);
-        settings.can_replace = options.raft.empty();
-        settings.known = options.known;
-        if (options.guest != nullptr) settings.quorums = options.guest->quorums();
-        settings.fail_on = options.lightest_failure();
-        if (settings.fail_on != raft::Gravity::advice) settings.raft.audit = raft::Switch::off;
-        settings.raft.is_recorded = options.trace != nullptr;
-        settings.trace = options.recording;
-        if (settings.trace == nullptr && options.trace != nullptr) settings.trace = &collector;
+            is_ours() ? options_.consensus : features_.watching(options_.consensus);
+        settings.can_replace = is_ours();
+        if (options_.guest != nullptr) settings.quorums = options_.guest->quorums();
+        judge_.instruct(settings);
+        settings.raft.is_recorded = options_.trace != nullptr;
+        settings.trace = options_.recording;
+        if (settings.trace == nullptr && options_.trace != nullptr) settings.trace = &collector_;
         return settings;
     }
+
+    bool is_ours() const { return options_.raft.empty(); }
 
     void run_to_the_end() {
         run_steps();
         const bool is_intact =
             !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
         if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
-        if (result_.findings.empty()) return check_liveness(scenario_.setup);
+        if (result_.findings.empty() || is_inconclusive(result_)) return check_liveness();
         const Finding& failure = result_.findings.front();
         const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
-        if (!is_timeout || !may_be_known_stall(failure, options_.known, cluster_.safety())) return;
-        Setup all_run = scenario_.setup;
-        all_run.liveness = LivenessScope::all;
-        check_liveness(all_run);
-        keep_only_known_stall(result_, options_.known);
+        if (is_timeout && judge_.suspects_known_stall(failure, cluster_.safety()))
+            look_for_known_stall();
     }
 
     // The cluster goes on after a failed step or a violated property.
@@ -131,55 +128,84 @@ class Run {
         differences_.note(cluster_);
     }
 
-    // After the steps, the cluster must recover. After a timeout, the phase ends once the step has
-    // got what it waited for, because no stall can explain it then.
-    void check_liveness(const Setup& setup) {
+    // Repairs all faults. Returns false if a server has failed at once.
+    bool begin_liveness_phase(const Setup& setup) {
         steps_.stop_everything();
-        const Patience patience = fails_on_advice() ? Patience::usual : Patience::generous;
-        std::optional<LivenessPhase> phase;
         cluster_.note_failures([&] {
-            phase.emplace(setup, cluster_, steps_.administrator(), options_.seed, patience);
+            phase_.emplace(setup, cluster_, steps_.administrator(), options_.seed,
+                           judge_.patience(), LivenessPhase::Clients::wait);
         });
-        if (!phase) return;
-        await_recovery(*phase);
-        result_.exemptions = phase->exemptions();
-        if (!result_.figures.recovery || cluster_.first_property()) return;
-        if (const auto check = service_check(setup, cluster_, patience))
-            await_service(*check, *phase);
+        return phase_.has_value();
     }
 
-    bool fails_on_advice() const { return options_.lightest_failure() == raft::Gravity::advice; }
+    // Our own Raft gets the checks of the open write and of each member only with `each-voter`,
+    // because they would change the fingerprint of every run that users have recorded.
+    void check_liveness() {
+        const Setup& setup = scenario_.setup;
+        if (!begin_liveness_phase(setup)) return;
+        const bool is_thorough = !is_ours() || setup.liveness == LivenessScope::each_voter;
+        const auto open_write = check_open_write(cluster_, phase_->deadline());
+        if (is_thorough && !await(*open_write)) return;
+        if (const auto stall = await_recovery([] { return false; })) judge_.admit(*stall, result_);
+        if (!result_.figures.recovery || cluster_.first_property()) return;
+        // Only a recovery shows that nothing but a later write was missing.
+        if (open_write->failure) return judge_.admit(*open_write->failure, result_);
+        if (is_thorough && !passes(*check_each_member(setup, cluster_, judge_.patience()))) return;
+        if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
+    }
 
-    void await_service(ServiceCheck& check, LivenessPhase& phase) {
-        for (bool is_over = false; !is_over && !is_finished();) {
-            cluster_.note_failures([&] {
-                phase.stop_removed_servers();
-                is_over = check.advance();
-            });
-            const Time soon = cluster_.world().now() + scenario_.setup.raft.heartbeat;
-            if (!is_over && !has_failed()) advance(std::min(check.wakes_at(), soon));
+    // A step has timed out. The phase ends once that step has got what it waited for, because no
+    // stall can explain it then. After unfinished steps, any other failure of the phase may be
+    // unfair.
+    void look_for_known_stall() {
+        Setup all_run = scenario_.setup;
+        all_run.liveness = LivenessScope::all;
+        if (!begin_liveness_phase(all_run)) return;
+        const auto stall = await_recovery(
+            [this] { return steps_.failure() && steps_.is_met_too_late(phase_->clients()); });
+        if (stall && judge_.knows(*stall)) judge_.admit(*stall, result_);
+    }
+
+    // Returns what is missing at the deadline.
+    std::optional<Finding> await_recovery(const std::function<bool()>& is_needless) {
+        cluster_.note_failures([this] { phase_->start_clients(); });
+        std::optional<Finding> stall;
+        while (!has_failed() && !phase_->is_over() && !is_finished() && !is_needless()) {
+            if (cluster_.world().now() >= phase_->deadline()) {
+                stall = phase_->failure();
+                break;
+            }
+            advance(phase_->deadline());
+            if (!has_failed()) cluster_.note_failures([this] { phase_->tend(); });
+        }
+        for (Exemption& each : phase_->exemptions()) result_.exemptions.push_back(std::move(each));
+        if (has_failed() || !phase_->is_over()) return stall;
+        result_.figures.recovery = phase_->recovery();
+        cluster_.check_converged();
+        return std::nullopt;
+    }
+
+    // Returns false if the run has ended before the check.
+    bool await(ServiceCheck& check) {
+        for (bool is_over = false; !is_finished();) {
+            cluster_.note_failures([&] { is_over = check.advance(); });
+            if (is_over || has_failed()) return !has_failed();
+            advance(std::min(check.wakes_at(),
+                             cluster_.world().now() + scenario_.setup.raft.heartbeat));
+            if (!has_failed()) cluster_.note_failures([this] { phase_->stop_removed_servers(); });
+        }
+        return false;
+    }
+
+    bool passes(ServiceCheck& check) {
+        const std::size_t before = result_.findings.size();
+        bool is_complete = await(check);
+        while (check.failure) {
+            judge_.admit(*std::exchange(check.failure, std::nullopt), result_);
+            is_complete = result_.findings.size() == before && check.resume() && await(check);
         }
         for (const Exemption& each : check.exemptions) result_.exemptions.push_back(each);
-        if (!check.failure) return;
-        const bool fails = fails_on_advice() || check.failure->gravity != raft::Gravity::advice;
-        (fails ? result_.findings : result_.advice).push_back(*check.failure);
-    }
-
-    void await_recovery(LivenessPhase& phase) {
-        const bool has_timed_out = steps_.failure() && !result_.findings.empty();
-        while (!has_failed() && !phase.is_over()) {
-            if (is_finished()) return;
-            if (has_timed_out && steps_.is_met_too_late(phase.clients())) return;
-            if (cluster_.world().now() >= phase.deadline()) {
-                if (!phase.is_excused()) result_.findings.push_back(phase.failure());
-                return;
-            }
-            advance(phase.deadline());
-            if (!has_failed()) cluster_.note_failures([&phase] { phase.tend(); });
-        }
-        if (has_failed()) return;
-        result_.figures.recovery = phase.recovery();
-        cluster_.check_converged();
+        return is_complete;
     }
 
     // Executes the next event, or advances the time to `wake` if that comes first.
@@ -249,12 +275,12 @@ class Run {
     }
 
     void add(Finding finding) {
-        result_.findings.push_back(found_now(std::move(finding), cluster_.world()));
+        judge_.admit(found_now(std::move(finding), cluster_.world()), result_);
     }
 
-    void add_of_step(const Finding& finding) {
-        if (!fitted_.excuses(finding, steps_.administrator(), cluster_))
-            result_.findings.push_back(finding);
+    void add_of_step(Finding finding, raft::Facts facts = {}) {
+        finding.facts = facts | fitted_.differences(steps_.administrator(), cluster_);
+        judge_.admit(std::move(finding), result_);
     }
 
     bool has_waited_in_vain() const {
@@ -264,7 +290,7 @@ class Run {
                            [](const Finding& each) { return each.verdict == Verdict::liveness; });
     }
 
-    void judge() {
+    void conclude() {
         const raft::SafetyChecker& safety = cluster_.safety();
         add_violations(safety.findings(), result_);
         differences_.add_to(result_.findings);
@@ -273,8 +299,10 @@ class Run {
                 cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
                 options_.abort->finding);
         if (has_waited_in_vain()) result_.stacks = stacks_of(cluster_);
-        judge_failed_check();
-        judge_history();
+        add_failed_check();
+        add_history();
+        for (const Finding& each : steps_.missed_qualities())
+            add_of_step(each, raft::Fact::quality);
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
         if (result_.findings.empty() && !options_.until) {
             if (!scenario_.setup.is_lenient)
@@ -284,9 +312,7 @@ class Run {
                     "the run ended before anything happened");
         }
         if (!scenario_.setup.is_lenient) result_.warnings = vacuity.warnings();
-        judge_unobserved_violations();
-        rank(result_.findings);
-        if (!result_.findings.empty()) result_.verdict = result_.findings.front().verdict;
+        add_unobserved_violations();
         collect_exemptions();
         note_forgetful_starts(cluster_.world(), result_);
         add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
@@ -296,14 +322,14 @@ class Run {
         result_.seed = options_.seed;
         result_.raft = options_.raft;
         result_.fingerprint = cluster_.world().recorder().fingerprint();
-        ignore_known_and_consequences(
-            result_, options_.known, safety.findings(),
-            [&safety](raft::Symptom symptom) { return safety.known_cause_of(symptom); });
+        judge_.conclude(result_, safety.findings(), [&safety](raft::Symptom symptom) {
+            return safety.known_cause_of(symptom);
+        });
     }
 
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
     // unless Raft has already violated a property that the other code relies on.
-    void judge_failed_check() {
+    void add_failed_check() {
         const auto add_with_time = [this](Finding finding) {
             finding.sentence.insert(0, fmt::format("at {}: ", to_text(cluster_.world().now())));
             add(std::move(finding));
@@ -318,36 +344,32 @@ class Run {
             finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
     }
 
-    void judge_history() {
-        JudgedHistory judged = scenarios::judge_history(cluster_.operations(), options_.budget);
+    void add_history() {
+        JudgedHistory judged = check_history(cluster_.operations(), options_.budget);
         result_.figures.linearizability = std::move(judged.path);
         if (!judged.finding) return;
         if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
-        result_.findings.push_back(std::move(*judged.finding));
+        judge_.admit(std::move(*judged.finding), result_);
     }
 
     // Reports that the store broke real-time order without any client noticing. If the run has
     // another finding, this one would add nothing.
-    void judge_unobserved_violations() {
+    void add_unobserved_violations() {
         const std::string sentence = unobserved_violations(cluster_.operations());
         if (sentence.empty() || !result_.findings.empty()) return;
-        if (!options_.strict)
-            return result_.warnings.push_back(
-                "the store broke real-time order, but no client noticed: " + sentence);
-        add(Verdict::safety, "unobserved_violation.real_time_order", sentence);
-        result_.findings.back().gravity = raft::Gravity::hazard;
+        Finding finding =
+            make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
+        finding.gravity = raft::Gravity::hazard;
+        add(std::move(finding));
     }
 
     void collect_exemptions() {
         std::vector<Exemption>& list = result_.exemptions;
         if (scenario_.setup.liveness == LivenessScope::off)
             list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
-        if (scenario_.setup.raft.audit && !fails_on_advice())
+        if (scenario_.setup.raft.audit && !judge_.fails_on_advice())
             list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
-        if (const auto& step = steps_.first_skipped())
-            list.push_back({"step.skipped",
-                            fmt::format("steps that failed, first in line {}", step->where.line),
-                            "the scenario has `lenient on`"});
+        if (const auto& step = steps_.first_skipped()) add_of_step(*step, raft::Fact::lenient);
         fitted_.exempt(steps_.administrator(), list);
         exempt_void(cluster_, list);
         result_.void_reason = void_reason(cluster_);
@@ -358,6 +380,7 @@ class Run {
     FittedScenario fitted_;
     const Scenario& scenario_;
     const RunOptions& options_;
+    Judge judge_;
     Activity& activity_ = activity();
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;
@@ -365,6 +388,7 @@ class Run {
     FeatureWatch features_;
     kv::Cluster cluster_;
     StepRunner steps_;
+    std::optional<LivenessPhase> phase_;
     StateDifferences differences_;
     RunResult result_;
     RunLimits limits_{options_.max_events};

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/base/printable.hpp"
@@ -67,9 +68,7 @@ RunResult run_twice(const Scenario& scenario, const RunOptions& options) {
         result.findings.push_back(
             make_finding(Verdict::nondeterministic, "determinism.runs_differ",
                          "two runs with the same seed differ: " + *difference));
-        rank(result.findings);
-        result.verdict = result.findings.front().verdict;
-        ignore_known(result, options.known);
+        judge_for(options).conclude(result);
     }
     return result;
 }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "scenarios/judge/judge.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -21,8 +22,9 @@ bool join(Group<Example>& group, const Example& example, RunId run) {
     return true;
 }
 
-void excuse(RunResult& result, const char* id) {
+void excuse(RunResult& result, raft::Fact fact) {
     const Finding& first = result.findings.front();
+    const std::string id(row_for(first.id, fact)->exemption);
     result.exemptions.push_back({id, first.id, first.sentence});
     result.findings.clear();
     result.verdict = Verdict::passed;
@@ -88,8 +90,8 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
             join((each.under.empty() ? exemptions : consequences[each.under])[each.id], each, run);
     for (const Finding& each : result.advice) join(advice[each.id], each, run);
     add_figures(result, *this);
-    if (was_ended_by_known(result)) {
-        ++ended;
+    if (is_inconclusive(result)) {
+        ++(was_ended_by_known(result) ? ended : inapplicable);
         return false;
     }
     if (result.verdict == Verdict::passed) {
@@ -125,16 +127,16 @@ std::string exemption_counts(const Tally& tally, const std::function<std::string
 }
 
 void excuse_expected(const Scenario& scenario, RunResult& result) {
-    if (!scenario.setup.must || result.verdict == Verdict::passed || was_ended_by_known(result))
+    if (!scenario.setup.must || result.verdict == Verdict::passed || is_inconclusive(result))
         return;
     const MustResult shown = judge_must(scenario, result);
     if (shown == MustResult::unexpected) return;
-    excuse(result, shown == MustResult::expected ? expected_violation : "must.inconclusive");
+    excuse(result, shown == MustResult::expected ? raft::Fact::expected : raft::Fact::alternative);
 }
 
 void excuse_vacuous(RunResult& result) {
     if (result.verdict == Verdict::vacuous && !was_ended_by_known(result))
-        excuse(result, vacuous_run);
+        excuse(result, raft::Fact::vacuous_in_search);
 }
 
 }  // namespace whitewater::scenarios

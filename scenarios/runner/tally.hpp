@@ -39,7 +39,8 @@ struct Tally {
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
     std::uint64_t ended = 0;                         // by a known finding
-    std::uint64_t passed = 0;                        // neither of these, and not vacuous
+    std::uint64_t inapplicable = 0;                  // see inapplicable_step
+    std::uint64_t passed = 0;                        // none of these, and not vacuous
     std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
     std::map<std::string, Group<Exemption>> exemptions;
     std::vector<std::string> warnings;  // that every run had

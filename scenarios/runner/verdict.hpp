@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/judge/fact_set.hpp"
 #include "raft/safety/names.hpp"
 #include "raft/types.hpp"
 #include "scenarios/language/written.hpp"
@@ -57,7 +58,12 @@ struct Finding {
     std::vector<OperationId> operations{};
     std::string summary{};  // if not empty, the sentence without the details at its end
     raft::Gravity gravity{};
-    std::string old_id{};  // of a crash, before IDs had its reason; it is still a word for --known
+    std::string old_id{};  // the former IDs of a crash, separated by spaces; --known takes them
+    raft::Facts facts{};   // for the judge
+
+    bool was_called(const std::string& word) const {
+        return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;
+    }
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

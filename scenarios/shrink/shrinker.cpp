@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "scenarios/language/lint/unwritten_values.hpp"
-#include "scenarios/runner/judge/forgetful_starts.hpp"
 #include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/simpler.hpp"
 #include "sim/base/hash.hpp"

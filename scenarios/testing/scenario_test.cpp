@@ -11,10 +11,10 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/judge/substance.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
@@ -127,11 +127,14 @@ scenarios::Swarm swarm() {
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                           const std::string& name, const Property& property) {
-    const std::uint64_t ended_before = recent_runs().ended;
+    const std::uint64_t ended_before = recent_runs().ended + recent_runs().inapplicable;
     std::string failure = first_real_failure(scenario, first, last, name, property);
-    if (!failure.empty() || recent_runs().ended - ended_before <= last - first) return failure;
-    return fmt::format("{}: no run passed, because known findings ended them",
-                       scenario.source.file);
+    if (!failure.empty() ||
+        recent_runs().ended + recent_runs().inapplicable - ended_before <= last - first)
+        return failure;
+    return fmt::format(
+        "{}: no run passed, because known findings ended them, or they were not applicable",
+        scenario.source.file);
 }
 
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
@@ -190,7 +193,7 @@ std::string vacuity() {
 
 bool have_all_ended() {
     const scenarios::Tally& runs = recent_runs();
-    return runs.ended > 0 && runs.passed == 0 && runs.failed == 0;
+    return runs.ended + runs.inapplicable > 0 && runs.passed == 0 && runs.failed == 0;
 }
 
 std::string take_exemptions() {

@@ -3,7 +3,7 @@
 
 #include "kv/observe/offline.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/judge/forgetful_starts.hpp"
+#include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 

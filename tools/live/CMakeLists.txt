@@ -36,17 +36,17 @@ add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
-  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp)
+  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/judge/*.cpp)
 list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|json_reader|file|json)\\.cpp$")
 list(REMOVE_ITEM sources ${originals})
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/scenarios/failure/judge.cpp ${root}/tools/whitewater/report/replay_report.cpp)
+  ${root}/tools/whitewater/report/replay_report.cpp)
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, and the audit, which few runs use.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
-  /tools/whitewater/ /raft/audit/ /raft/safety/known/ /sim/trace/upgrade/)
+  /tools/whitewater/ /raft/audit/ /raft/judge/ /sim/trace/upgrade/)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})

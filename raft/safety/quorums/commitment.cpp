@@ -1,6 +1,7 @@
 // Decides from the disks whether an entry is committed, whoever says so and however it knows.
 #include <algorithm>
 
+#include "raft/judge/table.hpp"
 #include "raft/safety/checkers.hpp"
 
 namespace whitewater::raft {
@@ -20,15 +21,17 @@ NodeSet voters_in_any(const std::vector<ConfigurationEntry>& configurations) {
 //   - a quorum had it on disk in its own term, or
 //   - a quorum had an entry of a later leader on disk in that leader's term, and the leader had
 //     this entry, too, or
-//   - all voters have it (§3.6.2).
-// If disks are unknown, this takes the server's word.
+//   - all voters have it (§3.6.2), or
+//   - it is among the first entries that each new server writes by itself.
+// If disks or members are unknown, this takes the server's word.
 //
 // The commits of a leader that counts a majority never get here, so the cost doesn't matter.
-std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId entry) {
+std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId entry) const {
     const bool continues_committed_log = entry.index > committed_.last().index &&
                                          s.log.holds(entry) && s.log.holds(committed_.last());
     if (!continues_committed_log) return std::nullopt;
-    if (!findings_.has({Evidence::disk})) return s.term;
+    if (entry <= first_entries_ && entry.index <= first_entries_.index) return Term{};
+    if (!has({Evidence::disk, Evidence::members})) return s.term;
     if (had_quorum_in_its_term(entry)) return entry.term;
     for (const Election& later : elections_) {
         const bool builds_on_it = later.term > entry.term && later.log.holds(entry);
@@ -41,15 +44,13 @@ std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId en
 
 // Each of the holders had the entry before it voted in any later term, so it refuses candidates
 // that lack it.
-bool Checkers::had_quorum_in_its_term(EntryId entry) {
+bool Checkers::had_quorum_in_its_term(EntryId entry) const {
     const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
     NodeSet holders;
     for (const NodeId id : voters_in_any(in_use))
-        if (server(id).disk.had_in_its_term(entry)) holders.insert(id);
+        if (servers_[id.value].disk.had_in_its_term(entry)) holders.insert(id);
     for (const ConfigurationEntry& each : in_use)
         if (!quorums_.meets_every_election(holders, each.configuration)) return false;
-    for (const ConfigurationEntry& each : in_use)
-        quorums_.committed_by(holders, each.configuration);
     return true;
 }
 
@@ -87,16 +88,23 @@ NodeSet Checkers::holders_of(EntryId entry) const {
     return holders;
 }
 
-Excuse Checkers::excuse_for_commit(const ObservedServer& s, EntryId entry) {
+bool Checkers::is_committed(const ObservedServer& s, EntryId entry) const {
+    if (!has(committed_log) || committed_.holds(entry)) return true;
+    const bool has_majority =
+        s.leads_in(entry.term) && is_majority(confirmed_copies(s, entry), counted_by(s));
+    return has_majority || term_of_commit(s, entry).has_value();
+}
+
+Facts Checkers::facts_of_commit(const ObservedServer& s, EntryId entry) {
     discover_committed_changes(s, entry);
     if (!term_of_commit(s, entry)) return {};
-    return findings_.has({Evidence::disk})
-               ? "here, because no later leader can be elected without the entry"
-               : "if no later leader can be elected without the entry";
+    return {{Fact::committed},
+            {Fact::first_entries, entry.index <= first_entries_.index},
+            {Fact::unverifiable, !has({Evidence::disk, Evidence::members})}};
 }
 
 void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
-    if (entry.index <= committed_.last().index || !findings_.has(committed_log)) return;
+    if (entry.index <= committed_.last().index || !has(committed_log)) return;
     if (const std::optional<Term> term = term_of_commit(s, entry))
         extend_committed(s, entry, *term);
 }
@@ -104,20 +112,7 @@ void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
 // One call may commit a configuration, and go on by counting only the voters of that one.
 void Checkers::discover_committed_changes(const ObservedServer& s, EntryId before) {
     for (const ConfigurationEntry& each : configurations_without(before))
-        discover_unclaimed_commit(s, each.id);
-}
-
-// A leader may win with more votes than it needs. So the sizes of past elections can excuse what a
-// server does with an entry, but they can't commit one that no server takes for committed.
-void Checkers::discover_unclaimed_commit(const ObservedServer& s, EntryId entry) {
-    const auto has_quorum = [&](const ConfigurationEntry& each) {
-        const Configuration& members = each.configuration;
-        return quorums_.is_declared_enough(durable_holders(entry, members.voters()), members);
-    };
-    if (entry.index <= committed_.last().index) return;
-    const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
-    if (!findings_.has({Evidence::disk}) || std::all_of(in_use.begin(), in_use.end(), has_quorum))
-        discover_commit(s, entry);
+        discover_commit(s, each.id);
 }
 
 }  // namespace whitewater::raft

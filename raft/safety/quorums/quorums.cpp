@@ -1,18 +1,10 @@
-// Learns the sizes of quorums, and says whether a set of servers meets them all.
+// Says whether a set of servers is a quorum, or meets them all.
 #include "raft/safety/quorums/quorums.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace whitewater::raft {
-
-namespace {
-
-void lower(std::uint32_t& fewest, std::uint32_t count) {
-    if (fewest == 0 || count < fewest) fewest = count;
-}
-
-}  // namespace
 
 QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes) {
     for (const QuorumSize& each : sizes)
@@ -22,9 +14,6 @@ QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes) {
 
 void Quorums::declare(QuorumSizes sizes) {
     declared_ = std::move(sizes);
-    for (const QuorumSize& each : declared_)
-        if (each.voters <= max_nodes)
-            fewest_votes_[each.voters] = std::min(each.to_elect, each.voters);
 }
 
 bool Quorums::is_declared_enough(NodeSet holders, const Configuration& members) const {
@@ -35,22 +24,24 @@ bool Quorums::is_declared_enough(NodeSet holders, const Configuration& members) 
            (!members.is_joint() || is_enough_of(members.old_voters()));
 }
 
-// A joint election needs both sets, so it is enough to meet it in one.
-bool Quorums::meets_every_election(NodeSet holders, const Configuration& members) const {
-    const auto meets_in = [&](NodeSet set) {
-        return (set - holders).size() < std::max(set.size() / 2 + 1, fewest_votes_[set.size()]);
+bool Quorums::can_elect(NodeSet votes, const Configuration& members) const {
+    const auto is_enough_of = [&](NodeSet set) {
+        const std::uint32_t count = (votes & set).size();
+        return count * 2 > set.size() &&
+               count >= std::min(size_for(set, declared_).to_elect, set.size());
     };
-    return meets_in(members.new_voters()) || (members.is_joint() && meets_in(members.old_voters()));
+    return is_enough_of(members.new_voters()) &&
+           (!members.is_joint() || is_enough_of(members.old_voters()));
+}
+
+bool Quorums::meets_every_election(NodeSet holders, const Configuration& members) const {
+    return !can_elect(members.voters() - holders, members);
 }
 
 void Quorums::committed_by(NodeSet holders, const Configuration& members) {
-    if (members.is_joint()) return;
-    lower(fewest_copies_[members.voters().size()], (holders & members.voters()).size());
-}
-
-void Quorums::elected_by(NodeSet votes, const Configuration& members) {
-    if (members.is_joint()) return;
-    lower(fewest_votes_[members.voters().size()], (votes & members.voters()).size());
+    const std::uint32_t copies = (holders & members.voters()).size();
+    std::uint32_t& fewest = fewest_copies_[members.voters().size()];
+    if (!members.is_joint() && (fewest == 0 || copies < fewest)) fewest = copies;
 }
 
 }  // namespace whitewater::raft

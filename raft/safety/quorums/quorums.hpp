@@ -24,8 +24,8 @@ using QuorumSizes = std::vector<QuorumSize>;
 QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes);
 
 // Safety needs no majority of copies, only enough to meet every quorum that elects. This class
-// knows how large those are: as the Raft declares, or as small as they have been seen to be.
-// Otherwise, they are majorities. They are never smaller, because any two must meet.
+// knows how large those are: majorities, unless the Raft declares larger ones. What a run shows
+// never changes that: a candidate that happens to get five votes of five might have won with three.
 class Quorums {
   public:
     void declare(QuorumSizes sizes);
@@ -35,18 +35,18 @@ class Quorums {
     // Returns true if no candidate can be elected without a vote from one of these servers.
     bool meets_every_election(NodeSet holders, const Configuration& members) const;
 
-    // Remembers that these servers were enough for a decision.
+    // Returns true if these votes are as many as the Raft says that it needs.
+    bool can_elect(NodeSet votes, const Configuration& members) const;
+
+    // Only older programs call these three. They have no effect on the other functions.
     void committed_by(NodeSet holders, const Configuration& members);
-    void elected_by(NodeSet votes, const Configuration& members);
+    void elected_by(NodeSet /*votes*/, const Configuration& /*members*/) {}
     // Returns the fewest copies that committed_by() got for this many voters; 0: it got none.
     std::uint32_t fewest_copies(std::uint32_t voters) const { return fewest_copies_[voters]; }
 
   private:
-    using ByVoters = std::array<std::uint32_t, max_nodes + 1>;  // 0: unknown
-
     QuorumSizes declared_;
-    ByVoters fewest_votes_{};
-    ByVoters fewest_copies_{};
+    std::array<std::uint32_t, max_nodes + 1> fewest_copies_{};
 };
 
 }  // namespace whitewater::raft

@@ -33,7 +33,7 @@ void Checkers::heard_from_leader(Term term, NodeId listener) {
     std::erase_if(unproven_, [&](const UnprovenLeader& each) {
         if (each.term != term || each.leader == listener) return false;
         quorum_recount_of_own_vote(each, listener);
-        if (each.is_repeated) election_safety_of_restart(server(each.leader), term, {});
+        if (each.is_repeated) election_safety_of_restart(server(each.leader), term, each.facts);
         return true;
     });
 }

@@ -7,7 +7,7 @@
 
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/language/features.hpp"
-#include "scenarios/runner/judge/forgetful_starts.hpp"
+#include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "scenarios/swarm/opponent/opponent.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "raft/judge/table.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/conditions/message_counts.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
@@ -85,8 +86,7 @@ void FittedScenario::note_settings() {
         const std::string_view name = row.part().empty() ? row.words : row.part();
         exemptions_.push_back(
             for_lack_of(*need, fmt::format("setting.{}", name), fmt::format("'{}'", row.words)));
-        if (!row.uses.guests.only_tunes && need != Feature::read_index)
-            missed_.push_back(exemptions_.back().what);
+        if (!row.uses.guests.only_tunes && need != Feature::read_index) has_missed_setting_ = true;
     }
 }
 
@@ -111,34 +111,16 @@ void FittedScenario::note_steps() {
                                           fmt::format("{}", fmt::join(steps, ", "))));
 }
 
-// Returns the reason, or an empty string if there is none.
-std::string FittedScenario::excuse(const Administrator& administrator,
-                                   const kv::Cluster& cluster) const {
-    if (!administrator.refusal_of_a_step().empty()) return administrator.refusal_of_a_step();
+raft::Facts FittedScenario::differences(const Administrator& administrator,
+                                        const kv::Cluster& cluster) const {
+    raft::Facts facts{
+        {raft::Fact::request_refused, !administrator.refusal_of_a_step().empty()},
+        {raft::Fact::setting_missed, has_missed_setting_ && !written_.setup.requirements},
+        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
     if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))
         for (const MessageKind kind : selected_kinds(scenario()))
-            if (!has_sent(cluster, kinds_of(kind)))
-                return fmt::format("a step selects {}, and this Raft gives no message that kind",
-                                   scenarios::word_for(kind));
-    if (missed_.empty() || written_.setup.requirements) return {};
-    return fmt::format(
-        "the scenario may rely on {}, which this Raft didn't get; if it doesn't, write 'requires "
-        "nothing'",
-        fmt::join(missed_, " or "));
-}
-
-bool FittedScenario::excuses(const Finding& of_step, const Administrator& administrator,
-                             const kv::Cluster& cluster) {
-    std::string reason = excuse(administrator, cluster);
-    if (reason.empty()) return false;
-    const bool has_failed = of_step.verdict != Verdict::vacuous;
-    exemptions_.push_back(
-        {has_failed ? "step.failed" : "step.no_effect",
-         fmt::format(fmt::runtime(has_failed ? "the failure of line {} and the steps after it"
-                                             : "that line {} had no effect"),
-                     of_step.where.line),
-         std::move(reason)});
-    return true;
+            if (!has_sent(cluster, kinds_of(kind))) facts.add(raft::Fact::kinds_unknown);
+    return facts;
 }
 
 void FittedScenario::exempt(const Administrator& administrator,

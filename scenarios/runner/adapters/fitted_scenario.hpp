@@ -25,11 +25,8 @@ class FittedScenario {
     const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
     std::set<Feature> lacking() const;
 
-    // Returns true, and notes an exemption, if a step that failed or had no effect says nothing
-    // about this Raft, because the run wasn't the one that the scenario describes.
-    bool excuses(const Finding& of_step, const Administrator& administrator,
-                 const kv::Cluster& cluster);
-
+    // Says how the run differed from the one that the scenario describes.
+    raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
     // Adds everything that didn't count.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
 
@@ -37,13 +34,12 @@ class FittedScenario {
     void note_settings();
     void note_timeouts();
     void note_steps();
-    std::string excuse(const Administrator& administrator, const kv::Cluster& cluster) const;
 
     const Scenario& written_;
     const GuestRaft* guest_;
     std::optional<Scenario> fitted_;
     std::vector<Exemption> exemptions_;
-    std::vector<std::string> missed_;  // the settings on which steps may rely: "raft pre-vote"
+    bool has_missed_setting_ = false;  // one on which steps may rely, such as `raft pre-vote`
 };
 
 }  // namespace whitewater::scenarios

@@ -39,12 +39,12 @@ class EachVoter final : public ServiceCheck {
             campaign_.emplace(cluster_, setup_, voter_, limit_->deadline() - now);
         }
         if (now < (campaign_ ? campaign_->deadline() : limit_->deadline())) return false;
-        if (const std::string reason = excuse(); reason.empty())
-            failure = found_now(finding(), cluster_.world());
-        else
-            exemptions.push_back(
-                {"recovery.each_voter",
-                 fmt::format("that {} and the voters after it can lead", name_of(voter_)), reason});
+        failure = found_now(finding(), cluster_.world());
+        return true;
+    }
+
+    bool resume() override {
+        next_voter();
         return true;
     }
 
@@ -63,15 +63,10 @@ class EachVoter final : public ServiceCheck {
         limit_.emplace(setup_, cluster_, patience_);
     }
 
-    // Returns why a correct Raft may not have elected the voter; empty if there is no such reason.
-    std::string excuse() const {
-        if (!cluster_.configuration().voters().contains(voter_)) return "it was no longer a voter";
-        if (!campaign_) return {};
+    bool needs_vote_of_leader() const {
         const NodeId leader = cluster_.leader(cluster_.servers()).value_or(voter_);
-        if (leader == voter_ || setup_.raft.check_quorum ||
-            cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader)))
-            return {};
-        return "it needed the vote of the leader, which need not step down without check-quorum";
+        return campaign_ && leader != voter_ && !setup_.raft.check_quorum &&
+               !cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader));
     }
 
     Finding finding() const {
@@ -86,6 +81,9 @@ class EachVoter final : public ServiceCheck {
                         to_text(cluster_.world().now()), name_of(voter_), problem,
                         describe(cluster_)));
         made.servers = {voter_};
+        made.facts = {
+            {raft::Fact::needs_vote_of_leader, needs_vote_of_leader()},
+            {raft::Fact::members_changed, !cluster_.configuration().voters().contains(voter_)}};
         return made;
     }
 

@@ -21,7 +21,9 @@ class LastingFault final : public ServiceCheck {
         : setup_(setup),
           cluster_(cluster),
           key_(Key(cluster.settings().seed).with("lasting fault")),
-          limit_(setup, cluster, excuse().empty() ? patience : Patience::usual),
+          // An outage that is only advice isn't worth a long wait.
+          limit_(setup, cluster,
+                 raft::row_for(outage_id(), {}) == nullptr ? patience : Patience::usual),
           probe_(cluster, key_, limit_.usual() / 8),
           began_(cluster.world().now()),
           asked_since_(began_) {
@@ -30,7 +32,11 @@ class LastingFault final : public ServiceCheck {
     }
 
     bool advance() override {
-        if (others_.is_empty()) return leave_unchecked("a majority needs all running members");
+        if (others_.is_empty()) {
+            exemptions.push_back({"recovery.lasting_fault", "service under a lasting fault",
+                                  "a majority needs all running members"});
+            return true;
+        }
         const Time now = cluster_.world().now();
         if (now >= next_flap_) flap();
         if (probe_.take_success()) {
@@ -41,8 +47,6 @@ class LastingFault final : public ServiceCheck {
         const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
         if (leader && now >= asked_since_) probe_.ask(*leader);
         if (now < deadline()) return false;
-        if (!cluster_.membership().is_met_by(healthy_))
-            return leave_unchecked("the members changed, and no majority was healthy any more");
         failure = found_now(outage(), cluster_.world());
         return true;
     }
@@ -118,25 +122,6 @@ class LastingFault final : public ServiceCheck {
         faults_.push_back(fmt::format("'{}' lasted", sim::to_text(fault, {})));
     }
 
-    bool leave_unchecked(const char* reason) {
-        exemptions.push_back({"recovery.lasting_fault", "service under a lasting fault", reason});
-        return true;
-    }
-
-    // Returns what is missing, if Raft itself doesn't promise to serve under this fault.
-    std::string excuse() const {
-        if (setup_.liveness == LivenessScope::cut_off) return {};
-        if (setup_.liveness == LivenessScope::stalled_disk)
-            return "a leader that commits without its own disk (§10.2.1), or that steps down when "
-                   "its writes stall";
-        std::vector<std::string_view> missing;
-        if (!setup_.raft.check_quorum)
-            missing.emplace_back("check-quorum, so that a leader without answers steps down");
-        if (!setup_.raft.pre_vote)
-            missing.emplace_back("pre-vote, so that a server that can't win deposes nobody");
-        return fmt::format("{}", fmt::join(missing, ", and "));
-    }
-
     const char* outage_id() const {
         if (setup_.liveness == LivenessScope::cut_off) return "recovery.outage_cut_off";
         if (setup_.liveness == LivenessScope::stalled_disk) return "recovery.outage_stalled_disk";
@@ -145,17 +130,14 @@ class LastingFault final : public ServiceCheck {
     }
 
     Finding outage() const {
-        const std::string missing = excuse();
         Finding finding = make_finding(
             Verdict::liveness, outage_id(),
-            fmt::format("no {} was served from {} to {}, while {}. {} formed a healthy majority{}: "
-                        "{}",
-                        probe_.has_written() ? "read" : "write", to_text(asked_since_),
-                        to_text(cluster_.world().now()), fmt::join(faults_, " and "),
-                        list_of(healthy_),
-                        missing.empty() ? "" : ", but to serve here, a Raft needs " + missing,
-                        describe(cluster_)));
-        if (!missing.empty()) finding.gravity = raft::Gravity::advice;
+            fmt::format(
+                "no {} was served from {} to {}, while {}. {} formed a healthy majority: {}",
+                probe_.has_written() ? "read" : "write", to_text(asked_since_),
+                to_text(cluster_.world().now()), fmt::join(faults_, " and "), list_of(healthy_),
+                describe(cluster_)));
+        finding.facts = {{raft::Fact::members_changed, !cluster_.membership().is_met_by(healthy_)}};
         for (const NodeId id : others_) finding.servers.push_back(id);
         return finding;
     }

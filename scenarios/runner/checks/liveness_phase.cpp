@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/configuration.hpp"
+#include "raft/judge/table.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
@@ -56,6 +57,36 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
     return best;
 }
 
+// Returns true if no running voter could get enough votes, and some member takes itself for
+// no voter.
+bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
+    const auto end_at = [&](NodeId id) {
+        const kv::ServerView& view = cluster.view(id);
+        return raft::EntryId{view.term_at(view.last), view.last};
+    };
+    bool has_other_server = false;
+    for (const NodeId id : cluster.up()) {
+        const raft::Configuration& used = cluster.membership().used_by(id);
+        NodeSet supporters;
+        for (const NodeId other : cluster.up())
+            if (end_at(other) <= end_at(id)) supporters.insert(other);
+        if (!used.voters().contains(id))
+            has_other_server |= cluster.membership().possible_members().contains(id);
+        else if (used.is_met_by(supporters))
+            return false;
+    }
+    return has_other_server;
+}
+
+raft::Facts facts_of_stall(const kv::Cluster& cluster) {
+    const bool has_no_leader = cluster.leader_count() == 0;
+    return {
+        {raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
+        {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
+        {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)},
+        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
+}
+
 // Returns the servers that the leader sends heartbeats to, and itself. nullopt: they are unknown.
 std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
     const std::optional<NodeId> leader = cluster.leader(cluster.servers());
@@ -80,7 +111,7 @@ NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
 
 // NOLINTNEXTLINE(readability-function-size): programs call it with the first four
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
-                             std::uint64_t seed, Patience patience)
+                             std::uint64_t seed, Patience patience, Clients clients)
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
@@ -89,8 +120,13 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
       limit_(setup, cluster, patience),
       clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8), patience) {
     prepare(setup);
-    clients_.start();
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");
+    if (clients == Clients::start) start_clients();
+}
+
+void LivenessPhase::start_clients() {
+    clients_.start();
+    limit_.restart();
     limit_.extend("turns", clients_.turns() - 1, "sessions expire so soon that clients take turns");
 }
 
@@ -108,11 +144,6 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
         all.push_back({"recovery.removed_server",
                        fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
                        "without PreVote, a removed server can disrupt every leader"});
-    if (const NodeSet stranded = stranded_voters(cluster_); !stranded.is_empty() && !is_over())
-        all.push_back({"recovery.late_configuration", "recovery",
-                       fmt::format("this Raft switches configurations when it applies them, and "
-                                   "no majority has intact disks in the one that {} used",
-                                   list_of(stranded))});
     for (Exemption& extension : limit_.exemptions()) all.push_back(std::move(extension));
     return all;
 }
@@ -163,7 +194,6 @@ void LivenessPhase::prepare(const Setup& setup) {
 
 // A leader that appends nothing by itself can't commit or change anything until a client writes.
 void LivenessPhase::tend() {
-    if (has_core_) widen_core();
     stop_removed_servers();
     if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
 }
@@ -172,6 +202,7 @@ void LivenessPhase::tend() {
 // They can also depose each leader before it has committed their removal. Another Raft may lack
 // PreVote whatever the scenario says.
 void LivenessPhase::stop_removed_servers() {
+    if (has_core_) widen_core();
     const bool has_pre_vote = has_pre_vote_ && cluster_.has_seen_pre_vote();
     const NodeSet down = required_ - cluster_.up();
     if (has_pre_vote && down.is_empty()) return;
@@ -207,9 +238,8 @@ bool LivenessPhase::is_over() const {
 }
 
 bool LivenessPhase::is_excused() const {
-    if (!missing_members().is_empty()) return false;
-    return (cluster_.leader_count() == 0 && !void_reason(cluster_).empty()) ||
-           !stranded_voters(cluster_).is_empty();
+    const Finding found = failure();
+    return row_for(found.id, found.facts) != nullptr;
 }
 
 // Returns the variant of the finding, and a clause that describes it.
@@ -242,6 +272,7 @@ Finding LivenessPhase::failure() const {
                                    fmt::format("all faults were healed at {}, but {}: {}",
                                                to_text(began_), problem, describe(cluster_)));
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
+    if (missing_members().is_empty()) finding.facts = facts_of_stall(cluster_);
     return found_now(std::move(finding), cluster_.world());
 }
 

@@ -35,10 +35,15 @@ inline constexpr std::array<std::string_view, 7> recovery_ids{
 // Wherever the phase demands less than that, it notes an exemption.
 class LivenessPhase {
   public:
+    enum class Clients : std::uint8_t { start, wait };
+
     // Starts the phase. The outcome of operations that are still open becomes unknown. `cluster`
     // must outlive this object. REQUIRES: a majority of the servers have intact disks.
     LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
-                  std::uint64_t seed, Patience patience = Patience::usual);
+                  std::uint64_t seed, Patience patience = Patience::usual,
+                  Clients clients = Clients::start);
+    // Lets waiting clients begin, and the time limit with them. Call it before tend().
+    void start_clients();
 
     // Does what the cluster's operator and its clients would do now. Call it after each event.
     void tend();
@@ -49,7 +54,7 @@ class LivenessPhase {
     bool is_over() const;
     // The phase has failed if it is not over by this time.
     Time deadline() const { return limit_.deadline(); }
-    // Returns true if no Raft is sure to elect a leader now; see void_checks.hpp.
+    // Returns true if the judge would forgive failure() to any Raft. Only older programs ask.
     bool is_excused() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;

@@ -26,6 +26,8 @@ class RecoveryLimit {
     Duration usual() const { return usual_; }
     // Adds the usual limit `count` times. `reason` may follow the word "because".
     void extend(const char* variant, std::size_t count, const std::string& reason);
+    // Counts the same time from now on.
+    void restart() { began_ = cluster_.world().now(); }
     Time deadline() const;
     // Returns the extensions if the usual limit has passed. Until then, they have excused nothing.
     std::vector<Exemption> exemptions() const;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
+#include "raft/judge/table.hpp"
 #include "scenarios/language/setup.hpp"
 #include "scenarios/runner/checks/recovery_limit.hpp"
 #include "scenarios/runner/exemption.hpp"
@@ -16,10 +17,10 @@
 namespace whitewater::scenarios {
 
 // The IDs of these checks' findings.
-inline constexpr std::array<std::string_view, 7> service_ids{
-    "recovery.outage_cut_off",     "recovery.outage_bad_links", "recovery.outage_stalled_disk",
-    "recovery.needs_check_quorum", "recovery.needs_pre_vote",   "recovery.cannot_lead",
-    "recovery.cannot_serve"};
+inline constexpr std::array<std::string_view, 9> service_ids{
+    "recovery.outage_cut_off",     "recovery.outage_bad_links",   "recovery.outage_stalled_disk",
+    "recovery.needs_check_quorum", "recovery.needs_pre_vote",     "recovery.cannot_lead",
+    "recovery.cannot_serve",       "recovery.unanswered_request", "recovery.uncommitted_write"};
 
 // It begins with a cluster that has converged. Then only one configuration is in force, and each
 // voter has a log that can win, so it is clear what every Raft must achieve.
@@ -31,6 +32,10 @@ class ServiceCheck {
     virtual bool advance() = 0;
     // Returns a time at which advance() must be called even if no event happens before.
     virtual Time wakes_at() const = 0;
+
+    // Lets it go on after a failure that doesn't count. Returns false if there is nothing more to
+    // do.
+    virtual bool resume() { return false; }
 
     std::optional<Finding> failure;
     std::vector<Exemption> exemptions;
@@ -44,6 +49,14 @@ std::unique_ptr<ServiceCheck> check_lasting_fault(const Setup& setup, kv::Cluste
 // Each voter is elected in turn, and must serve. The arguments must outlive the check.
 std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& cluster,
                                                Patience patience);
+
+// Each member must answer or refuse a read and a write. The arguments must outlive the check.
+std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster,
+                                                Patience patience);
+
+// The last write that the leader took in its term must commit by the deadline. Unlike the others,
+// this check comes right after the repairs, because the next write would hide its failure.
+std::unique_ptr<ServiceCheck> check_open_write(kv::Cluster& cluster, Time deadline);
 
 // Starts the check that `setup.liveness` asks for. Returns null if there is none.
 inline std::unique_ptr<ServiceCheck> service_check(const Setup& setup, kv::Cluster& cluster,

@@ -59,10 +59,11 @@ NodeSet possible_successors(const kv::Cluster& cluster) {
 }
 
 sim::Seq announce(const Request& request, kv::Cluster& cluster) {
+    const auto kind = static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1);
+    cluster.requested(kv::wishes_of(kind, request.who, request.learners));
     return cluster.emitter().emit_request(
         print_request(request.kind, print_members(request.who, request.learners), request.lasting),
-        static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1),
-        Configuration(request.who, request.learners), request.lasting);
+        kind, Configuration(request.who, request.learners), request.lasting);
 }
 
 EmptyStep without_effect(const Step& step, std::string reason) {

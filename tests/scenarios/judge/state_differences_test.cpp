@@ -1,5 +1,5 @@
 // A finding about two states says in what they differ.
-#include "scenarios/runner/judge/state_differences.hpp"
+#include "scenarios/runner/observers/state_differences.hpp"
 
 #include <gtest/gtest.h>
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/workers/crew_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
@@ -75,6 +76,7 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
 
 void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool = pool_of(campaign, options);
+    const scenarios::Judge judge = judge_for(run_options(options));
     std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;
@@ -94,8 +96,8 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         if (outcome->death)
             judge_death(campaign.scenario_of(run), run_options(options),
                         {0, run.seed, options.is_interrupted}, result);
-        ignore_known(result, options.known);  // also if the worker died
-        if (!result.findings.empty() && !was_ended_by_known(result)) {
+        judge.conclude(result);  // also if the worker died
+        if (!result.findings.empty() && !is_inconclusive(result)) {
             if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))
                 confirm({campaign.scenario_of(run)}, {run_options(options), options.twice},
                         {0, run.seed, options.is_interrupted}, result);

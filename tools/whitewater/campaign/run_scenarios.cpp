@@ -42,7 +42,8 @@ class Runner {
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
         // A single run has listed its own exemptions.
-        const bool has_listed = summary_.total().runs == 1 && summary_.total().ended == 0 &&
+        const bool has_listed = summary_.total().runs == 1 &&
+                                summary_.total().ended + summary_.total().inapplicable == 0 &&
                                 !options_.quiet && !options_.json && !has_expected_;
         const std::string exemptions = has_listed ? "" : summary_.exemptions();
         if (options_.json)
@@ -235,7 +236,7 @@ class Runner {
                       plan_.raft_title, tally().passed, tally().failed, ended_runs(tally()));
             for (const std::string& warning : tally().warnings)
                 print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
-        } else if (tally().ended > 0) {
+        } else if (is_inconclusive(last)) {
             print_out("skipped  {}  seed {}: {}\n", name(), last.seed,
                       last.findings.front().sentence);
         } else if (tally().failed == 0) {

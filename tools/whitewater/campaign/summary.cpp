@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
+#include "scenarios/judge/judge.hpp"
+#include "scenarios/judge/substance.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/substance.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -65,9 +66,8 @@ bool Summary::is_judged(std::size_t row) const {
     return total_.runs >= 100 && budgets_[row].can_judge(all_budgets()[row]);
 }
 
-bool Summary::fails_on_advice() const {
-    return plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft)) ==
-           raft::Gravity::advice;
+scenarios::Judge Summary::judge() const {
+    return {plan_.options.known, plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft))};
 }
 
 scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
@@ -77,13 +77,10 @@ scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
         sum.worst.server == nobody
             ? ""
             : fmt::format(", first on {} at {}", name_of(sum.worst.server), to_text(sum.worst.at));
-    scenarios::Finding finding =
-        make_finding(Verdict::expectation, fmt::format("budget.{}", budget.name),
-                     fmt::format("{}. The worst run is {}{}; --print shows its scenario.",
-                                 to_text(sum.total, budget), run_name(sum.worst_run), place),
-                     {std::string(budget.name)});
-    finding.gravity = raft::Gravity::advice;
-    return finding;
+    return make_finding(Verdict::expectation, fmt::format("budget.{}", budget.name),
+                        fmt::format("{}. The worst run is {}{}; --print shows its scenario.",
+                                    to_text(sum.total, budget), run_name(sum.worst_run), place),
+                        {std::string(budget.name)});
 }
 
 // Returns a finding or advice for each budget that is exceeded, or an exemption if that is known.
@@ -91,18 +88,17 @@ RunResult Summary::judge_budgets() const {
     RunResult all;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
         if (is_judged(i) && budgets_[i].is_over(all_budgets()[i]))
-            (fails_on_advice() ? all.findings : all.advice).push_back(finding_of_budget(i));
-    ignore_known(all, plan_.options.known);
+            judge().admit(finding_of_budget(i), all);
+    judge().conclude(all);
     return all;
 }
 
 bool Summary::is_far_over_a_budget() const {
-    if (!fails_on_advice()) return false;
     RunResult all;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
         if (is_judged(i) && budgets_[i].is_far_over(all_budgets()[i]))
-            all.findings.push_back(finding_of_budget(i));
-    ignore_known(all, plan_.options.known);
+            judge().admit(finding_of_budget(i), all);
+    judge().conclude(all);
     return !all.findings.empty();
 }
 

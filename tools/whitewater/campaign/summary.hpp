@@ -7,6 +7,7 @@
 #include <tuple>
 #include <vector>
 
+#include "scenarios/judge/judge.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/junit.hpp"
 
@@ -81,7 +82,7 @@ class Summary {
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;
-    bool fails_on_advice() const;
+    scenarios::Judge judge() const;
     scenarios::RunResult judge_budgets() const;
     // Returns the findings, the advice, and the exemptions that only all runs together have.
     scenarios::RunResult judge_together() const;

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "scenarios/runner/judge/substance.hpp"
+#include "scenarios/judge/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
@@ -218,6 +218,8 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
         test.message = "not reached";
     else if (tally.ended > 0 && tally.passed == 0)
         test.message = "a known finding ended " + counted(tally.ended, "run");
+    else if (tally.inapplicable > 0 && tally.passed == 0)
+        test.message = "not applicable in " + counted(tally.inapplicable, "run");
     else if (index >= finished_)
         test.message = "unfinished after " + counted(tally.runs, "run");
     else
@@ -265,7 +267,8 @@ void print_summary(const std::string& text) {
 }
 
 std::string ended_runs(const scenarios::Tally& tally) {
-    return tally.ended == 0 ? "" : fmt::format(", {} ended by a known finding", tally.ended);
+    return (tally.ended == 0 ? "" : fmt::format(", {} ended by a known finding", tally.ended)) +
+           (tally.inapplicable == 0 ? "" : fmt::format(", {} not applicable", tally.inapplicable));
 }
 
 int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {

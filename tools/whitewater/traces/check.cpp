@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "scenarios/judge/substance.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/substance.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -137,7 +138,7 @@ class Replay {
     }
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
-        const bool has_failed = result.verdict != Verdict::passed && !was_ended_by_known(result);
+        const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
         const bool needs_trace = options_.explain || !options_.html_file.empty();
         const Bytes binary = needs_trace ? trace_alone(scenario, options_) : Bytes();
         const bool explains = options_.explain && !binary.empty();

@@ -33,7 +33,7 @@ struct SavedVerdict {
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {
-        return id == found.id || id == found.signature || (!id.empty() && id == found.old_id);
+        return id == found.id || id == found.signature || found.was_called(id);
     }
 };
 

@@ -5,7 +5,7 @@
 
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/feature_watch.hpp"
+#include "scenarios/runner/observers/feature_watch.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/report/campaign_page.hpp"

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/judge/judge.hpp"
 #include "tools/whitewater/campaign/workers/crew_task.hpp"
 
 namespace whitewater::tools {
@@ -23,7 +24,7 @@ RunResult result_alone(const Scenario& scenario, const SimulationOptions& option
     const Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
     result.raft = options.raft();
-    ignore_known(result, options.known);  // also if the worker died
+    judge_for(run_options(options)).conclude(result);  // also if the worker died
     return result;
 }
 
@@ -66,7 +67,7 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
         if (outcome->death)
             judge_death(scenarios[outcome->seed], task.options,
                         {0, result.seed, options_.is_interrupted}, result);
-        ignore_known(result, options_.known);  // also if the worker died
+        judge_for(task.options).conclude(result);  // also if the worker died
         count(result);
         if (!next(result) || is_interrupted()) return;
         report_();

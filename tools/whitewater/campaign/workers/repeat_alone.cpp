@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -34,13 +35,12 @@ void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions opti
                  const Assignment& assignment, RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
     if (result.verdict != Verdict::safety || steps == 0) return;
-    const bool knows_any = !options.known.empty();
     options.abort = {steps, result.findings.front()};
     const Outcome again = outcome_alone(task_of({scenario}, {std::move(options)}),
                                         {0, assignment.seed, assignment.should_stop});
     RunResult whole = answer_of(again).result;
     if (again.death || whole.figures.steps != steps) return;  // the run doesn't repeat
-    if (!knows_any && whole.findings.size() <= 1) return;
+    if (whole.excused.empty() && whole.findings.size() <= 1) return;
     whole.raft = result.raft;
     whole.standard_error = result.standard_error;
     result = std::move(whole);
@@ -50,7 +50,7 @@ void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
              const Assignment& assignment, RunResult& result) {
     if (was_interrupted(result)) return;
     RunResult alone = run_alone(scenarios, task, assignment).result;
-    ignore_known(alone, task.options.known);
+    judge_for(task.options).conclude(alone);
     if (was_interrupted(alone)) return;
     const bool ends_the_same = ending_of(alone) == ending_of(result);
     if (alone.fingerprint == result.fingerprint && ends_the_same) return;
@@ -61,9 +61,7 @@ void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
                     "    after other seeds: {}\n    alone: {}",
                     outcome_of(result),
                     ends_the_same ? "the same, after other events" : outcome_of(alone))));
-    rank(result.findings);
-    result.verdict = result.findings.front().verdict;
-    ignore_known(result, task.options.known);
+    judge_for(task.options).conclude(result);
 }
 
 bool depends_on_earlier_runs(const RunResult& result) {

@@ -1,5 +1,5 @@
 // Tries the order of the commits first, and searches for another one only if that fails.
-#include "scenarios/runner/judge/history.hpp"
+#include "scenarios/runner/observers/history.hpp"
 
 #include <fmt/format.h>
 
@@ -28,7 +28,7 @@ std::string server_details(const linearizability::Violation& violation,
 
 }  // namespace
 
-JudgedHistory judge_history(const kv::OperationTracker& operations,
+JudgedHistory check_history(const kv::OperationTracker& operations,
                             const linearizability::SearchBudget& budget) {
     const linearizability::History& history = operations.history();
     // Unlike check(), this doesn't copy the order.

@@ -1,5 +1,7 @@
-// Connects the checkers to the known hazards.
-#include "raft/safety/checkers.hpp"
+// Applies the table to violations, and finds those that follow from known ones.
+#include "raft/judge/ledger.hpp"
+
+#include "raft/judge/table.hpp"
 
 namespace whitewater::raft {
 
@@ -30,50 +32,50 @@ std::uint64_t start_of_call(const Violation& hazard, const std::vector<Violation
 
 }  // namespace
 
-ObservedCluster Checkers::observed() const {
-    const auto can_commit = [this](NodeSet holders, Index index) {
-        for (const Configuration& members : {configuration_at(committed_, index).configuration,
-                                             configurations_.back().configuration})
-            if (is_majority(holders, members) || quorums_.is_declared_enough(holders, members))
-                return true;
-        return false;
-    };
-    const auto voters_from = [this](Index index) {
-        const ConfigurationEntry& first = configuration_at(committed_, index);
-        NodeSet voters;
-        for (const ConfigurationEntry& each : configurations_)
-            if (each.id.index >= first.id.index) voters = voters | each.configuration.voters();
-        return voters;
-    };
-    return {servers_, committed_, committed_in_, can_commit, voters_from};
+std::optional<Excuse> Ledger::excuse_for(Check check, Facts facts) const {
+    const JudgeRow* row = row_for(name_of(check), facts, traits);
+    if (row == nullptr) return Excuse{};
+    return row->ruling == Ruling::lawful ? std::nullopt : std::optional(row->reason);
+}
+
+bool Ledger::wants(Check check, Excuse excuse) {
+    const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
+    if (!findings.fails(gravity))
+        return gravity != Gravity::advice || advised_.insert({check, excuse}).second;
+    if (findings.has_room(check, gravity)) return true;
+    findings.count_only(check);
+    return false;
 }
 
 // The checks of one call may report harm before the hazard behind it. So a known hazard may explain
 // the violations that came before it in its call. After harm that isn't excused, anything can be
 // missing, so no hazard explains anything.
-void Checkers::add_unless_it_follows(Check check, Violation violation) {
-    const ObservedCluster cluster = observed();
-    std::string word = findings_.word_for(violation);
-    if (word.empty()) word = early_request_behind(violation, findings_, cluster);
+void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
+    const Check check = check_of(violation);
+    if (!excuse.empty()) violation.gravity = Gravity::advice;
+    violation.sentence = in_terms_of(traits, std::move(violation.sentence));
+    if (!findings.ignores_any()) return findings.add(check, std::move(violation));
+
+    std::string word = findings.word_for(violation);
+    if (word.empty()) word = early_request_behind(violation, findings, cluster);
     const bool is_known_hazard = !word.empty() && violation.gravity == Gravity::hazard;
     if (is_known_hazard) known_hazards_.note(violation, word, cluster);
     const std::uint64_t start =
-        is_known_hazard ? start_of_call(violation, findings_.all()) : event_;
-    findings_.add(check, std::move(violation));
-    const Violation* harm = findings_.first_property();
+        is_known_hazard ? start_of_call(violation, findings.all()) : violation.event;
+    findings.add(check, std::move(violation));
+    const Violation* harm = findings.first_property();
     const bool is_after_harm = harm != nullptr && harm->event < start;
     if (is_after_harm && word.empty()) return;
-    findings_.excuse_consequences(start, [&](const Violation& each) {
-        const std::string request = early_request_behind(each, findings_, cluster);
+    findings.excuse_consequences(start, [&](const Violation& each) {
+        const std::string request = early_request_behind(each, findings, cluster);
         return is_after_harm || !request.empty() ? request : known_hazards_.cause_of(each, cluster);
     });
 }
 
-std::string Checkers::known_cause_of(Symptom symptom) const {
-    const ExcusedViolation* harm = divergence_in(findings_.excused());
+std::string Ledger::known_cause_of(Symptom symptom, const ObservedCluster& cluster) const {
+    const ExcusedViolation* harm = divergence_in(findings.excused());
     if (harm != nullptr) return harm->word;
-    return findings_.first_property() != nullptr ? ""
-                                                 : known_hazards_.cause_of(symptom, observed());
+    return findings.first_property() != nullptr ? "" : known_hazards_.cause_of(symptom, cluster);
 }
 
 }  // namespace whitewater::raft

@@ -1,5 +1,5 @@
 // Looks at the inputs and the effects of each server's consensus, and changes neither.
-#include "scenarios/runner/judge/feature_watch.hpp"
+#include "scenarios/runner/observers/feature_watch.hpp"
 
 #include <memory>
 #include <optional>

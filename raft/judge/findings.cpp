@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/safety/known/follows.hpp"
+#include "raft/judge/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
@@ -15,7 +15,7 @@ namespace {
 // Pairs a finding with the ID that an earlier version reported in its place.
 struct Successor {
     std::string_view former;
-    std::string_view signature;
+    std::string_view signature;  // empty: old_signature() still knows it
     std::string_view now;
 };
 
@@ -35,6 +35,12 @@ constexpr Successor successors[] = {
     {"impossible_log.before_snapshot", odd_log, "leader_append_only.removed_own_entries"},
     // The liveness phase used to have one ID for both.
     {"recovery.no_leader", "recovery: had not elected a leader", "recovery.no_leader_in_change"},
+    // These rules notice a bug before the checks that used to.
+    {"linearizability.no_order", "", "read_covers_writes.stale_index"},
+    {"vote_once_per_term.two_votes", "", "keeps_saved_vote.changed"},
+    {"vote_once_per_term.two_votes", "", "keeps_saved_vote.erased"},
+    // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
+    {"persisted_before_sent.replication", "", "persisted_before_sent.vote_request"},
 };
 
 }  // namespace
@@ -55,13 +61,10 @@ std::set<std::string> excuses_for(std::string_view id, std::string_view signatur
     for (const std::string& word : known)
         if (!word.empty() && (word == id || word == check_in(id) || word == signature))
             excuses.insert(word);
-    for (const auto& [former, former_signature, now] : successors)
-        if (now == id) excuses.merge(excuses_for(former, former_signature, known));
-    // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
-    if (id == "persisted_before_sent.vote_request") {
-        constexpr std::string_view later = "persisted_before_sent.replication";
-        excuses.merge(excuses_for(later, old_signature(later), known));
-    }
+    for (const auto& [former, frozen, now] : successors)
+        if (now == id)
+            excuses.merge(
+                excuses_for(former, frozen.empty() ? old_signature(former) : frozen, known));
     return excuses;
 }
 

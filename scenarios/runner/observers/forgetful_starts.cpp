@@ -1,5 +1,5 @@
 // Puts the returns of servers with an empty or an older disk into words.
-#include "scenarios/runner/judge/forgetful_starts.hpp"
+#include "scenarios/runner/observers/forgetful_starts.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Finds what no run has done, and describes it.
-#include "scenarios/runner/judge/substance.hpp"
+#include "scenarios/judge/substance.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/feature_watch.hpp"
+#include "scenarios/runner/observers/feature_watch.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -23,6 +23,9 @@ const Tally::Demand* unmet_demand(const Tally& tally, const WatchedFeature& feat
 
 std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
     if (tally.failed > 0) return {};
+    if (tally.inapplicable > 0 && tally.passed == 0)
+        return {make_finding(Verdict::vacuous, "campaign.nothing_applicable",
+                             "no run passed, and some were not applicable to this Raft")};
     if (tally.ended > 0 && tally.passed == 0)
         return {make_finding(Verdict::vacuous, "campaign.ended_by_known",
                              "no run passed, because known findings ended them")};

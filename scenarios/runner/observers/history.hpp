@@ -1,4 +1,4 @@
-// Judges what the clients of a run saw.
+// Checks what the clients of a run saw.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ struct JudgedHistory {
     std::string path;  // how it was judged: "witness", "blocks", "search"
     std::optional<Finding> finding{};
 };
-JudgedHistory judge_history(const kv::OperationTracker& operations,
+JudgedHistory check_history(const kv::OperationTracker& operations,
                             const linearizability::SearchBudget& budget);
 
 // Describes where the store broke real-time order without any client noticing; empty if it didn't.

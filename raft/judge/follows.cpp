@@ -1,5 +1,5 @@
 // Lists which rules break which others, and what each hazard puts at risk.
-#include "raft/safety/known/follows.hpp"
+#include "raft/judge/follows.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -28,6 +28,9 @@ constexpr std::pair<Check, Check> broken_next[] = {
     {durable_state_recovered, vote_once_per_term},
     {durable_state_recovered, acknowledged_before_durable},
     {monotonic_term, vote_once_per_term},
+    {monotonic_term, keeps_saved_vote},
+    {keeps_saved_vote, vote_once_per_term},
+    {latest_configuration, members_as_requested},
     {latest_configuration, quorum_recount},
     {latest_configuration, acknowledged_before_durable},
     {latest_configuration, overlapping_quorums},
@@ -38,9 +41,9 @@ constexpr std::pair<Check, Check> broken_next[] = {
 
 // Returns true if a correct server keeps this rule, whatever the logs of the others hold.
 bool is_kept_alone(const Violation& violation) {
-    constexpr Check rules[] = {counts_votes_sent,     vote_once_per_term,
-                               monotonic_term,        match_is_acknowledged,
-                               commits_own_term_only, durable_state_recovered};
+    constexpr Check rules[] = {
+        counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
+        commits_own_term_only, durable_state_recovered, keeps_saved_vote};
     return stake_of(violation) == Stake::promised_vote ||
            std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
 }
@@ -54,9 +57,9 @@ Check check_of(const Violation& violation) {
 Stake stake_of(const Violation& hazard) {
     const Check check = check_of(hazard);
     if (check == overlapping_quorums || check == one_change_at_a_time ||
-        check == latest_configuration || check == contiguous_log)
+        check == latest_configuration || check == contiguous_log || check == members_as_requested)
         return Stake::everything;
-    if (check == exclusive_lease) return Stake::lease;
+    if (check == exclusive_lease || check == read_covers_writes) return Stake::lease;
     if (hazard.entries.empty())
         return check == persisted_before_sent ? Stake::promised_vote : Stake::election;
     if (check == persisted_before_sent) return Stake::promised_entries;
@@ -80,6 +83,8 @@ const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excus
 
 // A hazard of the same event that leads to the harm is its reason, and not its consequence.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
+    if (check_of(violation) == read_covers_writes)
+        return cause_of_wrong_answer(violation.event, violation.involved, excused);
     const ExcusedViolation* harm = divergence_in(excused);
     if (harm == nullptr || violation.event < harm->violation.event) return {};
     if (violation.gravity != Gravity::hazard) return harm->word;

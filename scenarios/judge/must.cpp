@@ -1,6 +1,7 @@
 // Compares a run with the `must violate` line of its scenario.
 #include <algorithm>
 
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/run.hpp"
 
 namespace whitewater::scenarios {
@@ -11,9 +12,16 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         return std::find(must.alternatives.begin(), must.alternatives.end(), name) !=
                must.alternatives.end();
     };
+    std::vector<Finding> findings;
+    for (const Finding& each : result.findings) {
+        if (!is_early_warning(each.name))
+            findings.push_back(each);
+        else if (each.name == must.property)
+            return MustResult::expected;
+    }
     if (!raft::check_named(must.property)) {
-        if (result.findings.empty()) return MustResult::inconclusive;
-        const Finding& first = result.findings.front();
+        if (findings.empty()) return MustResult::inconclusive;
+        const Finding& first = findings.front();
         if (first.id == must.property || name_of(first.verdict) == must.property)
             return MustResult::expected;
         return may_be_first(first.name) || may_be_first(name_of(first.verdict))
@@ -22,7 +30,7 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     }
     const bool wants_property = is_property(*raft::check_named(must.property));
     // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
-    for (const Finding& finding : result.findings) {
+    for (const Finding& finding : findings) {
         const std::optional<raft::Check> check = raft::check_named(finding.name);
         if (!check.has_value())
             return may_be_first(name_of(finding.verdict)) ? MustResult::inconclusive

@@ -1,5 +1,5 @@
 // Runs the checkers on a trace and collects their findings.
-#include "scenarios/failure/judge.hpp"
+#include "scenarios/judge/trace_judgement.hpp"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include "kv/observe/offline.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/known.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -39,9 +39,8 @@ scenarios::RunResult result_of(const raft::Findings& found, const linearizabilit
     if (verdict.judgement == linearizability::Judgement::undecided)
         result.findings.push_back(
             scenarios::make_finding(Verdict::undecided, "linearizability.undecided", "undecided"));
-    rank(result.findings);
-    ignore_known_and_consequences(result, {trace.known.begin(), trace.known.end()}, found,
-                                  [](raft::Symptom) { return ""; });
+    const scenarios::Judge judge{{trace.known.begin(), trace.known.end()}};
+    judge.conclude(result, found, [](raft::Symptom) { return ""; });
     return result;
 }
 

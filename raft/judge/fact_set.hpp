@@ -1,0 +1,37 @@
+// The facts that an observer has seen beside a finding.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+
+namespace whitewater::raft {
+
+enum class Fact : std::uint8_t;  // table.hpp lists them
+
+class Facts {
+  public:
+    struct Seen {
+        Fact fact;
+        bool holds = true;
+    };
+    constexpr Facts() = default;
+    constexpr Facts(Fact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
+    // Takes those that hold: {{Fact::term_is_over, s.led_in != s.term}, ...}.
+    constexpr Facts(std::initializer_list<Seen> all) {
+        for (const Seen each : all)
+            if (each.holds) add(each.fact);
+    }
+
+    constexpr void add(Facts more) { bits_ |= more.bits_; }
+    constexpr bool has(Facts all) const { return (bits_ & all.bits_) == all.bits_; }
+
+  private:
+    std::uint64_t bits_ = 0;
+};
+
+constexpr Facts operator|(Facts a, Facts b) {
+    a.add(b);
+    return a;
+}
+
+}  // namespace whitewater::raft

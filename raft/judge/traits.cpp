@@ -1,0 +1,29 @@
+// Prints the terms of a Raft whose terms are pairs.
+#include "raft/judge/traits.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <string_view>
+
+namespace whitewater::raft {
+
+// Values of clients are in quotes if they hold a space, and they stay as they are.
+std::string in_terms_of(const Traits& traits, std::string text) {
+    if (!traits.has_paired_terms) return text;
+    constexpr std::string_view word = "term ";
+    for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at)) {
+        at += word.size();
+        const char* const digits = text.c_str() + at;
+        std::uint64_t term = 0;
+        const char* const end = std::from_chars(digits, text.c_str() + text.size(), term).ptr;
+        if (term < 64 || std::count(text.c_str(), digits, '"') % 2 == 1) continue;
+        text.replace(at, static_cast<std::size_t>(end - digits),
+                     fmt::format("({}, n{})", term / 64, term % 64));
+    }
+    return text;
+}
+
+}  // namespace whitewater::raft

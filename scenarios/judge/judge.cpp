@@ -1,0 +1,226 @@
+// Carries out the rulings of the table, and finds the known findings and what follows from them.
+#include "scenarios/judge/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include <span>
+#include "raft/judge/follows.hpp"
+#include "raft/safety/old_signatures.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns false if a run goes on after the finding, or was over before it. A failed recovery
+// ends it, because the final comparisons need a cluster that has recovered.
+bool ends_the_run(const Finding& finding) {
+    constexpr std::array<std::string_view, 5> judged_at_the_end = {
+        "vacuity_check", "unobserved_violation", "determinism", "budget", "unused_feature"};
+    const std::string_view check = raft::check_in(finding.id);
+    return !raft::check_named(check) && !finding.facts.has(raft::Fact::quality) &&
+           std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;
+}
+
+std::set<std::string> words_for(const Finding& finding, const std::set<std::string>& known) {
+    std::set<std::string> words = raft::excuses_for(finding.id, finding.signature, known);
+    for (const std::string& word : known)
+        if (word == finding.name || finding.was_called(word)) words.insert(word);
+    return words;
+}
+
+// A step may expect an answer that a known bug gets wrong.
+std::string wrong_answer_before(const Finding& step, const RunResult& result) {
+    for (const ExcusedFinding& each : result.excused) {
+        const bool is_about_answers = each.finding.verdict == Verdict::not_linearizable ||
+                                      each.finding.name == name_of(raft::Check::exactly_once);
+        if (is_about_answers && each.finding.event <= step.event) return each.word;
+    }
+    return {};
+}
+
+// The checkers have already looked for the causes of their own violations.
+std::string known_cause_of(const Finding& finding, const RunResult& result,
+                           const raft::Findings& violations, const SymptomCause& cause_of) {
+    const Verdict verdict = finding.verdict;
+    if (verdict == Verdict::not_linearizable || finding.name == "unobserved_violation") {
+        sim::Seq last = finding.event;
+        for (const sim::Seq answer : finding.events) last = std::max(last, answer);
+        return cause_of_wrong_answer(last, finding.servers, violations.excused());
+    }
+    if (raft::check_named(finding.name)) return {};
+    // The liveness phase follows a failed step only if that was a timeout.
+    if (verdict == Verdict::liveness || verdict == Verdict::expectation)
+        for (const ExcusedFinding& each : result.excused)
+            if (each.finding.name == "recovery") return each.word;
+    if (verdict == Verdict::expectation) {
+        const std::string word = wrong_answer_before(finding, result);
+        return word.empty() ? cause_of(raft::Symptom::unexpected_state) : word;
+    }
+    const bool is_stop = verdict == Verdict::safety || verdict == Verdict::liveness ||
+                         verdict == Verdict::vacuous || verdict == Verdict::undecided;
+    return is_stop ? cause_of(raft::Symptom::stop) : "";
+}
+
+void excuse_named(RunResult& result, const std::set<std::string>& known,
+                  std::vector<Finding>& findings) {
+    std::erase_if(findings, [&](const Finding& finding) {
+        std::set<std::string> words = words_for(finding, known);
+        if (words.empty() || finding.id == ended_by_known) return false;
+        result.excused.push_back({finding, *words.begin()});
+        result.known.merge(words);
+        return true;
+    });
+}
+
+// Lists the exemptions for known findings, and says if one has ended the run.
+void list_known(RunResult& result) {
+    exempt_known(result.known, result.exemptions);
+    for (const ExcusedFinding& each : result.excused) {
+        if (each.is_consequence) exempt_consequence(each.finding.id, each.word, result.exemptions);
+        if (!result.findings.empty() || !ends_the_run(each.finding)) continue;
+        exempt_rest_of_run(each.word, result.exemptions);
+        Finding& end = result.findings.emplace_back(
+            make_finding(Verdict::vacuous, ended_by_known,
+                         fmt::format("the known finding {} ended the run: {}", each.word,
+                                     each.finding.sentence)));
+        end.at = each.finding.at;
+        end.event = each.finding.event;
+    }
+}
+
+// Ranks the findings. A stale read that a client has seen stays "not linearizable".
+void put_in_order(std::vector<Finding>& findings) {
+    const auto early =
+        std::stable_partition(findings.begin(), findings.end(),
+                              [](const Finding& each) { return !is_early_warning(each.name); });
+    const bool has_wrong_answer = std::any_of(findings.begin(), early, [](const Finding& each) {
+        return each.verdict == Verdict::not_linearizable;
+    });
+    for (Finding& each : std::span(early, findings.end()))
+        if (has_wrong_answer) each.verdict = Verdict::not_linearizable;
+    rank(findings);
+}
+
+// Names the finding in an exemption, unless the result has one of that kind.
+void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
+                       std::vector<Exemption>& list) {
+    const bool has_failed = finding.verdict != Verdict::vacuous;
+    const std::string id(has_failed ? row.exemption : "step.no_effect");
+    if (std::any_of(list.begin(), list.end(), [&](const auto& each) { return each.id == id; }))
+        return;
+    const int line = finding.where.line;
+    const std::string what = has_failed ? fmt::format("the failure of line {}", line)
+                                        : fmt::format("that line {} had no effect", line);
+    list.push_back({id, line == 0 ? finding.id : what, std::string(row.reason)});
+}
+
+}  // namespace
+
+// After a broken property, advice would only repeat it.
+void add_violations(const raft::Findings& violations, RunResult& result) {
+    for (Finding& each : findings_of(violations)) result.findings.push_back(std::move(each));
+    const raft::Violation* harm = violations.first_property();
+    for (const raft::Violation& each : violations.advice())
+        if (harm == nullptr || each.event < harm->event) result.advice.push_back(finding_of(each));
+    for (const raft::ExcusedViolation& each : violations.excused())
+        result.excused.push_back({finding_of(each.violation), each.word, each.is_consequence});
+    result.known = violations.ignored();
+}
+
+Judge judge_for(const RunOptions& options) {
+    return {options.known, options.lightest_failure(), options.strict,
+            options.guest == nullptr ? raft::Traits{} : options.guest->adapter().traits()};
+}
+
+void Judge::admit(Finding finding, RunResult& result) const {
+    using enum raft::Ruling;
+    if (!is_strict) finding.facts.add(raft::Fact::not_strict);
+    finding.sentence = in_terms_of(traits, std::move(finding.sentence));
+    const raft::JudgeRow* row = row_for(finding.id, finding.facts, traits);
+    if (row == nullptr) return result.findings.push_back(std::move(finding));
+    switch (row->ruling) {
+        case lawful:
+            return;
+        case warning:
+            return result.warnings.push_back(fmt::format("{}: {}", row->reason, finding.sentence));
+        case exempt:
+            return name_in_exemption(finding, *row, result.exemptions);
+        case not_applicable:
+            name_in_exemption(finding, *row, result.exemptions);
+            finding.sentence =
+                fmt::format("not applicable, because {}: {}", row->reason, finding.sentence);
+            finding.verdict = Verdict::vacuous;
+            finding.signature = finding.id = inapplicable_step;
+            finding.name = raft::check_in(finding.id);
+            return result.findings.push_back(std::move(finding));
+        case blameless:
+            return result.findings.push_back(std::move(finding));  // see gravity_of()
+        case advice:
+            finding.sentence += fmt::format(". That is advice, because {}", row->reason);
+            [[fallthrough]];
+        case waste:
+            finding.gravity = raft::Gravity::advice;
+            return (fails_on_advice() ? result.findings : result.advice)
+                .push_back(std::move(finding));
+    }
+}
+
+void Judge::conclude(RunResult& result) const {
+    const bool had_findings = !result.findings.empty();
+    put_in_order(result.findings);
+    excuse_named(result, known, result.findings);
+    excuse_named(result, known, result.advice);
+    list_known(result);
+    if (result.verdict == Verdict::interrupted) return;
+    if (!result.findings.empty())
+        result.verdict = result.findings.front().verdict;
+    else if (had_findings)
+        result.verdict = Verdict::passed;
+}
+
+void Judge::conclude(RunResult& result, const raft::Findings& violations,
+                     const SymptomCause& cause_of) const {
+    rank(result.findings);
+    excuse_named(result, known, result.findings);
+    std::erase_if(result.findings, [&](const Finding& finding) {
+        const std::string word = known_cause_of(finding, result, violations, cause_of);
+        if (!word.empty()) result.excused.push_back({finding, word, true});
+        return !word.empty();
+    });
+    conclude(result);
+}
+
+bool Judge::knows(const Finding& finding) const {
+    return !words_for(finding, known).empty();
+}
+
+bool Judge::suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const {
+    const raft::Symptom symptom = timeout.verdict == Verdict::expectation
+                                      ? raft::Symptom::unexpected_state
+                                      : raft::Symptom::stop;
+    if (knows(timeout) || !safety.known_cause_of(symptom).empty()) return false;
+    return std::any_of(recovery_ids.begin(), recovery_ids.end(), [&](std::string_view id) {
+        return knows(make_finding(Verdict::liveness, std::string(id), ""));
+    });
+}
+
+void ignore_known(RunResult& result, const std::set<std::string>& known) {
+    Judge{known}.conclude(result);
+}
+
+bool is_inconclusive(const RunResult& result) {
+    return was_ended_by_known(result) ||
+           (!result.findings.empty() && result.findings.front().id == inapplicable_step);
+}
+
+bool was_ended_by_known(const RunResult& result) {
+    return !result.findings.empty() && result.findings.front().id == ended_by_known;
+}
+
+}  // namespace whitewater::scenarios

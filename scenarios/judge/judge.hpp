@@ -1,0 +1,68 @@
+// Turns what the observers of a run have found into its verdict, by the table in raft/judge.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+
+#include "raft/judge/table.hpp"
+#include "raft/safety/safety.hpp"
+#include "scenarios/runner/checks/recovery_limit.hpp"
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns the known word that explains such a failure at the end of the run, or an empty string.
+using SymptomCause = std::function<std::string(raft::Symptom)>;
+
+// It has no memory: each function depends only on its arguments and on these four fields.
+struct Judge {
+    std::set<std::string> known{};
+    raft::Gravity fail_on = raft::Gravity::advice;  // the lightest finding that fails a run
+    bool is_strict = false;
+    raft::Traits traits{};
+
+    // Adds a finding to the result: as a failure, as advice, as a warning, or as an exemption.
+    void admit(Finding finding, RunResult& result) const;
+    // Takes the known findings out, and names the verdict. It may be called again after admit().
+    void conclude(RunResult& result) const;
+    // The same, but it also takes out what follows from a known violation.
+    void conclude(RunResult& result, const raft::Findings& violations,
+                  const SymptomCause& cause_of) const;
+
+    // Tells the ledger of a cluster's checkers the same. The audit gives only advice.
+    void instruct(kv::ClusterSettings& cluster) const {
+        cluster.known = known;
+        cluster.fail_on = fail_on;
+        cluster.traits = traits;
+        if (!fails_on_advice()) cluster.raft.audit = raft::Switch::off;
+    }
+
+    // A run asks the rest, to know how to go on.
+    bool fails_on_advice() const { return fail_on == raft::Gravity::advice; }
+    // A slow recovery is no more than waste.
+    Patience patience() const { return fails_on_advice() ? Patience::usual : Patience::generous; }
+    bool knows(const Finding& finding) const;
+    // Returns true if no known word explains the timeout of a step yet, but a failure of the
+    // liveness phase is known. If the phase then fails in that way, the timeout follows from it.
+    bool suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const;
+};
+
+Judge judge_for(const RunOptions& options);
+
+// Adds what the checkers have found to the result. Their ledger has judged it already.
+void add_violations(const raft::Findings& violations, RunResult& result);
+
+// If a step may have failed for lack of a feature, the run has neither failed nor passed. It is
+// vacuous, and its finding has this ID.
+inline constexpr const char* inapplicable_step = "not_applicable.step";
+// Returns true for such a run, and for one that a known finding has ended.
+bool is_inconclusive(const RunResult& result);
+
+// Returns true for the rules that often notice a bug before the check that names it in users' `must
+// violate` lines, scripts, and failure folders. They never take the place of that check.
+inline bool is_early_warning(std::string_view check) {
+    return raft::check_named(check) >= raft::Check::read_covers_writes;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,93 @@
+// Checks that under a stable leader, each member answers or refuses a fresh request.
+#include <fmt/format.h>
+
+#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::scenarios {
+namespace {
+
+// The learner n2 forwards each read to n1, which never replies. Our clients hide that, because they
+// try another server after a while. So the first client asks each member directly, and repeats its
+// request until the limit, because the setup's network may lose some.
+class EachMember final : public ServiceCheck {
+  public:
+    EachMember(const Setup& setup, kv::Cluster& cluster, Patience patience)
+        : cluster_(cluster),
+          limit_(setup, cluster, patience),
+          waiting_(cluster.converging_members() - cluster.world().lost_disks().all()) {
+        waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));  // it has just served
+    }
+
+    bool advance() override {
+        if (is_open_) return false;
+        const bool is_late = cluster_.world().now() >= limit_.deadline();
+        if (waiting_.is_empty()) return is_late || cluster_.is_converged();  // for the next check
+        if (is_late)
+            failure = found_now(silence(), cluster_.world());
+        else
+            ask();
+        return is_late;
+    }
+
+    Time wakes_at() const override { return Time::never(); }
+
+  private:
+    void ask() {
+        kv::Task task;
+        task.op = {Key(cluster_.settings().seed).with("each member").with(++operations_).bits() |
+                   1};
+        task.request = has_read_ ? kv::Request::put("closing", fmt::format("member{}", operations_))
+                                 : kv::Request::get("closing");
+        task.via = waiting_.lowest();
+        task.timeout = limit_.usual() / 40;
+        task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
+        task.done = [this](const kv::OperationResult& result) { take(result); };
+        is_open_ = true;
+        cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
+    }
+
+    void take(const kv::OperationResult& result) {
+        is_open_ = false;
+        misses_ = result.ending == kv::OperationResult::Ending::timed_out ? misses_ + 1 : 0;
+        if (misses_ > 0) return;
+        if (has_read_) waiting_.erase(waiting_.lowest());
+        has_read_ = !has_read_;
+        elections_ = cluster_.elections();
+        limit_.restart();
+    }
+
+    Finding silence() const {
+        const NodeId member = waiting_.lowest();
+        Finding finding =
+            make_finding(Verdict::liveness, "recovery.unanswered_request",
+                         fmt::format("the cluster had recovered, but by {}, the member {} had "
+                                     "neither answered nor refused any of {} {}: {}",
+                                     to_text(cluster_.world().now()), name_of(member), misses_,
+                                     has_read_ ? "writes" : "reads", describe(cluster_)));
+        finding.servers = {member};
+        finding.facts = {
+            {raft::Fact::leader_changed, cluster_.elections() != elections_},
+            {raft::Fact::members_changed, !cluster_.configuration().members().contains(member)}};
+        return finding;
+    }
+
+    kv::Cluster& cluster_;
+    RecoveryLimit limit_;  // for the present request
+    NodeSet waiting_;      // the lowest one is being asked
+    std::uint64_t elections_ = cluster_.elections();
+    std::uint64_t operations_ = 0;
+    int misses_ = 0;
+    bool has_read_ = false;
+    bool is_open_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster,
+                                                Patience patience) {
+    return std::make_unique<EachMember>(setup, cluster, patience);
+}
+
+}  // namespace whitewater::scenarios
