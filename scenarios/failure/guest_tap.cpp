@@ -73,10 +73,24 @@ void tapped_send(ww_harness* tapped, const ww_message* given) {
     server.real_harness->send(server.real_harness, given);
 }
 
+void tell_status(TappedServer& server, const ww_status& status) {
+    std::string words = status_words(status, server.first_members);
+    if (words == server.status) return;
+    server.status = std::move(words);
+    tell_action(&server, PartKind::change, "status: " + server.status);
+}
+
+void tapped_report_status(ww_harness* tapped, const ww_status* status) {
+    TappedServer& server = *static_cast<TappedServer*>(tapped);
+    tell_status(server, raft::guest::complete(*status));
+    server.real_harness->report_status(server.real_harness, status);
+}
+
 void tap_actions(ww_harness& harness) {
     using enum CallPart::Kind;
     harness.struct_size = sizeof harness;
     harness.send = tapped_send;
+    harness.report_status = tapped_report_status;
     harness.save = [](ww_harness* h, const ww_save* save) {
         h = tell_action(h, change, save_words(raft::guest::complete(*save)));
         h->save(h, save);
@@ -99,6 +113,10 @@ void tap_actions(ww_harness& harness) {
     harness.fail = [](ww_harness* h, const char* reason) {
         h = tell_action(h, change, fmt::format("fail: {}", reason == nullptr ? "" : reason));
         h->fail(h, reason);
+    };
+    harness.crashed = [](ww_harness* h, const ww_crash* crash) {
+        h = tell_action(h, change, crash_words(raft::guest::complete(*crash)));
+        h->crashed(h, crash);
     };
     harness.take_snapshot = [](ww_harness* h, std::uint64_t index) {
         h = tell_action(h, change, fmt::format("ask for a snapshot up to entry {}", index));
@@ -159,10 +177,7 @@ void tapped_step(void* tapped, const ww_event* event) {
 void tapped_status(void* tapped, ww_status* status) {
     TappedServer& server = *static_cast<TappedServer*>(tapped);
     server.owner->real.status(server.real_server, status);
-    std::string words = status_words(*status, server.first_members);
-    if (words == server.status) return;
-    server.status = std::move(words);
-    tell_action(&server, PartKind::change, "status: " + server.status);
+    tell_status(server, *status);
 }
 
 ww_raft tapped_functions(ww_raft functions) {

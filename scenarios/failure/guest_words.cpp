@@ -22,6 +22,7 @@ namespace {
 const char* guest_message_name(std::uint32_t kind) {
     static_assert(WW_TIMEOUT_NOW - WW_REQUEST_VOTE ==
                   static_cast<int>(raft::MessageKind::timeout_now));
+    if (kind == WW_FETCH) return "fetch";
     if (kind < WW_REQUEST_VOTE || kind > WW_TIMEOUT_NOW) return "a message";
     return raft::name_of(static_cast<raft::MessageKind>(kind - WW_REQUEST_VOTE));
 }
@@ -29,6 +30,14 @@ const char* guest_message_name(std::uint32_t kind) {
 // In the order of whitewater.h.
 constexpr std::array guest_role_names = {"role unknown", "follower", "pre-candidate",
                                          "candidate",    "leader",   "learner"};
+
+// The harness has yet to check the entry, so a wrapper may be longer than the data.
+std::string content_words(const ww_entry& entry) {
+    if (entry.kind == WW_COMMAND) return command_words(entry.data);
+    if (entry.kind != WW_WRAPPED_COMMAND) return entry.kind == WW_NOOP ? "no-op" : "configuration";
+    const std::size_t wrapper = std::min<std::size_t>(entry.tag, entry.data.size);
+    return command_words(raft::guest::bytes_of(raft::guest::view_of(entry.data).subspan(wrapper)));
+}
 
 // Names the content of a few entries. Of more, it names each range with one term.
 std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
@@ -41,10 +50,7 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
             text +=
                 fmt::format("entries {} to {} (term {})", first + i, first + end - 1, entry.term);
         else
-            text += fmt::format("{} [{}]", entry_text(first + i, entry.term),
-                                entry.kind == WW_COMMAND ? command_words(entry.data)
-                                : entry.kind == WW_NOOP  ? "no-op"
-                                                         : "configuration");
+            text += fmt::format("{} [{}]", entry_text(first + i, entry.term), content_words(entry));
     }
     return text;
 }
@@ -158,9 +164,10 @@ std::string sent_words(const ww_message& message) {
     if (is_reply && message.accepted != WW_NOT_TOLD) return text + reply_words(message);
     if (message.prev_index != 0)
         text += ", after " + entry_text(message.prev_index, message.prev_term);
-    const bool asks_for_vote = message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
+    const bool names_own_log =
+        message.kind == WW_FETCH || message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
     if (message.index != 0 && message.index != message.prev_index)
-        text += fmt::format(", {} {}", asks_for_vote ? "last" : "up to",
+        text += fmt::format(", {} {}", names_own_log ? "last" : "up to",
                             entry_text(message.index, message.last_term));
     if (message.commit_index != 0) text += fmt::format(", commit {}", message.commit_index);
     return text;
@@ -176,6 +183,13 @@ std::string save_words(const ww_save& save) {
     if (save.entry_count == 0)
         return text + fmt::format(", truncate from entry {}", save.first_index);
     return text + ", " + log_words(save.first_index, {save.entries, save.entry_count});
+}
+
+std::string crash_words(const ww_crash& crash) {
+    std::string text = "crash";
+    for (const char* part : {crash.kind, crash.message})
+        if (part != nullptr && *part != '\0') text += fmt::format(": {}", part);
+    return text;
 }
 
 std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members) {

@@ -15,6 +15,8 @@ std::string event_words(const ww_event& event);
 // Returns "request_vote term 2, last entry 4 (term 1)".
 std::string sent_words(const ww_message& message);
 std::string save_words(const ww_save& save);
+// Returns "crash: panic: the log has a gap".
+std::string crash_words(const ww_crash& crash);
 // `first_members` are those of ww_start.
 std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members);
 // Returns "put x 1 by c1".

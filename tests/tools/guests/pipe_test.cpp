@@ -13,7 +13,7 @@ using raft::guest::bytes_of;
 using raft::guest::view_of;
 
 const char* const version_2 = R"(
-assert read() == b"H" + pack((1, 4))
+assert read() == b"H" + pack((1, 5))
 write("H", 1, "mine", "2.0", 1024, 4, 0, 0, 2, 5, 20, [("storage", "sync async")], [(4, 3, 2)])
 assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, 0, 0, 0)))
 write("D")
@@ -32,11 +32,8 @@ const ww_raft* adapter = nullptr;
 void* server = nullptr;
 std::string notes;
 
-void note_status(ww_harness*) {
-    ww_status status{};
-    status.struct_size = sizeof status;
-    adapter->status(server, &status);
-    notes += fmt::format("status {} {} {}; ", status.role, status.term, status.members_index);
+void note_status(ww_harness*, const ww_status* status) {
+    notes += fmt::format("status {} {} {}; ", status->role, status->term, status->members_index);
 }
 
 ww_harness note_taker() {
@@ -50,7 +47,7 @@ ww_harness note_taker() {
         notes += fmt::format("{} {} {} {} {} {}; ", m->text, m->kind, m->last_term, m->prev_index,
                              m->prev_term, m->commit_index);
     };
-    harness.report = note_status;
+    harness.report_status = note_status;
     harness.state = [](ww_harness*, std::uint64_t index) {
         notes += fmt::format("state {}; ", index);
         return bytes_of(as_bytes("the state"));
@@ -82,7 +79,9 @@ TEST(Pipe, CarriesAllOfVersion2) {
     server = adapter->start(&harness, &from);
     const ww_event event{};
     adapter->step(server, &event);
-    note_status(&harness);
+    ww_status status{};
+    adapter->status(server, &status);
+    note_status(&harness, &status);
     adapter->crash(server);
     EXPECT_EQ(notes,
               "a=b c= save 1 9; MsgApp 10 5 6 7 8; status 4 2 21; state 30; log the state; leave; "

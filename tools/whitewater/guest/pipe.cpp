@@ -156,15 +156,7 @@ void step(void* to, const ww_event* event) {
 }
 
 void status(void* of, ww_status* out) {
-    auto& server = *static_cast<PipeServer*>(of);
-    const std::uint32_t size = out->struct_size;
-    *out = server.status;
-    out->struct_size = size;
-    if (!server.match_index.empty()) out->match_index = server.match_index.data();
-    if (!server.votes_received.empty()) out->votes_received = server.votes_received.data();
-    if (server.members.empty()) return;
-    out->members = server.members.data();
-    out->member_count = static_cast<std::uint32_t>(server.members.size());
+    *out = static_cast<PipeServer*>(of)->status;
 }
 
 // The text stays valid until the next call.

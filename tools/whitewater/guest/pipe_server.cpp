@@ -65,6 +65,21 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     harness.send(&harness, &message);
 }
 
+void fail(Program& program, FrameReader& frame, ww_harness& harness) {
+    const std::string message = frame.text();
+    if (frame.is_at_end()) return harness.fail(&harness, message.c_str());
+    const std::string kind = frame.text();
+    std::vector<std::string> frames;
+    frame.list(frames, [&] { return frame.text(); });
+    program.expect_end(frame);
+    std::vector<const char*> names;
+    names.reserve(frames.size());
+    for (const std::string& name : frames) names.push_back(name.c_str());
+    const ww_crash crash{sizeof crash, kind.c_str(), message.c_str(), names.data(),
+                         static_cast<std::uint32_t>(names.size())};
+    harness.crashed(&harness, &crash);
+}
+
 // The program waits for the state, so it gets an answer even if the harness has none.
 void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::uint64_t index = frame.number();
@@ -78,6 +93,7 @@ void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness
 
 void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     ww_status& status = server.status;
+    status.struct_size = sizeof status;
     status.role = frame.short_number();
     status.leader = frame.short_number();
     status.term = frame.number();
@@ -92,6 +108,11 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     status.lease_end_us = frame.number();
     status.members_index = frame.number();
     program.expect_end(frame);
+    const auto or_null = [](const auto& list) { return list.empty() ? nullptr : list.data(); };
+    status.match_index = or_null(server.match_index);
+    status.votes_received = or_null(server.votes_received);
+    status.members = or_null(server.members);
+    status.member_count = static_cast<std::uint32_t>(server.members.size());
     const std::size_t members =
         server.members.empty() ? server.initial_members : server.members.size();
     for (const std::size_t given : {server.match_index.size(), server.votes_received.size()})
@@ -127,7 +148,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 break;
             }
             case 'F':
-                harness.fail(&harness, frame.text().c_str());
+                fail(program, frame, harness);
                 break;
             case 'T':
                 harness.take_snapshot(&harness, frame.number());
@@ -139,7 +160,7 @@ void execute_frames(Program& program, PipeServer& server) {
             }
             case 'P':
                 read_status(program, frame, server);
-                harness.report(&harness);
+                harness.report_status(&harness, &server.status);
                 break;
             case 'Q':
                 answer_with_state(program, frame, harness);

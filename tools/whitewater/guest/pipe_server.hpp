@@ -14,7 +14,7 @@ struct PipeServer {
     ww_harness* harness = nullptr;
     std::size_t initial_members = 0;
 
-    // From its last answer.
+    // From its last answer. The status points into the lists.
     ww_status status{};
     std::vector<std::uint64_t> match_index;
     std::vector<std::uint8_t> votes_received;

@@ -34,6 +34,9 @@ const (
 	InstallSnapshotReply
 	TimeoutNow
 	PlainMessage // it promises nothing
+	// Fetch asks for the entries after the sender's entry Index. If the leader has that entry, too,
+	// this acknowledges it. The leader answers with AppendEntries.
+	Fetch
 )
 
 // Answer says whether a reply grants the vote, or accepts the entries.
@@ -62,7 +65,7 @@ type Message struct {
 	Index     uint64 // the last entry that it carries; if accepted, the match index
 	AfterSave uint64 // it leaves once the save with this ID is on disk
 
-	// Only traces and budgets read these.
+	// Traces and budgets read these. Only CommitIndex matters to the checks.
 	Text                                       string
 	LastTerm, PrevIndex, PrevTerm, CommitIndex uint64
 	ChunkOffset, ChunkEnd, SnapshotSize        uint64
@@ -152,7 +155,7 @@ func (h *Harness) Restore(index uint64, state []byte) {
 	h.out.begin('L').numbers(index).bytes(state).end()
 }
 
-// Report tells a status between two steps of the library that belong to one event.
+// Report tells a status between two steps of the library that belong to one event, or to the start.
 func (h *Harness) Report(status Status) { h.out.begin('P').status(status).end() }
 
 // State returns the state for a snapshot. Apply must have got exactly the commands up to index.

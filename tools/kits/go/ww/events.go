@@ -19,6 +19,7 @@ const (
 	Command EntryKind = iota
 	Noop
 	Configuration
+	WrappedCommand // its Data begins with Tag bytes of the library's own, such as a session's ID
 )
 
 // Entry is an entry of the log.

@@ -3,7 +3,8 @@
 // It says in Go what whitewater.h says in C, and that header documents each field. A Raft that runs
 // step by step needs only this package: see Serve. For one with goroutines, see package sim.
 //
-// Servers, indexes, terms, and IDs count from 1, and 0 means none.
+// Servers, indexes, terms, and IDs count from 1, and 0 means none. If your log begins at index 0,
+// add 1 to each index.
 package ww
 
 import "time"
@@ -49,7 +50,17 @@ const (
 	SupportsLateApplying
 	// PlannedChanges asks for the event ChangeStep instead of ChangeMembers.
 	PlannedChanges
+
+	// The rest are traits of the design. None of them switches off a property.
+
+	ResumesTerm        // a restarted leader may go on leading its term
+	PairedTerms        // a term is a round and a candidate: see Term
+	Priorities         // some voters never win while others run
+	LearnersNeverStand // a server stands only if it is a voter in its own log
 )
+
+// Term returns the number that stands for a term with PairedTerms, also in entries.
+func Term(round, candidate uint64) uint64 { return round*64 + candidate }
 
 // Needs is a set of things that a Raft relies on, so Whitewater doesn't violate them.
 type Needs uint64
@@ -88,6 +99,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= ResumesTerm {
+		return 5
+	}
 	if r.Supports >= SupportsLateApplying || r.Needs >= NeedsRetirement {
 		return 4
 	}
