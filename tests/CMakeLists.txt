@@ -33,6 +33,8 @@ whitewater_script(stored/files stored
 set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/5f5205e2 stored ${check} PROPERTIES RESOURCE_LOCK ports)
 whitewater_script(stored/5f5205e2/go stored TIER ci ${check} --go)
+whitewater_script(stored/version_5 stored
+  COMMAND ${tests}/stored/guests/version_5/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})
