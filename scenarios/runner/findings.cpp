@@ -21,6 +21,24 @@ void add_once(std::vector<Item>& items, Item item) {
     if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
 }
 
+// The relation is the guest's message. For a program that has ended, it is the standard error,
+// after one line with the message if the program has reported fields.
+void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
+    const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
+    const bool has_ended = failure.name == "exit";
+    std::string_view text = failure.relation;
+    const CrashReport told{crash_reason(failure.kind, text), {first_own_function(failure.frames)}};
+    if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
+    const CrashReport plain = has_ended ? CrashReport{std::string(last_words_in(text))} : told;
+    const CrashReport printed = crash_in(text).value_or(plain);
+    CrashReport crash = has_fields  ? told
+                        : has_ended ? crash_at_end_of(text).value_or(plain)
+                                    : printed;
+    // Python prints the line that raised, which tells two bare asserts of one function apart.
+    if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
+    identify(finding, crash, printed);
+}
+
 }  // namespace
 
 Finding make_finding(Verdict verdict, std::string id, std::string sentence,
@@ -58,10 +76,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
     if (id == "failure.reported" || id == "exit.program" || id == "exception.uncaught") {
-        const std::string& reason = failure.relation;  // in a guest's words
         finding.signature = failure.name;
-        identify(finding,
-                 crash_in(reason).value_or(CrashReport{reason.substr(0, reason.find('\n'))}));
+        identify_crash(finding, failure);
     }
     return finding;
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <initializer_list>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "scenarios/runner/adapters/lines.hpp"
@@ -29,10 +30,6 @@ bool has(Text text, Text part) {
     return text.find(part) != Text::npos;
 }
 
-bool has_any(Text text, std::initializer_list<Text> parts) {
-    return std::any_of(parts.begin(), parts.end(), [text](Text part) { return has(text, part); });
-}
-
 // These return all of the text if it lacks the mark.
 Text before(Text text, Text mark) {
     return text.substr(0, text.find(mark));
@@ -45,49 +42,80 @@ bool is_indented(Text line) {
     return line.starts_with(' ') || line.starts_with('\t');
 }
 
-// Returns "log.rs:10" for "src/log.rs:10:5".
-std::string file_and_line(Text place) {
+// Returns the number of lines up to the last one that has a mark, or 1.
+std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
+    std::size_t count = lines.size();
+    while (count > 1 && !has_any(lines[count - 1], marks)) --count;
+    return count;
+}
+
+// Names only the file of "src/log.rs:10:5", so the ID survives a new line above that place.
+CrashReport crash_in_file(std::string reason, Text place) {
     place.remove_prefix(place.rfind('/') + 1);
-    return fmt::format("{}:{}", before(place, ":"), before(after(place, ":"), ":"));
+    const std::string file(before(place, ":"));
+    return {
+        std::move(reason), {file}, {fmt::format("{}:{}", file, before(after(place, ":"), ":"))}};
 }
 
-// Returns the function that panicked in the first goroutine, and not the logger that did it for it.
-std::string go_frame(Lines lines) {
-    std::string place;
-    auto line = std::find_if(lines.begin(), lines.end(),
-                             [](Text each) { return each.starts_with("goroutine "); });
-    while (line != lines.end() && ++line != lines.end() && !line->empty()) {
-        if (line->starts_with("panic(")) place.clear();  // the frames above it only panic again
-        const Text call = line->substr(0, line->rfind('('));
-        const bool is_helper = call.starts_with("runtime") || call.starts_with("log.") ||
-                               has_any(call, {"panic", "Panic", "Fatal", "assert", "/zap"});
-        if (!place.empty() || is_indented(call) || is_helper) continue;
-        const Text named = before(call, ".func");
-        place = named.substr(named.rfind('.') + 1);
+// Returns the functions of the goroutine whose heading is the first line.
+std::vector<std::string> go_frames(Lines lines) {
+    std::vector<std::string> frames;
+    for (std::size_t i = 1; i < lines.size() && !lines[i].empty(); ++i) {
+        if (lines[i].starts_with("panic(")) frames.clear();  // the frames above it only panic again
+        if (!is_indented(lines[i])) frames.emplace_back(lines[i].substr(0, lines[i].rfind('(')));
     }
-    return place;
+    return frames;
 }
 
+std::string old_go_place(const std::vector<std::string>& frames) {
+    for (const Text call : frames) {
+        if (starts_with_any(call, {"runtime", "log."}) ||
+            has_any(call, {"panic", "Panic", "Fatal", "assert", "/zap"}))
+            continue;
+        const Text named = before(call, ".func");
+        if (!named.ends_with('.')) return std::string(named.substr(named.rfind('.') + 1));
+    }
+    return {};
+}
+
+// The message goes on up to the first goroutine. Each function has its file on the next line.
 std::optional<CrashReport> go_panic(Lines lines) {
-    if (!lines[0].starts_with("panic: ") && !lines[0].starts_with("fatal error: "))
-        return std::nullopt;
-    return CrashReport{std::string(lines[0]), go_frame(lines)};
+    if (!starts_with_any(lines[0], {"panic: ", "fatal error: "})) return std::nullopt;
+    std::size_t i = 0;
+    while (i < lines.size() && !lines[i].starts_with("goroutine ")) ++i;
+    const std::vector<std::string> frames = go_frames(lines.subspan(i));
+    CrashReport crash{std::string(lines[0]), {first_own_function(frames)}, {old_go_place(frames)}};
+    for (; i < lines.size(); crash.length = ++i) {
+        const bool is_function = i + 1 < lines.size() && lines[i + 1].starts_with('\t');
+        if (!is_function && !lines[i].empty() &&
+            !starts_with_any(lines[i], {"\t", "goroutine ", "..."}))
+            break;
+    }
+    return crash;
 }
 
 // The message is in quotes before Rust 1.73, and on the next line since then. A panic that can't
-// leave its function causes a second one in panicking.rs.
+// leave its function causes a second one in panicking.rs. The ID ignores a backtrace, or it would
+// depend on RUST_BACKTRACE.
 std::optional<CrashReport> rust_panic(Lines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
     if (has(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
     if (!has(lines[0], " panicked at ") || has(lines[0], "/panicking.rs")) return std::nullopt;
     const Text rest = after(lines[0], " panicked at ");
-    if (!rest.starts_with('\''))
-        return CrashReport{fmt::format("panic: {}", lines.size() > 1 ? lines[1] : ""),
-                           file_and_line(rest)};
-    CrashReport crash{fmt::format("panic: {}", rest.substr(1, rest.rfind("', ") - 1))};
+    const bool is_quoted = rest.starts_with('\'');
+    CrashReport crash{fmt::format("panic: {}", is_quoted ? rest.substr(1, rest.rfind("', ") - 1)
+                                               : lines.size() > 1 ? lines[1]
+                                                                  : "")};
     const auto end = std::find_if(lines.begin(), lines.end(),
                                   [](Text line) { return has(line, "', ") && has(line, ".rs:"); });
-    if (end != lines.end()) crash.place = file_and_line(end->substr(end->rfind("', ") + 3));
+    if (!is_quoted)
+        crash = crash_in_file(crash.reason, rest);
+    else if (end != lines.end())
+        crash = crash_in_file(crash.reason, end->substr(end->rfind("', ") + 3));
+    crash.length = std::max<std::size_t>(
+        is_quoted ? 1 : 2,
+        lines_through(lines,
+                      {"RUST_BACKTRACE", "stack backtrace:", "cannot unwind", ". aborting."}));
     return crash;
 }
 
@@ -98,11 +126,13 @@ std::optional<CrashReport> python_traceback(Lines lines) {
         if (!is_indented(lines[i])) {
             crash.reason = lines[i];
             crash.line = i - std::min<std::size_t>(i, 9);  // the top frame comes last
+            crash.length = i + 1;
             return crash;
         }
         if (!lines[i].starts_with("  File ") || i + 1 == lines.size()) continue;
-        crash.place = after(lines[i], ", in ");
-        crash.code = lines[i + 1].starts_with("    ") ? trimmed(lines[i + 1]) : "";
+        crash.old_place.name = after(lines[i], ", in ");
+        crash.old_place.code = lines[i + 1].starts_with("    ") ? trimmed(lines[i + 1]) : "";
+        if (!is_helper(crash.old_place.name)) crash.place = crash.old_place;
     }
     return std::nullopt;
 }
@@ -117,11 +147,14 @@ std::optional<CrashReport> thrown_error(Lines lines) {
     if (reason.starts_with("Exception in thread ")) reason = after(reason, "\" ");
     reason.remove_prefix(before(reason, ":").rfind('.') + 1);  // the package
     CrashReport crash{std::string(reason)};
-    for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]) && crash.place.empty(); ++i) {
+    std::vector<std::string> frames;
+    for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]); ++i) {
         if (has_any(lines[i], {"at java.", "at jdk.", "at sun.", "node:"})) continue;
         const Text call = trimmed(before(after(lines[i], "at "), "("));
-        crash.place = call.substr(call.rfind('.') + 1);
+        if (crash.old_place.name.empty()) crash.old_place.name = call.substr(call.rfind('.') + 1);
+        if (has(lines[i], "(")) frames.emplace_back(call);  // "at /raft.js:7:1" names no function
     }
+    crash.place.name = first_own_function(frames);
     return crash;
 }
 
@@ -130,7 +163,7 @@ std::optional<CrashReport> c_assertion(Lines lines) {
     if (!has(lines[0], ": Assertion ") || !has(lines[0], "' failed")) return std::nullopt;
     const Text condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
     return CrashReport{fmt::format("assertion `{}` failed", condition),
-                       function_in(before(lines[0], ": Assertion ")), std::string(condition)};
+                       {function_in(before(lines[0], ": Assertion ")), std::string(condition)}};
 }
 
 std::optional<CrashReport> cpp_exception(Lines lines) {
@@ -140,39 +173,72 @@ std::optional<CrashReport> cpp_exception(Lines lines) {
     CrashReport crash{std::string(before(after(lines[0], "'"), "'"))};
     if (lines.size() > 1 && has(lines[1], "what():"))
         crash.reason += fmt::format(": {}", trimmed(after(lines[1], "what():")));
+    crash.length = lines.size();  // nothing survives terminate(), so the rest is its message
     return crash;
 }
 
 std::optional<CrashReport> sanitizer_report(Lines lines) {
     if (const Text place = before(lines[0], ": runtime error: ");
         place != lines[0] && has(place, ":") && !has(place, " "))
-        return CrashReport{std::string(after(lines[0], ": runtime error: ")), file_and_line(place)};
+        return crash_in_file(std::string(after(lines[0], ": runtime error: ")), place);
     if (!has(lines[0], "Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
         return std::nullopt;
     CrashReport crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
+    crash.length = lines_through(lines, {"Sanitizer", "==ABORTING"});
     for (const Text line : lines) {
         if (!trimmed(line).starts_with('#') || !has(line, " in ") ||
             has_any(line, {" in __", " in std::", "sanitizer", "libasan", "libc.so", "/sysdeps/"}))
             continue;
         const Text frame = after(line, " in ");
-        crash.place = function_in(frame.substr(0, frame.rfind(' ')));
-        break;
+        const std::string function = function_in(frame.substr(0, frame.rfind(' ')));
+        if (crash.old_place.name.empty()) crash.old_place.name = function;
+        if (crash.place.name.empty() && !is_helper(function)) crash.place.name = function;
     }
     return crash;
+}
+
+// Returns the last report, and leaves only the lines after it.
+std::optional<CrashReport> take_last_crash(Lines& lines) {
+    for (std::size_t i = lines.size(); i-- > 0;)
+        for (const auto read : {go_panic, rust_panic, python_traceback, thrown_error, c_assertion,
+                                cpp_exception, sanitizer_report})
+            if (std::optional<CrashReport> crash = read(lines.subspan(i))) {
+                crash->line += i;
+                lines = lines.subspan(std::min(i + crash->length, lines.size()));
+                return crash;
+            }
+    return std::nullopt;
+}
+
+// Returns true for a frame, and for what a runtime or a launcher adds once the program has failed.
+bool may_follow_crash(Text line) {
+    return trimmed(line).empty() || is_indented(line) || line == "}" ||
+           has_any(line, {" Aborted  ", ": note: ", "==ABORTING"}) ||
+           starts_with_any(line, {"exit status ", "signal: ", "Aborted", "Illegal instruction",
+                                  "make: ***", "error: process didn't exit", "fatal runtime error",
+                                  "Node.js v", "SUMMARY: ", "====="});
 }
 
 }  // namespace
 
 std::optional<CrashReport> crash_in(std::string_view text) {
     const std::vector<Text> lines = lines_of(text);
-    for (std::size_t i = lines.size(); i-- > 0;)
-        for (const auto read : {go_panic, rust_panic, python_traceback, thrown_error, c_assertion,
-                                cpp_exception, sanitizer_report})
-            if (std::optional<CrashReport> crash = read(Lines(lines).subspan(i))) {
-                crash->line += i;
-                return crash;
-            }
-    return std::nullopt;
+    Lines rest = lines;
+    return take_last_crash(rest);
+}
+
+std::optional<CrashReport> crash_at_end_of(std::string_view text) {
+    const std::vector<Text> lines = lines_of(text);
+    Lines rest = lines;
+    const std::optional<CrashReport> crash = take_last_crash(rest);
+    return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
+}
+
+std::string_view last_words_in(std::string_view text) {
+    const Text last = last_line_of(text);
+    if (!starts_with_any(last, {"exit status ", "Aborted"})) return last;
+    const Text own = last_line_of(text.substr(0, text.rfind(last)));
+    return own.empty() ? last : own;
 }
 
 std::string_view last_line_of(std::string_view text) {
@@ -197,7 +263,8 @@ std::string telling_lines(const Finding& finding, std::string_view standard_erro
                                                  "failure", "exception", "adapter"};
     // Any other finding may be long before the last line.
     const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
-    const std::optional<CrashReport> crash = has_ended ? crash_in(standard_error) : std::nullopt;
+    const std::optional<CrashReport> crash =
+        has_ended ? crash_at_end_of(standard_error) : std::nullopt;
     const std::size_t last_ones = std::min<std::size_t>(has_ended ? 5 : 0, lines.size());
     const std::size_t first = crash ? crash->line : lines.size() - last_ones;
     const std::size_t count = std::min<std::size_t>(12, lines.size() - first);

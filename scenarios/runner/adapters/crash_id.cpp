@@ -1,4 +1,4 @@
-// Turns the reason of a crash into words that are the same for every seed.
+// Turns the reason and the frames of a crash into words that are the same for every seed.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -112,23 +113,81 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
     return text;
 }
 
-}  // namespace
-
-void identify(Finding& finding, const CrashReport& crash) {
-    const std::vector<std::string> words = stable_words(crash.reason);
-    if (words.empty() && crash.place.empty()) return;
+// Returns the finding's present ID if the crash has neither words nor a place.
+std::string crash_id(const Finding& finding, std::string_view reason, const CrashPlace& place) {
+    const std::vector<std::string> words = stable_words(reason);
+    if (words.empty() && place.name.empty()) return finding.id;
     const std::string whole = fmt::format("{}", fmt::join(words, "_"));
     std::string variant = joined_words(words, longest_reason);
-    const bool is_whole = variant == whole && crash.place.size() <= longest_place;
-    std::string place = crash.place;
+    const bool is_whole = variant == whole && place.name.size() <= longest_place;
+    std::string name = place.name;
     std::replace_if(
-        place.begin(), place.end(), [](char c) { return !is_in_word(c); }, ' ');
-    if (!place.empty())
-        variant +=
-            (variant.empty() ? "in_" : "_in_") + joined_words(words_of(place), longest_place);
-    if (!is_whole || !crash.code.empty())
-        variant = id_for(variant.empty() ? "reason" : variant, whole + crash.place + crash.code);
-    finding.old_id = std::exchange(finding.id, finding.name + "." + variant);
+        name.begin(), name.end(), [](char c) { return !is_in_word(c); }, ' ');
+    if (!name.empty())
+        variant += (variant.empty() ? "in_" : "_in_") + joined_words(words_of(name), longest_place);
+    if (!is_whole || !place.code.empty())
+        variant = id_for(variant.empty() ? "reason" : variant, whole + place.name + place.code);
+    return finding.name + "." + variant;
+}
+
+// Returns true for a part of a function's name that the compiler has added. An edit may change it.
+bool is_generated(std::string part) {
+    if (part.size() == 17 && part[0] == 'h' && is_number(part.substr(1))) return true;  // Rust
+    std::erase_if(part, is_digit);
+    return part.empty() || is_one_of(" func gowrap deferwrap -range -fm {{closure}} ", part);
+}
+
+// Returns "append" for "raft.(*log).append.func1", "Log.lambda$append$0", and "Log::append(int)".
+std::string bare_name(std::string_view frame) {
+    if (frame.ends_with(')') || frame.ends_with(") const"))
+        frame = frame.substr(0, frame.rfind('('));
+    while (true) {
+        const std::size_t mark = frame.find_last_of(".:$[]- ");
+        if (mark == std::string_view::npos) return std::string(frame);
+        std::string part(frame.substr(frame[mark] == '-' ? mark : mark + 1));
+        if (!is_generated(part)) return part;
+        frame = frame.substr(0, mark);
+    }
+}
+
+}  // namespace
+
+// Most words count only as a whole name, because checkQuorum and verifyLeader are no helpers.
+bool is_helper(std::string_view frame) {
+    constexpr std::string_view names =
+        " abort bug bugon check checkargument checkfailed checknotnull checkstate die ensure "
+        "expect "
+        "fail invariant must require unreachable unwrap verify rustbeginunwind ";
+    std::string name = bare_name(frame);
+    std::erase(name, '_');
+    std::transform(name.begin(), name.end(), name.begin(), lower);
+    return is_one_of(names, name) || has_any(name, {"assert", "panic", "fatal"}) ||
+           has_any(frame, {"assert.", "Assert", "Preconditions.", "Requires.", "Validate.", "/zap",
+                           "/logrus.", "/zerolog."}) ||
+           starts_with_any(frame, {"runtime.", "runtime/", "internal/", "log.", "java.", "jdk.",
+                                   "sun.", "kotlin.", "std::", "core::", "alloc::"});
+}
+
+std::string first_own_function(const std::vector<std::string>& frames) {
+    const auto own = std::find_if_not(frames.begin(), frames.end(), is_helper);
+    return own == frames.end() ? "" : bare_name(*own);
+}
+
+std::string crash_reason(std::string_view kind, std::string_view message) {
+    message = message.substr(0, message.find('\n'));
+    return fmt::format("{}{}{}", kind, kind.empty() || message.empty() ? "" : ": ", message);
+}
+
+void identify(Finding& finding, const CrashReport& crash, const CrashReport& old) {
+    // The Go kit recovers a panic to report it, and panics again. Go then adds "[recovered]", which
+    // the same program didn't print with an earlier kit.
+    const std::string unrecovered = old.reason.substr(0, old.reason.rfind(" [recovered"));
+    std::vector<std::string> old_ids = {finding.id, crash_id(finding, old.reason, old.old_place),
+                                        crash_id(finding, unrecovered, old.old_place)};
+    finding.id = crash_id(finding, crash.reason, crash.place);
+    old_ids.erase(std::unique(old_ids.begin(), old_ids.end()), old_ids.end());
+    std::erase(old_ids, finding.id);
+    finding.old_id = fmt::format("{}", fmt::join(old_ids, " "));
 }
 
 }  // namespace whitewater::scenarios

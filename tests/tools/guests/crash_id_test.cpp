@@ -10,6 +10,10 @@ std::string id_of(const std::string& reason) {
     return finding_of(raft::ConsensusFailure{"failure", "", reason, "reported"}).id;
 }
 
+Finding exit_after(const std::string& standard_error) {
+    return finding_of(raft::ConsensusFailure{"exit", "", standard_error, "program"});
+}
+
 TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
     const std::pair<const char*, const char*> cases[] = {
         {"INFO up\npanic: bad index 7 [recovered]\n\tpanic: again\n\ngoroutine 1 [running]:\n"
@@ -18,9 +22,8 @@ TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
          "panic_bad_index_recovered_in_committo"},
         {"thread 'main' panicked at src/log.rs:10:5:\nno entry 4\nstack backtrace:\n   0: f\n"
          "      at ./x.rs:1\nthread 'main' panicked at core/src/panicking.rs:1:1:\ncannot unwind\n",
-         "panic_no_entry_in_log_rs_10"},
-        {"thread 'main' panicked at 'no entry 4', src/log.rs:10:5\n",
-         "panic_no_entry_in_log_rs_10"},
+         "panic_no_entry_in_log_rs"},
+        {"thread 'main' panicked at 'no entry 4', src/log.rs:10:5\n", "panic_no_entry_in_log_rs"},
         {"Traceback (most recent call last):\n  File \"a.py\", line 9, in <module>\n"
          "  File \"a.py\", line 3, in vote\nValueError: term 5\n",
          "valueerror_term_in_vote"},
@@ -35,9 +38,11 @@ TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
          "    #0 0x7f in __interceptor_memcpy (/lib/libasan.so+0x1)\n"
          "    #1 0x55 in raft::Log::get(int) /src/log.cpp:3\n",
          "heap_use_after_free_in_get"},
-        {"src/log.c:3:5: runtime error: division by zero\n", "division_by_zero_in_log_c_3"}};
-    for (const auto& [text, variant] : cases)
+        {"src/log.c:3:5: runtime error: division by zero\n", "division_by_zero_in_log_c"}};
+    for (const auto& [text, variant] : cases) {
         EXPECT_EQ(id_of(text), std::string("failure.") + variant);
+        EXPECT_EQ(exit_after(text).id, std::string("exit.") + variant);
+    }
     const std::string assertion = id_of("a.out: log.c:7: append: Assertion `n > 0' failed.");
     EXPECT_TRUE(assertion.starts_with("failure.assertion_gt_failed_in_append_")) << assertion;
 }
@@ -63,6 +68,66 @@ TEST(CrashId, DiffersBetweenBugs) {
         {"a: a.c:1: f: Assertion `n == 0' failed.", "a: a.c:2: f: Assertion `n == 1' failed."}};
     for (const auto& [one, other] : cases) EXPECT_NE(id_of(one), id_of(other));
     EXPECT_EQ(id_of("17"), "failure.reported");
+}
+
+TEST(CrashId, IgnoresAReportThatOtherWordsFollow) {
+    for (const std::string report :
+         {"panic: slow\nvery\n\ngoroutine 1 [running]:\nmain.dial()\n\t/a.go:1\n",
+          "Traceback (most recent call last):\n  File \"a.py\", line 3, in dial\nOSError: slow\n",
+          "java.io.IOException: slow\n\tat a.Peer.dial(Peer.java:3)\n\t... 2 more\n",
+          "thread 'io' panicked at a.rs:1:5:\nslow\nvery\nnote: run with `RUST_BACKTRACE=1`\n",
+          "a.out: a.c:7: dial: Assertion `!slow' failed.\n"}) {
+        const std::string id = exit_after(report + "make: *** [run] Error 1\n").id;
+        EXPECT_NE(id.find("slow"), std::string::npos) << id;
+        const Finding later = exit_after(report + "FATAL bad checksum\n");
+        EXPECT_EQ(later.id, "exit.fatal_bad_checksum");
+        EXPECT_TRUE(later.old_id.starts_with("exit.program " + id)) << later.old_id;
+    }
+}
+
+TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
+    struct Case {
+        std::string text, id, old_id;
+    };
+    const std::string java = "java.lang.Error\n\tat a.Preconditions.checkState(P.java:5)\n\tat a.";
+    const Case cases[] = {
+        {java + "Log.truncate(Log.java:40)", "error_in_truncate", "error_in_checkstate"},
+        {java + "Election.vote(Election.java:12)", "error_in_vote", "error_in_checkstate"},
+        {"thread 'a' panicked at log.rs:10:5:\ngap", "panic_gap_in_log_rs",
+         "panic_gap_in_log_rs_10"},
+        {"thread 'a' panicked at log.rs:11:5:\ngap", "panic_gap_in_log_rs",
+         "panic_gap_in_log_rs_11"},
+        {"panic: gap\n\ngoroutine 1:\nmain.must()\n\t/a.go:1\nmain.load()\n\t/a.go:2",
+         "panic_gap_in_load", "panic_gap_in_must"},
+        {"Error: gap\n    at /a/raft.js:7:1\n    at step (/a/raft.js:9:1)", "error_gap_in_step",
+         "error_gap_in_js_7_1"}};
+    for (const Case& each : cases) {
+        EXPECT_EQ(exit_after(each.text).id, "exit." + each.id);
+        EXPECT_EQ(exit_after(each.text).old_id, "exit.program exit." + each.old_id);
+    }
+}
+
+TEST(CrashId, OfFieldsHasTheFirstFunctionThatIsNoHelper) {
+    const std::vector<std::string> stacks[] = {
+        {"runtime.goPanicIndex", "a.org/raft.must[...]", "a.org/raft.(*r).checkQuorum.func1.2"},
+        {"log.(*Logger).Panicf", "raft.checkQuorum[...]-range1", "main.main"},
+        {"java.util.Objects.requireNonNull", "a.Requires.requireTrue", "a.B.lambda$checkQuorum$0"},
+        {"core::option::unwrap_failed", "raft::checkQuorum::{{closure}}::h0123456789abcdef"},
+        {"check_state", "void raft::Server::checkQuorum(raft::Term) const"}};
+    for (const auto& frames : stacks)
+        EXPECT_EQ(finding_of(raft::ConsensusFailure{
+                                 "failure", "", "gap 7\nmore", "reported", {}, "panic", frames})
+                      .id,
+                  "failure.panic_gap_in_checkquorum");
+}
+
+TEST(CrashId, OfAPanicThatTheKitHasRecoveredKeepsTheIdWithoutThatRemark) {
+    const char* const text =
+        "gap\npanic: gap [recovered, repanicked]\n\ngoroutine 1:\nmain.must()\n\t/a.go:1\n";
+    const Finding finding = finding_of(raft::ConsensusFailure{
+        "exit", "", text, "program", {}, "panic", {"main.must", "main.load"}});
+    EXPECT_EQ(finding.id, "exit.panic_gap_in_load");
+    EXPECT_TRUE(finding.old_id.ends_with(" exit.panic_gap_in_must")) << finding.old_id;
 }
 
 }  // namespace

@@ -18,6 +18,7 @@ TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
         {"other crash", "crash.segmentation_fault_in_follow_null", {"crash.sigsegv_in_tick"}},
         {"abort", "crash.aborted_in_go_wrong", {"crash while a server handled a tick: Aborted"}},
         {"last words", "crash.the_log_at_is_damaged_in_go_wrong", {"crash.sigabrt_in_tick"}},
+        {"helper", "crash.aborted_in_go_wrong", {"crash.aborted_in_require"}},
         {"exception", "exception.no_entry", {"exception", "exception.uncaught"}},
         {"failure", "failure.no_more_memory", {"failure", "failure.reported"}}};
     for (Case each : cases) {
@@ -68,11 +69,45 @@ TEST(CrashOfAProgram, IsNotHiddenByWhatStartedIt) {
         with_program("os.write(2, b'no disk\\nAborted (core dumped)\\n'); sys.exit(134)").out, id);
 }
 
-TEST(CrashOfAProgram, KeepsAllOfStandardError) {
+TEST(CrashOfAProgram, IsNotNamedByAnExceptionThatItHasHandled) {
+    const std::string handled =
+        "import traceback\ntry: 1 / 0\nexcept Exception: traceback.print_exc()\n";
+    EXPECT_HAS(with_program(handled + "sys.exit('FATAL no disk')").out,
+               "  id: exit.fatal_no_disk\n");
+    EXPECT_HAS(with_program(handled + "os.killpg(0, 9)").out, "  id: exit.killed\n");
+}
+
+TEST(CrashOfAProgram, IsNamedByItsFields) {
+    const std::string told = "write('F', 'gap at 7', 'Bug', ['check', 'Log.append'])\n";
+    EXPECT_HAS(with_program(told + "write('D')\nread()").out,
+               "  id: failure.bug_gap_at_in_append\n");
+    const CommandResult ended = with_program(told + "sys.exit('goodbye')");
+    EXPECT_HAS(ended.out, "exited with code 1: Bug: gap at 7\n");
+    EXPECT_HAS(ended.out, "  id: exit.bug_gap_at_in_append\n");
+}
+
+TEST(CrashOfAProgram, InPythonIsReportedAsFields) {
+    const std::string program =
+        python_program("sys.path.append('" + testing::project_file("tools/guests/python") + R"(')
+sys.dont_write_bytecode = True
+import pipe
+def require(): raise ValueError("gap at 7\nin this log")
+def load(start): require()
+load.supports = load.needs = load.obeys = 0
+pipe.serve("mine", "1", load))");
+    EXPECT_HAS(result_of(run_command, {short_scenario(), "--raft-command", program}).out,
+               "  id: exit.valueerror_gap_at_in_load_");
+}
+
+TEST(CrashOfAProgram, KeepsTheHeadAndTheTailOfStandardError) {
     const std::string trace = temporary_file("trace");
-    const CommandResult result = with_program(panic("one"), {"--json", "--trace", trace});
+    const CommandResult result = with_program(
+        "os.write(2, b'first' + b'y' * 20000000)\n" + panic("one"), {"--json", "--trace", trace});
     const std::string text = nlohmann::json::parse(result.out).at("standard_error");
-    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 100'005);
+    ASSERT_LT(text.size(), 132'000U);
+    EXPECT_TRUE(text.starts_with("first"));
+    EXPECT_HAS(text, " bytes are left out]\n");
+    EXPECT_TRUE(text.ends_with("main.go:9 +0x1d\n"));
     EXPECT_TRUE(testing::read_file(trace + ".stderr") == text);
 }
 

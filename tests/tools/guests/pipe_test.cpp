@@ -104,6 +104,26 @@ TEST(Pipe, RefusesABadHello) {
     }
 }
 
+TEST(Pipe, RefusesASecondEndOfAnAnswer) {
+    const CommandResult result = with_program(R"(os.write(1, b'\1\0\0\0D' * 2); read())");
+    EXPECT_HAS(result.out, "wrote a frame 'D' after 'D'");
+    EXPECT_HAS(result.out, "  id: adapter.protocol\n");
+}
+
+TEST(Pipe, AcceptsALateLineOfTheLog) {
+    const CommandResult result =
+        with_program(R"(while os.write(1, b'\1\0\0\0D\1\0\0\0N'): read())");
+    EXPECT_EQ(result.code, 4) << result.out;  // it only elects nobody
+}
+
+// The program has version 1, and only its report shows that it leads without any vote.
+TEST(Pipe, CarriesAReportDuringTheStart) {
+    const std::string rest = "write('D', 1, 0, 1); read()";
+    const std::string save = "while True: write('S', 0, 1); ";
+    EXPECT_EQ(with_program(save + rest).code, 4);
+    EXPECT_EQ(with_program(save + "write('P', 4, 0, 1); " + rest).code, 1);
+}
+
 // The first four bytes of a short line look like the size of a frame that never comes.
 TEST(Pipe, QuotesStrayOutputOfAnyLength) {
     for (const std::string line : {"7", "foo", "became leader"}) {

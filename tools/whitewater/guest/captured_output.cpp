@@ -14,8 +14,6 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr off_t kept_at_each_end = off_t{64} << 20;
-
 CapturedOutput* capturing = nullptr;
 
 std::string part_of(int file, off_t begin, off_t size) {
@@ -46,26 +44,25 @@ CapturedOutput* CapturedOutput::of_this_process() {
     return capturing;
 }
 
-std::string CapturedOutput::text() const {
+std::string CapturedOutput::text(std::int64_t end) const {
     const off_t size = ::lseek(file_, 0, SEEK_END);
-    const off_t middle = size - 2 * kept_at_each_end;
+    const off_t middle = size - 2 * end;
     if (middle <= 0) return part_of(file_, 0, size);
-    return part_of(file_, 0, kept_at_each_end) +
-           fmt::format("\n[{} bytes are left out]\n", middle) +
-           part_of(file_, size - kept_at_each_end, kept_at_each_end);
+    return part_of(file_, 0, end) + fmt::format("\n[{} bytes are left out]\n", middle) +
+           part_of(file_, size - end, end);
 }
 
-std::string CapturedOutput::take() const {
-    std::string taken = text();
+std::string CapturedOutput::take(std::int64_t end) const {
+    std::string taken = text(end);
     if (!taken.empty() && ::ftruncate(file_, 0) != 0)
         throw std::system_error(errno, std::generic_category(), "cannot remove captured output");
     return taken;
 }
 
 void CapturedOutput::trim() const {
-    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * kept_at_each_end;
+    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * longest_end;
     if (middle > 0)
-        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, kept_at_each_end, middle);
+        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, longest_end, middle);
 }
 
 }  // namespace whitewater::tools

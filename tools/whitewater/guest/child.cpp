@@ -21,12 +21,10 @@ namespace {
 constexpr int usual_start_s = 5;
 constexpr std::size_t longest_quote = 300;
 
-// Returns the last line, unless a shell or `go run` added it to say how the program ended.
-std::string_view last_words(std::string_view errors) {
-    const std::string_view last = scenarios::last_line_of(errors);
-    if (!last.starts_with("exit status ") && !last.starts_with("Aborted")) return last;
-    const std::string_view own = scenarios::last_line_of(errors.substr(0, errors.rfind(last)));
-    return own.empty() ? last : own;
+// Returns true if the end of a program's standard error says why this signal has ended it.
+bool explains_signal(std::string_view errors, int signal) {
+    if (signal == SIGABRT) return !scenarios::last_line_of(errors).empty();
+    return (signal == SIGILL || signal == SIGTRAP) && scenarios::crash_at_end_of(errors);
 }
 
 }  // namespace
@@ -59,6 +57,7 @@ void Child::receive() {
 // Waits second by second, so that the time in which both processes are stopped doesn't count.
 void Child::await_start() const {
     for (int waited = 1; !transport_->answers_soon(); ++waited) {
+        errors_->trim();
         if (waited == usual_start_s && own_errors_)
             print_err("waiting for the hello of '{}'; does it flush its output?\n", name_);
         if (waited == longest_start_s)
@@ -70,18 +69,25 @@ void Child::await_start() const {
 void Child::report_end() {
     const int status = transport_->final_status();
     const int signal = WIFSIGNALED(status) && WTERMSIG(status) != SIGTERM ? WTERMSIG(status) : 0;
-    std::string words = errors_->text();
-    const std::optional<scenarios::CrashReport> crash = scenarios::crash_in(words);
-    if (!crash) words = last_words(words);
-    // Unless the program aborted by itself, its last line is not about its end.
-    if (signal != 0 && (words.empty() || (!crash && signal != SIGABRT))) words = strsignal(signal);
+    raft::ConsensusFailure failure{"exit", "", errors_->text(), "program"};
+    std::string& words = failure.relation;
+    if (signal != 0 && !explains_signal(words, signal))
+        words += fmt::format("\n{}", strsignal(signal));
+    const std::optional<scenarios::CrashReport> printed = scenarios::crash_at_end_of(words);
+    std::string reason = printed ? printed->reason : std::string(scenarios::last_words_in(words));
+    if (told_crash_) {
+        const std::string& message = told_crash_->message;
+        words.insert(0, message.substr(0, message.find('\n')) + "\n");
+        failure.kind = told_crash_->kind;
+        failure.frames = told_crash_->frames;
+        reason = scenarios::crash_reason(failure.kind, message);
+    }
     const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)
                                         : fmt::format("exited with code {}",
                                                       WIFEXITED(status) ? WEXITSTATUS(status) : 0);
-    const std::string& reason = crash ? crash->reason : words;
-    const std::string sentence = fmt::format("'{}' {}{}{}", name_, how, reason.empty() ? "" : ": ",
-                                             utf8_prefix(reason, longest_quote));
-    throw raft::ConsensusFailure{"exit", sentence, words, "program"};
+    failure.sentence = fmt::format("'{}' {}{}{}", name_, how, reason.empty() ? "" : ": ",
+                                   utf8_prefix(reason, longest_quote));
+    throw raft::ConsensusFailure(std::move(failure));
 }
 
 }  // namespace whitewater::tools

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/base/bytes.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"
@@ -11,7 +12,14 @@
 
 namespace whitewater::tools {
 
-// Throws raft::ConsensusFailure if the program ends, with the reason that its standard error gives,
+// The fields of ww_crash.
+struct ToldCrash {
+    std::string message;
+    std::string kind;
+    std::vector<std::string> frames{};
+};
+
+// Throws raft::ConsensusFailure if the program ends, with the reason that it has told or printed,
 // or if it takes very long to start. After that, the pool watches for hangs.
 class Child {
   public:
@@ -30,6 +38,8 @@ class Child {
         while (received_.size() - taken_ < size) receive();
         return ByteView(received_).subspan(taken_);
     }
+    // Returns the reason for an end of the program within its current answer, if it has told one.
+    std::optional<ToldCrash>& told_crash() { return told_crash_; }
 
   private:
     void receive();
@@ -40,6 +50,7 @@ class Child {
     std::optional<CapturedOutput> own_errors_;  // unless this process captures its own
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
     std::unique_ptr<Transport> transport_;
+    std::optional<ToldCrash> told_crash_;
     Bytes received_;
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };

@@ -66,16 +66,16 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
 }
 
 void fail(Program& program, FrameReader& frame, ww_harness& harness) {
-    const std::string message = frame.text();
-    if (frame.is_at_end()) return harness.fail(&harness, message.c_str());
-    const std::string kind = frame.text();
-    std::vector<std::string> frames;
-    frame.list(frames, [&] { return frame.text(); });
+    ToldCrash told{frame.text(), frame.text()};
+    frame.list(told.frames, [&] { return frame.text(); });
+    if (told.kind.empty() && told.frames.empty())
+        return harness.fail(&harness, told.message.c_str());
     program.expect_end(frame);
+    program.note_crash(told);
     std::vector<const char*> names;
-    names.reserve(frames.size());
-    for (const std::string& name : frames) names.push_back(name.c_str());
-    const ww_crash crash{sizeof crash, kind.c_str(), message.c_str(), names.data(),
+    names.reserve(told.frames.size());
+    for (const std::string& name : told.frames) names.push_back(name.c_str());
+    const ww_crash crash{sizeof crash, told.kind.c_str(), told.message.c_str(), names.data(),
                          static_cast<std::uint32_t>(names.size())};
     harness.crashed(&harness, &crash);
 }
@@ -177,7 +177,8 @@ void execute_frames(Program& program, PipeServer& server) {
                 break;
             }
             case 'D':
-                return read_status(program, frame, server);
+                read_status(program, frame, server);
+                return program.end_answer();
             default:
                 program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
         }

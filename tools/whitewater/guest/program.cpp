@@ -129,6 +129,23 @@ FrameReader Program::next() {
     fail(problem_with_frame(child_->peek(4)));
 }
 
+void Program::note_crash(const ToldCrash& crash) {
+    if (!child_->told_crash()) child_->told_crash() = crash;
+}
+
+// After a second `D`, each answer would pass for that of the next event, and the checks would blame
+// the Raft. A late line of the log does no harm, so it may stay for the next answer.
+void Program::end_answer() {
+    child_->told_crash().reset();
+    for (ByteView rest = child_->peek(0); rest.size() > 4 && may_start_frame(rest);) {
+        if (rest[4] != 'N')
+            fail(fmt::format("wrote a frame '{:c}' after 'D'; end each answer with exactly one 'D'",
+                             rest[4]));
+        rest = rest.subspan(
+            std::min<std::size_t>(4 + load_le<std::uint32_t>(rest.data()), rest.size()));
+    }
+}
+
 void Program::expect_end(const FrameReader& frame) {
     if (!frame.ok() || !frame.is_at_end())
         fail(fmt::format("answered with a frame '{}' that {}", frame.letter(),

@@ -40,6 +40,11 @@ class Program {
     // Returns the next frame, valid until the next call.
     FrameReader next();
 
+    // Keeps the first crash of an answer. It is the reason if the program ends before the answer.
+    void note_crash(const ToldCrash& crash);
+    // Checks that nothing follows the frame `D`, which was just read.
+    void end_answer();
+
     // Checks that all fields of the frame were read.
     void expect_end(const FrameReader& frame);
     // Ends the program, and throws a failure that names the command.

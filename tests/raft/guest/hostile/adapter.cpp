@@ -35,6 +35,10 @@ __attribute__((noinline)) void follow_null() {
     *nowhere = 2;                            // NOLINT(clang-analyzer-core.NullDereference)
 }
 
+__attribute__((noinline)) void require(bool holds) {
+    if (!holds) std::abort();
+}
+
 void* start(ww_harness* harness, const ww_start* from) {
     if (goes_wrong("options")) check_options(harness, *from);
     if (goes_wrong("start")) return nullptr;
@@ -43,6 +47,7 @@ void* start(ww_harness* harness, const ww_start* from) {
 
 __attribute__((noinline)) void go_wrong(Server& server) {
     if (goes_wrong("other crash")) follow_null();
+    require(!goes_wrong("helper"));
     if (goes_wrong("exception")) throw std::runtime_error("no entry 7");
     if (goes_wrong("last words")) {
         for (int line = 1; line <= 20'000; ++line) std::fprintf(stderr, "this is line %d\n", line);

@@ -43,7 +43,17 @@ std::string word_for(int signal) {
     return fmt::format("signal_{}", signal);
 }
 
-Finding finding_for(const FailedAssertion& failed, const std::string& when) {
+// Takes the place from the stack if the crash has none, or only a helper such as check(bool).
+CrashReport with_stack(CrashReport crash, const Death& death) {
+    if (death.top_frames.empty()) return crash;
+    if (crash.place.name.empty() || scenarios::is_helper(crash.place.name))
+        crash.place.name = death.top_frames.back();
+    if (crash.old_place.name.empty()) crash.old_place.name = death.top_frames.front();
+    return crash;
+}
+
+Finding assertion_of(const Death& death, const std::string& when) {
+    const FailedAssertion& failed = death.activity.assertion;
     const std::string expression(failed.expression.view());
     const std::string function(failed.function.view());
     const std::string file(failed.file.view());
@@ -52,17 +62,18 @@ Finding finding_for(const FailedAssertion& failed, const std::string& when) {
         fmt::format("assertion `{}` failed in {} ({}:{}){}", expression, function, file,
                     failed.line, when),
         {expression, function, file});
-    identify(finding,
-             CrashReport{expression, scenarios::function_in(function), function + expression});
+    const CrashReport crash =
+        with_stack({expression, {scenarios::function_in(function), function + expression}}, death);
+    identify(finding, crash, crash);
     return finding;
 }
 
-// Returns why a process that ended by itself says it did so.
-std::optional<CrashReport> last_words(const Death& death) {
+// Returns why a process that ended by itself says it did so. `printed` is a report in its output.
+std::optional<CrashReport> last_words(const Death& death, std::optional<CrashReport> printed) {
     const bool has_exited = death.cause == Death::Cause::exit;
     if (!has_exited && (death.code == SIGSEGV || death.code == SIGBUS || death.code == SIGFPE))
         return std::nullopt;
-    if (std::optional<CrashReport> crash = scenarios::crash_in(death.output)) return crash;
+    if (printed) return printed;
     const std::string_view line = scenarios::last_line_of(death.output);
     if (line.empty() || (!has_exited && death.code != SIGABRT)) return std::nullopt;
     return CrashReport{std::string(line)};
@@ -71,15 +82,15 @@ std::optional<CrashReport> last_words(const Death& death) {
 // Adds the last words and the top frame to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_quote = 300;
-    const std::optional<CrashReport> said = last_words(death);
-    if (!said && death.top_frame.empty()) return finding;
+    const auto said = last_words(death, scenarios::crash_at_end_of(death.output));
+    const auto old = last_words(death, scenarios::crash_in(death.output));
     // Not word_for(): the ID for a function called "tick" must differ from the old one for all
     // ticks.
-    CrashReport crash = said ? *said : CrashReport{::strsignal(death.code)};
-    if (crash.place.empty()) crash.place = death.top_frame;
-    if (!crash.place.empty()) finding.sentence += " in " + crash.place;
+    const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
+    const CrashReport crash = with_stack(said.value_or(signal), death);
+    if (!crash.place.name.empty()) finding.sentence += " in " + crash.place.name;
     if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_quote));
-    identify(finding, crash);
+    identify(finding, crash, with_stack(old.value_or(signal), death));
     return finding;
 }
 
@@ -123,7 +134,7 @@ Finding cause_of(const Death& death) {
             Verdict::internal_error, "lost.killed",
             "this seed has no result: its process was killed, perhaps because memory ran out");
     if (death.code == SIGABRT && !activity.assertion.expression.view().empty())
-        return finding_for(activity.assertion, when);
+        return assertion_of(death, when);
     const char* signal = ::strsignal(death.code);
     return with_reason(
         make_finding(Verdict::safety, fmt::format("crash.{}_{}", word_for(death.code), place),

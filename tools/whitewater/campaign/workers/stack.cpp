@@ -7,17 +7,15 @@
 #include <fmt/format.h>
 #include <link.h>
 
-#include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <initializer_list>
 #include <memory>
-#include <string_view>
 
 #include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 
 namespace whitewater::tools {
 
@@ -31,11 +29,6 @@ Stack* noted_stack = nullptr;
 void note_stack(int signal) {
     ::backtrace(noted_stack->data(), static_cast<int>(noted_stack->size()));
     std::raise(signal);  // the handler was reset
-}
-
-bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
-    return std::any_of(prefixes.begin(), prefixes.end(),
-                       [text](std::string_view prefix) { return text.starts_with(prefix); });
 }
 
 template <class Struct>
@@ -107,7 +100,9 @@ void note_stack_at_crash(Stack& stack) {
     }
 }
 
-std::string top_frame(const Stack& stack) {
+std::vector<std::string> top_frames(const Stack& stack) {
+    using scenarios::starts_with_any;
+    std::vector<std::string> frames;
     Dl_info own{};
     ::dladdr(&noted_stack, &own);
     for (std::size_t i = interrupted_frame; i < stack.size() && stack[i] != nullptr; ++i) {
@@ -125,9 +120,11 @@ std::string top_frame(const Stack& stack) {
         if (starts_with_any(symbol,
                             {"_ZSt", "_ZNSt", "_ZNKSt", "_ZN9__gnu_cxx", "_ZN3std", "_ZN4core"}))
             continue;
-        return symbol.empty() ? fmt::format("{}+{:#x}", file, offset) : function_of(symbol);
+        frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
+                                        : function_of(symbol));
+        if (!scenarios::is_helper(frames.back())) break;
     }
-    return {};
+    return frames;
 }
 
 }  // namespace whitewater::tools

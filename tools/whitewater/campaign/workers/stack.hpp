@@ -1,8 +1,9 @@
-// Notes the stack of a worker that a signal ends, and names its top frame.
+// Notes the stack of a worker that a signal ends, and names its top frames.
 #pragma once
 
 #include <array>
 #include <string>
+#include <vector>
 
 namespace whitewater::tools {
 
@@ -15,9 +16,9 @@ void prepare_stack_walks();
 // such as a sanitizer's.
 void note_stack_at_crash(Stack& stack);
 
-// Returns the top function that belongs neither to Whitewater nor to the language's runtime, or
-// "libmine.so+0x1a2b" if it has no symbol. Returns "" if there is none. REQUIRES: the stack is from
-// a fork of this process, which has the same addresses.
-std::string top_frame(const Stack& stack);
+// Returns the top functions that belong neither to Whitewater nor to the language's runtime, up to
+// the first one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
+// REQUIRES: the stack is from a fork of this process, which has the same addresses.
+std::vector<std::string> top_frames(const Stack& stack);
 
 }  // namespace whitewater::tools

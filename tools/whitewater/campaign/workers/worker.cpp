@@ -63,6 +63,12 @@ Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
     return task(assignment);
 }
 
+// People debug a shared object by printing from it, and the main process passes that on. The log
+// of a program is only stored with a failure.
+std::int64_t output_to_keep(const Activity& activity) {
+    return activity.program == Activity::Program::none ? CapturedOutput::longest_end : 64 << 10;
+}
+
 }  // namespace
 
 // The memory that both processes see.
@@ -147,7 +153,7 @@ void Worker::carry_out(ByteView order, const Task& task) {
         if (!from.at_end()) assignment.input = from.blob();
         const Bytes answer = answer_or_abort(task, assignment);
         std::fflush(nullptr);
-        const std::string output = output_.take();
+        const std::string output = output_.take(output_to_keep(page_->activity));
         std::array<std::uint8_t, head_bytes> head{};
         store_le<std::uint64_t>(number, head.data());
         store_le<std::uint64_t>(answer.size(), head.data() + 8);
@@ -232,8 +238,8 @@ std::optional<Death> Worker::death() {
     death_->cause = WIFSIGNALED(status) ? Death::Cause::signal : Death::Cause::exit;
     death_->code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
     if (killed_for_.has_value() && WIFSIGNALED(status)) death_->cause = *killed_for_;
-    death_->output = output_.text();
-    death_->top_frame = top_frame(page_->stack);
+    death_->output = output_.text(output_to_keep(page_->activity));
+    death_->top_frames = top_frames(page_->stack);
     return death_;
 }
 

@@ -54,9 +54,9 @@ struct Death {
     };
     Cause cause{};
     int code = 0;
-    Activity activity;        // at the end
-    std::string output{};     // what it printed since its last answer
-    std::string top_frame{};  // see stack.hpp
+    Activity activity;                      // at the end
+    std::string output{};                   // what it printed since its last answer
+    std::vector<std::string> top_frames{};  // see stack.hpp
 };
 
 // Limits on the time for one event.
