@@ -29,6 +29,8 @@ type server struct {
 func main() {
 	if os.Args[1] == "picky" {
 		insistOnOwnFile()
+	} else if os.Args[1] == "plain-panic" {
+		ww.Serve(ww.Raft{Name: "probe"}, startPlainly)
 	} else if os.Args[1] == "real-defaults" {
 		noteDefaults()
 		return

@@ -8,6 +8,8 @@ import (
 	"net"
 	"sync/atomic"
 	"time"
+
+	"whitewater/ww"
 )
 
 func sendToNobody(*server) {
@@ -16,6 +18,8 @@ func sendToNobody(*server) {
 }
 
 func readPastTheEnd(s *server) { _ = s.Entries[3] }
+
+func startPlainly(*ww.Harness, *ww.Start) ww.Server { panic("no entry 7") }
 
 func giveUp(*server) { log.Fatal("the disk is odd") }
 

@@ -1,5 +1,5 @@
-// Says why the program ends within an event. It prints what a panic would, so that Whitewater names
-// the reason and the function.
+// Says why the program ends within an event. A panic becomes fields. For any other end, it prints
+// what a panic would, so that Whitewater names the reason and the function.
 
 package sim
 
@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"whitewater/internal/counters"
+	"whitewater/ww"
 )
 
 // watchForEndlessLoops ends the program if one event computes for seconds.
@@ -42,9 +43,12 @@ func (n *Node) explainEndlessLoop() {
 	n.printEnd(reason, places)
 }
 
-// beforeExit keeps the actions so far, and the words of a call such as log.Fatal.
-func (n *Node) beforeExit() {
+// beforeExit keeps the actions so far, and a panic or the words of a call such as log.Fatal.
+func (n *Node) beforeExit(panicked any) {
 	counters.SaveAgain()
+	if panicked != nil {
+		n.harness.Crashed(ww.CrashOf(panicked))
+	}
 	n.harness.Flush()
 	stack := make([]uintptr, 32)
 	places := placesOf(stack[:runtime.Callers(0, stack)])

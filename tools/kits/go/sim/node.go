@@ -108,6 +108,9 @@ func (n *Node) State(index uint64) []byte { return n.harness.State(index) }
 // Fail ends the run with a finding that has this reason.
 func (n *Node) Fail(reason string) { n.harness.Fail(reason) }
 
+// Crashed is like Fail, for a panic that the adapter has recovered: see ww.CrashOf.
+func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
+
 // Leave says that the server has left the cluster, and that its process ends.
 func (n *Node) Leave() { n.harness.Leave() }
 

@@ -11,9 +11,9 @@ func init() {
 	newWorld = func(seed uint64, interrupt func(pc uintptr)) world {
 		return runtime.NewWorld(seed, interrupt)
 	}
-	runtime.BeforeExit = func() {
+	runtime.BeforeExit = func(panicked any) {
 		if n := current.Load(); n != nil {
-			n.beforeExit()
+			n.beforeExit(panicked)
 		}
 	}
 }

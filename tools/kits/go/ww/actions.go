@@ -101,6 +101,8 @@ type Harness struct {
 	pipe       transport
 	out        *writer
 	applyDelay time.Duration
+
+	reportsPanics bool // the current answer may have a crash as fields
 }
 
 // Save writes to disk.

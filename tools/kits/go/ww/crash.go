@@ -2,6 +2,11 @@
 
 package ww
 
+import (
+	"fmt"
+	"runtime"
+)
+
 // Crash says why a server can't go on. The ID of the finding has the message without its numbers,
 // and the first frame that isn't a helper for assertions.
 type Crash struct {
@@ -10,7 +15,34 @@ type Crash struct {
 	Frames  []string // the names of functions, the innermost first
 }
 
-// Crashed is like Fail, for a panic that the adapter has recovered.
+// CrashOf describes the panic with this value. Call it in the deferred function that has recovered
+// the value, because the stack still has the frames of the panic there.
+func CrashOf(value any) Crash {
+	crash := Crash{Kind: "panic", Message: fmt.Sprint(value)}
+	stack := make([]uintptr, 100)
+	frames := runtime.CallersFrames(stack[:runtime.Callers(2, stack)])
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		crash.Frames = append(crash.Frames, frame.Function)
+		if frame.Function == "runtime.gopanic" {
+			crash.Frames = nil // the frames above it only handle the panic
+		}
+	}
+	return crash
+}
+
+// reportPanic is deferred by Serve, which never returns. The panic goes on, so Go prints the stack,
+// and no later run meets the state of this program.
+func (h *Harness) reportPanic() {
+	if h.reportsPanics {
+		value := recover() // before Go 1.21, a panic may have the value nil
+		h.Crashed(CrashOf(value))
+		panic(value)
+	}
+}
+
+// Crashed is like Fail, for a panic that the adapter has recovered. The kit reports any other.
 func (h *Harness) Crashed(crash Crash) {
 	h.out.begin('F').text(crash.Message).text(crash.Kind).numbers(uint64(len(crash.Frames)))
 	for _, frame := range crash.Frames {

@@ -39,10 +39,15 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	h := &Harness{pipe: connect(), out: out}
 	defer h.Flush() // keeps the actions and the log before a panic
 	defer counters.SaveAgain()
+	defer h.reportPanic()
+	var headerVersion uint64 // of Whitewater
 	servers := map[uint64]Server{}
 	for {
-		switch letter, in := h.pipe.read(); letter {
+		letter, in := h.pipe.read()
+		h.reportsPanics = headerVersion >= 5 && (letter == 'B' || letter == 'E')
+		switch letter {
 		case 'H':
+			_, headerVersion = in.number(), in.number()
 			raft.write(out)
 		case 'I':
 			entry := raft.FirstEntry(in.members())

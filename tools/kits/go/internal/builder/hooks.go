@@ -36,8 +36,8 @@ var hooks = []hook{
 	// Crashes, and the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
 	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
-	{proc, "func os_beforeExit(…{", "@ wwBeforeExit();"},
-	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforeExit(); @"},
+	{proc, "func os_beforeExit(…{", "@ wwBeforeExit(nil);"},
+	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforePanic(&p); @"},
 
 	// Places of interruption
 	{channels, "func chansend1(…{", interrupts},

@@ -2,13 +2,22 @@
 
 package runtime
 
-// BeforeExit is called before a panic or os.Exit ends the program, unless it is nil.
-var BeforeExit func()
+// BeforeExit is called before a panic or os.Exit ends the program, unless it is nil. It gets the
+// value of the panic, or nil.
+var BeforeExit func(panicked any)
 
-func wwBeforeExit() {
+func wwBeforeExit(panicked any) {
 	if BeforeExit != nil {
-		BeforeExit()
+		BeforeExit(panicked)
 	}
+}
+
+// If a deferred call has panicked, too, the first panic is the cause.
+func wwBeforePanic(p *_panic) {
+	for p.link != nil && !p.link.goexit {
+		p = p.link
+	}
+	wwBeforeExit(p.arg)
 }
 
 func (w *World) members() (members []*g) {
