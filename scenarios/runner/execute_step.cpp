@@ -1,7 +1,10 @@
 // Executes each kind of step.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/language/print/print.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/step_runner.hpp"
@@ -70,7 +73,7 @@ void StepRunner::execute(const Expect& expect, const Step& step) {
     if (conditions().holds(expect.condition, key_of(step)))
         return note_input(step, missing_input(conditions(), expect.condition, Watch::Demand::always,
                                               key_of(step)));
-    fail(Verdict::expectation, step, "expect",
+    miss(Verdict::expectation, step, "expect",
          why_unmet(step, key_of(step), "failed", cluster_.world().now()));
 }
 
@@ -85,18 +88,49 @@ void StepRunner::execute(const Watch& watch, const Step& step) {
     if (watch.lasting.has_value()) cursor_ = Until{until};
 }
 
+namespace {
+
+bool names_only_running(const SelectorItem& item) {
+    if (item.pick == Pick::some_of) {
+        const std::vector<SelectorItem>& among = item.argument.front().items;
+        return std::all_of(among.begin(), among.end(), names_only_running);
+    }
+    return item.pick == Pick::leader || item.pick == Pick::leader_among ||
+           item.pick == Pick::followers || item.pick == Pick::follower ||
+           item.pick == Pick::follower_of;
+}
+
+// Returns a hint for a fault that has failed, or "". After `crash leader`, people write `restart
+// leader`. But by then, that word names nobody, or the successor.
+std::string hint_for(const FaultStep& fault) {
+    const auto* on = std::get_if<OnMachines>(&fault.fault);
+    if (on == nullptr || !std::holds_alternative<Restart>(on->fault)) return "";
+    const auto item = std::find_if(on->who.items.begin(), on->who.items.end(), names_only_running);
+    if (item == on->who.items.end()) return "";
+    const std::string words = print_selector({{*item}, {}, {}});
+    const bool is_leader = item->pick == Pick::leader || item->pick == Pick::leader_among;
+    return fmt::format(
+        "; '{0}' matches only running servers, so write {1}'let old = {0}' before the crash, and "
+        "then 'restart old'",
+        words, is_leader ? fmt::format("'await {} as old within 5s' or ", words) : "");
+}
+
+}  // namespace
+
 void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const Key key = key_of(step);
     const auto chosen = selection_.choose(selectors_of(fault), key);
     if (const auto* nobody = std::get_if<Unmatched>(&chosen)) {
-        if (!fault.is_precaution) fail(step, *nobody);
+        if (fault.is_precaution) return;
+        fail(step, *nobody);
+        failure_->sentence += hint_for(fault);
         return;
     }
     const auto& nodes = std::get<std::vector<NodeSet>>(chosen);
     active_faults_.note(fault, nodes, step);
     const std::optional<Unmatched> problem = injector_.perform(fault, nodes, step, key);
     if (!problem.has_value()) return;
-    fail(Verdict::expectation, step, "selector", problem->sentence);
+    fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
     failure_->where = problem->at;
 }
 
@@ -170,7 +204,7 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
         const Time now = cluster_.world().now();
         cursor_ = Answer{
             &operation, &step, {}, operation.within ? now + *operation.within : Time::never()};
-        // With `lenient on`, the steps may have gone on without the answer.
+        // With `lenient on` or `ideally`, the steps may have gone on without the answer.
         task.done = [this, event = last_step_event_](const kv::OperationResult& result) {
             auto* answer = std::get_if<Answer>(&cursor_);
             if (answer != nullptr && last_step_event_ == event) answer->result = result;
@@ -184,20 +218,20 @@ bool StepRunner::is_answered(const Answer& answer) {
         const sim::World& world = cluster_.world();
         if (world.now() < answer.deadline || world.next_event() <= answer.deadline) return false;
         has_missed_answer_ = true;
-        fail(Verdict::liveness, *answer.step, "outcome",
-             fmt::format("'{}' had no outcome yet at {}{}: {}", answer.step->text,
-                         to_text(answer.deadline), active_faults_.clause(), describe(cluster_)));
-        return false;
+        return miss(
+            Verdict::liveness, *answer.step, "outcome",
+            fmt::format("'{}' had no outcome yet at {}{}: {}", answer.step->text,
+                        to_text(answer.deadline), active_faults_.clause(), describe(cluster_)));
     }
     const ClientOperation& operation = *answer.operation;
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
     has_missed_answer_ = result.ending == kv::OperationResult::Ending::timed_out;
-    fail(Verdict::expectation, *answer.step, "outcome",
-         fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
-                     kv::describe(operation_kind(operation.kind), result),
-                     to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
-    return false;
+    return miss(
+        Verdict::expectation, *answer.step, "outcome",
+        fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
+                    kv::describe(operation_kind(operation.kind), result),
+                    to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
 }
 
 void StepRunner::execute(const Load& load, const Step& step) {

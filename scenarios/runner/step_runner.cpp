@@ -155,11 +155,16 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
                                                  Watch::Demand::always, awaiting.key));
         return true;
     }
-    check_ending(awaiting);
-    if (!failure_.has_value() && cluster_.world().now() >= awaiting.deadline)
-        fail(Verdict::liveness, *awaiting.step, "await",
-             why_unmet(*awaiting.step, awaiting.key, "timed out", awaiting.deadline));
-    return false;
+    const Step& step = *awaiting.step;
+    const Time now = cluster_.world().now();
+    if (const kv::OperationResult* other = result_for(await)) {
+        has_missed_answer_ = other->ending == kv::OperationResult::Ending::timed_out;
+        return miss(Verdict::expectation, step, "outcome",
+                    why_unmet(step, awaiting.key, "failed", now));
+    }
+    if (now < awaiting.deadline) return false;
+    return miss(Verdict::liveness, step, "await",
+                why_unmet(step, awaiting.key, "timed out", awaiting.deadline));
 }
 
 bool StepRunner::is_elected(const Electing& electing) {
@@ -168,7 +173,7 @@ bool StepRunner::is_elected(const Electing& electing) {
     if (cluster_.world().now() < campaign.deadline()) return false;
     const std::string obstacle = campaign.obstacle();
     campaign.end();
-    fail(
+    return miss(
         Verdict::liveness, *electing.step, "elect",
         obstacle.empty()
             ? fmt::format("'{}' timed out at {}{}: {}", electing.step->text,
@@ -176,17 +181,14 @@ bool StepRunner::is_elected(const Electing& electing) {
             : fmt::format("'{}' failed at {}: {} can't win: {}{}", electing.step->text,
                           to_text(campaign.deadline()), name_of(campaign.candidate()), obstacle,
                           active_faults_.clause()));
-    return false;
 }
 
-void StepRunner::check_ending(const Awaiting& awaiting) {
-    const auto* test = std::get_if<HasOutcome>(&awaiting.await->condition.test);
-    if (test == nullptr) return;
+const kv::OperationResult* StepRunner::result_for(const Await& await) const {
+    const auto* test = std::get_if<HasOutcome>(&await.condition.test);
+    if (test == nullptr) return nullptr;
     const auto named = named_.operations.find(test->operation);
-    if (named == named_.operations.end() || !named->second.result.has_value()) return;
-    has_missed_answer_ = named->second.result->ending == kv::OperationResult::Ending::timed_out;
-    fail(Verdict::expectation, *awaiting.step, "outcome",
-         why_unmet(*awaiting.step, awaiting.key, "failed", cluster_.world().now()));
+    if (named == named_.operations.end() || !named->second.result.has_value()) return nullptr;
+    return &*named->second.result;
 }
 
 void StepRunner::check_watches() {
@@ -194,18 +196,18 @@ void StepRunner::check_watches() {
     const Time now = cluster_.world().now();
     if (cluster_.changes() != checked_changes_)
         for (ActiveWatch& active : watches_)
-            if (!is_kept(active)) break;
+            if (!check_watch(active)) break;
     // The next steps, which may change everything, are not a part of `for 1s`.
     std::erase_if(watches_, [now](const ActiveWatch& active) { return active.until <= now; });
 }
 
-bool StepRunner::is_kept(ActiveWatch& active) {
+bool StepRunner::check_watch(ActiveWatch& active) {
     const Watch& watch = *active.watch;
     const bool wanted = watch.demand == Watch::Demand::always;
     if (conditions().holds(watch.condition, active.key) != wanted) {
-        fail(Verdict::expectation, *active.step, wanted ? "always" : "never",
-             why_unmet(*active.step, active.key, "was violated", cluster_.world().now()));
-        return false;
+        active.until = cluster_.world().now();  // the watch ends, but the cursor still waits
+        return miss(Verdict::expectation, *active.step, wanted ? "always" : "never",
+                    why_unmet(*active.step, active.key, "was violated", active.until));
     }
     if (active.had_input) return true;
     const std::string missing =
@@ -255,12 +257,30 @@ std::string StepRunner::why_unmet(const Step& step, Key key, const char* verb, T
                        describe(cluster_));
 }
 
-void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
-                      const std::string& sentence) {
+Finding StepRunner::finding_for(Verdict verdict, const Step& step, std::string name,
+                                const std::string& sentence) const {
     Finding finding = make_finding(verdict, id_for(std::move(name) + ".step", step.text),
                                    sequence_.where() + sentence, {step.text});
     finding.where = step.at;
-    failure_ = found_now(std::move(finding), cluster_.world());
+    return found_now(std::move(finding), cluster_.world());
+}
+
+bool StepRunner::miss(Verdict verdict, const Step& step, std::string name,
+                      const std::string& sentence) {
+    if (!step.is_quality) {
+        fail(verdict, step, std::move(name), sentence);
+        return false;
+    }
+    if (missed_steps_.insert(&step - scenario_.steps.data()).second)
+        missed_qualities_.push_back(finding_for(verdict, step, std::move(name), sentence));
+    note_input(step, "");        // a check that has failed isn't vacuous
+    has_missed_answer_ = false;  // that describes failure()
+    return true;
+}
+
+void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
+                      const std::string& sentence) {
+    failure_ = finding_for(verdict, step, std::move(name), sentence);
 }
 
 std::string StepRunner::what_is_running() const {

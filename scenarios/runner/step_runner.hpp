@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -125,17 +126,23 @@ class StepRunner {
     Time earliest_change() const;
     bool can_continue();
     bool is_met(const Awaiting& awaiting);
-    // Fails the run if the operation that `awaiting` is about ended in another way.
-    void check_ending(const Awaiting& awaiting);
+    // Returns the result of the operation that `await` is about, or null if there is none yet.
+    const kv::OperationResult* result_for(const Await& await) const;
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     void check_watches();
-    // Returns false, and fails the run, if the watch is violated now.
-    bool is_kept(ActiveWatch& active);
+    // Returns false if the watch is violated now, and that ends the steps.
+    bool check_watch(ActiveWatch& active);
     void note_input(const Step& step, const std::string& missing);
     void note_failure(std::size_t load);
     std::string why_empty(std::size_t load) const;
     std::optional<EmptyStep> unanswered_operations() const;
+    Finding finding_for(Verdict verdict, const Step& step, std::string name,
+                        const std::string& sentence) const;
+    // Records that the cluster didn't do what the step demands. Returns true if the steps go on,
+    // because that was only a quality.
+    bool miss(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
+    // Ends the steps, even if this one states a quality.
     void fail(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
     void fail(const Step& step, const Unmatched& unmatched);
     // Returns "'STEP' failed at TIME because ...", with `verb` for "failed". REQUIRES: the step has
@@ -186,6 +193,7 @@ class StepRunner {
     std::optional<Finding> failure_;
     std::optional<Finding> first_skipped_;
     std::vector<Finding> missed_qualities_;
+    std::set<std::ptrdiff_t> missed_steps_;  // the indexes of their steps
     bool has_missed_answer_ = false;
 };
 

@@ -13,7 +13,8 @@ Draft draft_of(const Scenario& scenario) {
         if (wait != nullptr && step.depth == 0)
             draft.rest = draft.rest + wait->lasting;
         else
-            draft.steps.push_back({std::exchange(draft.rest, {}), step.action, step.depth});
+            draft.steps.push_back(
+                {std::exchange(draft.rest, {}), step.action, step.depth, step.is_quality});
     }
     return draft;
 }
@@ -30,6 +31,7 @@ Scenario scenario_of(const Draft& draft) {
     for (const Draft::TimedStep& step : draft.steps) {
         if (step.after > Duration{}) add(Wait{step.after}, 0);
         add(step.action, step.depth);
+        scenario.steps.back().is_quality = step.is_quality;
     }
     if (draft.rest > Duration{}) add(Wait{draft.rest}, 0);
     if (scenario.steps.empty()) add(Wait{milliseconds(1)}, 0);  // a scenario needs a step

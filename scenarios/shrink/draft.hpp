@@ -16,6 +16,7 @@ struct Draft {
         Duration after;  // the pause before the step
         Action action;
         std::uint32_t depth = 0;  // as in Step
+        bool is_quality = false;  // as in Step
     };
 
     Setup setup;  // its seed belongs to the failure

@@ -9,6 +9,7 @@
 #include "raft/consensus.hpp"
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/print/print.hpp"
+#include "scenarios/language/quality.hpp"
 #include "scenarios/runner/step_sequence.hpp"
 #include "sim/fault.hpp"
 
@@ -93,7 +94,8 @@ class RunWriter {
         const bool is_load = kind == StepKind::load || kind == StepKind::stop_load;
         const bool is_kept_load = loads_ == Loads::kept && is_load;
         if (is_kept_load) kept_loads_.insert(event.seq);
-        if (is_electing_ || has_failed || is_kept_load) add(event.time, step.text);
+        if (is_electing_ || has_failed || is_kept_load)
+            add(event.time, step.is_quality ? quality_word + (" " + step.text) : step.text);
         return !has_failed;
     }
 

@@ -128,5 +128,22 @@ TEST(Selection, ABridgeConnectsTwoHalves) {
     EXPECT_NE(faults[0].substr(bar).find("n3"), std::string::npos) << faults[0];
 }
 
+TEST(Selection, ARestartOfRunningServersGetsAHint) {
+    const std::string crashed = "nodes 3\nawait converged within 5s\ncrash leader\n";
+    for (const std::string pause : {"", "wait 1s\n"})  // without a successor, and with one
+        for (const std::string who :
+             {"leader", "leader among all", "follower", "followers", "one of followers"}) {
+            const std::string steps = pause + "restart " + who;
+            const std::string said = complaint(play(crashed + steps));
+            EXPECT_NE(said.find("'let old = " + who + "' before the crash"), std::string::npos)
+                << said;
+        }
+    for (const char* step : {"restart all", "pause leader"}) {
+        const std::string said = complaint(play(crashed + step));
+        EXPECT_NE(said, "");
+        EXPECT_EQ(said.find("let old"), std::string::npos) << said;
+    }
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::selection_test

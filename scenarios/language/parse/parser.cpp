@@ -5,6 +5,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/lookalikes.hpp"
+#include "scenarios/language/quality.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
@@ -21,6 +22,32 @@ constexpr std::size_t max_nested_repeats = 8;
 std::string shortened(std::string message) {
     if (message.size() <= max_message) return message;
     return std::string(utf8_prefix(message, max_message)) + "...";
+}
+
+constexpr const char* place_of_quality =
+    "'ideally' can only stand before 'expect', 'await', 'always', 'never', 'elect', or an "
+    "operation with '->'";
+
+// Says why `ideally` can't stand before this step, and what to write instead.
+const char* why_no_quality(const Action& action) {
+    if (std::holds_alternative<Await>(action))
+        return "the steps go on if this one fails, so it can't define a name; put 'as NAME' in a "
+               "second 'await' without 'ideally'";
+    const auto* operation = std::get_if<ClientOperation>(&action);
+    if (operation == nullptr) return place_of_quality;
+    return operation->name.empty()
+               ? "this operation demands nothing; add an outcome, such as '-> ok within 100ms'"
+               : "this operation demands nothing; move 'ideally' to the step that checks it, as in "
+                 "'ideally await NAME -> ok within 100ms'";
+}
+
+// Reads "ideally STEP".
+Action parse_quality(Cursor& line) {
+    const Spot word = line.take().at;
+    if (line.at_end() || is_setup_line(line)) line.fail(word, place_of_quality);
+    Action action = parse_action(line);
+    if (!can_be_quality(action)) line.fail(word, why_no_quality(action));
+    return action;
 }
 
 class Parser {
@@ -63,7 +90,8 @@ class Parser {
 
     // Returns true if a line that starts with `token` can end in "as NAME".
     static bool names_result(const Token& token) {
-        return token.text == "await" || read_address(token.text).letter == 'c';
+        return token.text == "await" || token.text == quality_word ||
+               read_address(token.text).letter == 'c';
     }
 
     // Collects the names that a line defines, even if the line has mistakes. Messages about other
@@ -100,11 +128,21 @@ class Parser {
         collect_names(line, Collect::as_bound);
     }
 
+    // Returns true for an `ideally` that doesn't begin a step: "expect ideally leaders = 1".
+    bool is_stray_quality(const Token& token, const LexedLine& line) const {
+        const bool is_clause = block_ && line.indent > block_->indent;
+        return token.text == quality_word && scope_.find(token.text) == nullptr &&
+               (is_clause || &token != &line.tokens.front());
+    }
+
     // Reports a mistake, or the character that probably caused it.
     void report_with_cause(const LexedLine& line, const Cursor::Mistake& mistake) {
         const std::optional<Lookalike> other = first_lookalike(line, mistake.at);
         if (other && other->at.column < mistake.at.column + mistake.at.length)
             return report(other->at, fmt::format("this is {}; {}", other->name, other->advice));
+        for (const Token& token : line.tokens)
+            if (token.at.column == mistake.at.column && is_stray_quality(token, line))
+                return report(mistake.at, fmt::format("{}; {}", mistake.message, place_of_quality));
         const bool is_cut_off = line.comment.size() > 1 && line.comment[1] != ' ' &&
                                 mistake.at.column == line.tokens.back().at.column;
         report(mistake.at,
@@ -165,17 +203,20 @@ class Parser {
     }
 
     void read_step(Cursor& cursor, const LexedLine& line) {
+        const bool is_quality = cursor.is(quality_word);
         // An unknown statement above the steps may be a misspelled "nodes" or "clients".
-        if (first_step_ == 0 && !statement_starts(cursor)) machines_known_ = clients_known_ = false;
+        if (first_step_ == 0 && !is_quality && !statement_starts(cursor))
+            machines_known_ = clients_known_ = false;
         if (first_step_ == 0) open_scope();
         const Spot first = cursor.peek().at;
-        const bool is_chaos = cursor.is("chaos");
+        const bool is_chaos = cursor.is("chaos", is_quality ? 1 : 0);
         const bool is_repeat = cursor.is("repeat");
         count_repeated_step();
         Step step;
         step.depth = static_cast<std::uint32_t>(repeats_.size());
         step.layout = layout_of(line);
-        step.action = parse_action(cursor);
+        step.is_quality = is_quality;
+        step.action = is_quality ? parse_quality(cursor) : parse_action(cursor);
         step.at = cursor.since(first);
         if (!cursor.failed() && first_step_ == 0) first_step_ = first.line;
         const auto* chaos = std::get_if<Chaos>(&step.action);

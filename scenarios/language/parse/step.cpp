@@ -5,6 +5,7 @@
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/other_words.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/language/quality.hpp"
 
 namespace whitewater::scenarios {
 
@@ -152,6 +153,7 @@ void fail_statement(Cursor& line) {
     std::vector<std::string_view> known;
     for (const std::string_view word : setup_words()) known.push_back(word);
     for (const std::string_view word : step_words()) known.push_back(word);
+    if (!line.is(quality_word)) known.emplace_back(quality_word);
     const Token& token = line.peek();
     std::string guess = did_you_mean(token.text, known);
     if (line.is("network")) guess = " here; write 'partition n1 n2 | rest'";

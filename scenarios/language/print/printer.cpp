@@ -5,6 +5,7 @@
 
 #include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/print/print.hpp"
+#include "scenarios/language/quality.hpp"
 
 namespace whitewater::scenarios {
 
@@ -29,6 +30,12 @@ std::string aligned(const Phrase& phrase, std::size_t indent) {
     return text;
 }
 
+Phrase phrase_of_step(const Step& step) {
+    Phrase phrase = phrase_of(step.action);
+    if (!step.is_quality) return phrase;
+    return {quality_word, phrase.statement + " " + phrase.body, phrase.tail};
+}
+
 class Printer {
   public:
     explicit Printer(const Scenario& scenario) : scenario_(scenario) {}
@@ -41,7 +48,7 @@ class Printer {
             if (is_first && !text_.empty() && !starts_blank) text_ += '\n';
             is_first = false;
             const std::size_t indent = step.depth * block_indent;
-            line(aligned(phrase_of(step.action), indent), step.layout, indent);
+            line(aligned(phrase_of_step(step), indent), step.layout, indent);
             if (const auto* chaos = std::get_if<Chaos>(&step.action))
                 clauses(chaos->clauses, indent + block_indent);
         }
@@ -181,6 +188,8 @@ void label(Scenario& scenario) {
     std::map<std::string, std::uint32_t> steps_with;
     std::map<std::string, std::uint32_t> clauses_with;
     for (Step& step : scenario.steps) {
+        // A check with `just with` becomes a `wait` for some Rafts, and `ideally wait` is no step.
+        step.is_quality = step.is_quality && can_be_quality(step.action);
         step.text = print(step.action);
         step.cause = cause_of(step);
         step.ordinal = steps_with[step.cause]++;

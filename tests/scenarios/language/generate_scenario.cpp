@@ -2,6 +2,7 @@
 #include "tests/scenarios/language/generate_scenario.hpp"
 
 #include "scenarios/language/profiles.hpp"
+#include "scenarios/language/quality.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/base/overloaded.hpp"
@@ -205,6 +206,7 @@ void Generator::add_steps(std::vector<Step>& steps, std::uint64_t count, std::ui
         Step step;
         step.action = is_repeat ? Action(Repeat{between(1, 9)}) : any_action();
         step.depth = depth;
+        step.is_quality = can_be_quality(step.action) && maybe();
         step.layout = layout();
         steps.push_back(std::move(step));
         if (is_repeat) add_steps(steps, between(1, 4), depth + 1);

@@ -48,25 +48,31 @@ export function withSingleSpaces(code: string): string {
   return code.replace(/("(?:\\.|[^"\\])*")|\s+/g, (_, quoted?: string) => quoted ?? ' ');
 }
 
+// Returns a step without `ideally`, which doesn't change what the step does.
+function withoutIdeally(code: string): string {
+  return code.replace(/^ideally\s+/, '');
+}
+
 // Returns an operation without its `-> OUTCOME`, which makes later steps wait.
 export function withoutOutcome(code: string): string {
   const arrow = isOperation(code) ? findUnquoted(code, /->/y) : -1;
-  return arrow < 0 ? code : code.slice(0, arrow).trimEnd();
+  return arrow < 0 ? code : withoutIdeally(code.slice(0, arrow).trimEnd());
 }
 
 export function isOperation(code: string): boolean {
-  return /^c\d+\s/.test(code);
+  return /^c\d+\s/.test(withoutIdeally(code));
 }
 
 // Returns true if later steps wait for this one.
-export function isBlocking(code: string): boolean {
+export function isBlocking(step: string): boolean {
+  const code = withoutIdeally(step);
   if (/^(always|never)\s/.test(code)) return /\sfor\s+[\d.]+(us|ms|s)$/.test(code);
   return /^(wait|at|await)\s/.test(code) || withoutOutcome(code) !== code;
 }
 
 // Returns true for steps that change nothing in the cluster. The list of steps leaves them out.
 export function isSilent(code: string): boolean {
-  return /^(wait|at|await|let|expect|always|never)\s/.test(code);
+  return /^(wait|at|await|let|expect|always|never)\s/.test(withoutIdeally(code));
 }
 
 // Returns a time as scenarios write it: "1.138s" or "1.138001s".

@@ -1,0 +1,21 @@
+// Says which steps can state a quality of service instead of a promise of Raft.
+#pragma once
+
+#include "scenarios/language/step.hpp"
+
+namespace whitewater::scenarios {
+
+// Stands before such a step. It isn't reserved, because no line begins with a name.
+inline constexpr const char* quality_word = "ideally";
+
+// Returns true if the step demands something, and the next steps can run although it has failed.
+// They can't after `await leader as boss`, because `boss` would name nobody.
+inline bool can_be_quality(const Action& action) {
+    if (const auto* await = std::get_if<Await>(&action)) return !await->name.has_value();
+    if (const auto* operation = std::get_if<ClientOperation>(&action))
+        return !operation->outcomes.empty();
+    return std::holds_alternative<Expect>(action) || std::holds_alternative<Watch>(action) ||
+           std::holds_alternative<Elect>(action);
+}
+
+}  // namespace whitewater::scenarios
