@@ -137,6 +137,23 @@ TEST(Elect, SaysWhyANodeCannotWin) {
               "(term 2), n2's ends at entry 1 (term 1)");
 }
 
+// As with etcd's raft, no refusal tells n1 that the others are hundreds of terms ahead.
+TEST(Elect, ACandidateLearnsTermsThatNoReplyTellsIt) {
+    for (RunOptions options; options.seed <= 10; ++options.seed) {
+        const RunResult result = play(R"(nodes 3
+raft pre-vote off check-quorum off
+crash n1
+isolate n2 for 60s
+wait 60001ms
+restart n1
+drop request_vote_reply rejected from all to n1
+elect n1
+)",
+                                      options);
+        EXPECT_EQ(complaint(result), "") << options.seed;
+    }
+}
+
 TEST(Elect, NeedsOneNode) {
     const RunResult result = play("nodes 3\nelect n1 n2\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);

@@ -69,7 +69,8 @@ bool Campaign::advance() {
         end();
         return true;
     }
-    if ((can_catch_up_ && is_behind()) || is_outranked()) {
+    if (keeps_up()) kept_up_ = cluster_.world().now();
+    if ((can_catch_up_ && (is_behind() || is_outrun())) || is_outranked()) {
         end();
     } else {
         if (faults_.empty()) begin();
@@ -103,6 +104,27 @@ bool Campaign::leads() const {
 bool Campaign::is_outranked() const {
     return role_ == raft::Role::leader && !(in_later_terms() & reachable()).is_empty() &&
            cluster_.world().now() >= since_ + setup_.raft.election.max;
+}
+
+// Returns false if a majority can be reached, but too many of its members are in later terms.
+bool Campaign::keeps_up() const {
+    const NodeSet later = in_later_terms();
+    if (later.is_empty()) return true;
+    const NodeSet voters = reachable();
+    const raft::Configuration& cluster = cluster_.membership().used_by(candidate_);
+    return !cluster.is_met_by(voters) || cluster.is_met_by(voters - later);
+}
+
+// Returns true if the campaign itself keeps the candidate in an old term. Without pre-vote, the
+// nodes that are held back time out again and again, so n2 and n3 may be in term 9 when n1 stands
+// in term 7. Most Rafts would tell n1 so, but etcd's ignores a request from an earlier term. Then
+// only the requests of n2 and n3 can tell it, and we drop those. Letting them through may elect
+// another node for a while, so it is the last resort
+// (Elect.ACandidateLearnsTermsThatNoReplyTellsIt).
+bool Campaign::is_outrun() const {
+    const Time now = cluster_.world().now();
+    return now >= began_ + campaign_bound(setup_) / 2 &&
+           now >= kept_up_ + setup_.raft.election.max + round_of(setup_);
 }
 
 // Returns the running nodes that can exchange messages with the candidate, and the candidate.

@@ -42,7 +42,9 @@ class Campaign {
     NodeSet ahead_among(NodeSet voters) const;
     NodeSet in_later_terms() const;
     bool leads() const;
+    bool keeps_up() const;
     bool is_outranked() const;
+    bool is_outrun() const;
     bool is_behind() const;
     bool knows_leader(NodeSet voters) const;
     std::string log_ends(NodeSet ahead) const;
@@ -64,6 +66,7 @@ class Campaign {
     raft::Role role_{};  // the candidate's role and term, and since when it has them
     raft::Term term_;
     Time since_;
+    Time kept_up_;  // when a majority was last in no later term than the candidate
     Time next_try_ = Time::never();
     Duration pause_;  // from one try to the next
 };
