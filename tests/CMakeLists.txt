@@ -97,6 +97,9 @@ whitewater_script(terminal tools COMMAND ${tests}/tools/terminal/check ${whitewa
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 
+# Correct Rafts of other families pass, and the bugs that look like them fail.
+whitewater_script(judge tools COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
+
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Debugger Sanitizers)
   whitewater_script(failure/${part} tools

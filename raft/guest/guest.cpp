@@ -274,6 +274,12 @@ void Guest::end_call() {
     if (failure_) return;
     report();
     const ww_status& status = latest_status();
+    if (status.role == WW_CANDIDATE && status.term < WW_TERM(1, 0) &&
+        adapter_.supports(WW_PAIRED_TERMS))
+        fail("adapter", "paired_terms",
+             fmt::format("it stands in term {}, which is no pair; report each term as "
+                         "WW_TERM(round, candidate), also those of entries and messages",
+                         status.term));
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
     said_applied_ = {status.applied_index};
     may_follow_commit_ = true;

@@ -218,7 +218,7 @@ constexpr JudgeRow all[] = {
      "Verdicts.MustViolateExcusesOnlyWhatItNames", "must.inconclusive"},
 
     // A random scenario says `crash leader` at a moment without one.
-    {"", lenient, exempt, "the scenario has `lenient on`", "Verdicts.ASkippedStepIsNamed",
+    {"", lenient, exempt, "the scenario has `lenient on`", "Lenient.SkipsAStepThatFailsAndSaysSo",
      "step.skipped"},
 
     // With one seed of a campaign, a partition meets no message.
@@ -251,18 +251,18 @@ constexpr JudgeRow all[] = {
     {"", setting_missed, not_applicable,
      "the scenario may rely on a setting that this Raft didn't get; if it doesn't, write 'requires "
      "nothing'",
-     "JudgeCases.AFalseExpectationNeverPasses", "step.failed"},
+     "Cases.test_false_expectation", "step.failed"},
 
     // `add n4`, and the Raft does that, but its status never lists the members.
     {"", members_unknown, not_applicable, "the adapter doesn't fill in ww_status.members",
-     "JudgeCases.UnreportedMembersAreNotTakenForTheInitialOnes", "not_checked.members"},
+     "Cases.test_unreported_members", "not_checked.members"},
 
     // `elect n2`, but n1 has a higher priority, and refuses its vote.
     {"elect",
      {},
      not_applicable,
      "this Raft prefers some voters to others",
-     "JudgeCases.PrioritiesMustBeDeclared",
+     "Cases.test_priorities",
      "step.failed",
      &Traits::has_priorities},
 
@@ -278,12 +278,8 @@ constexpr JudgeRow all[] = {
      "the mistake is the scenario's",
      "Verdicts.AMistakeOfTheScenarioHasNoGravity"},
 
-    // A program answers one event with two statuses.
-    {"adapter",
-     {},
-     blameless,
-     "the mistake is the adapter's",
-     "Verdicts.AMistakeOfTheAdapterHasNoGravity"},
+    // An adapter declares that its terms are pairs, and then reports only their rounds.
+    {"adapter", {}, blameless, "the mistake is the adapter's", "Cases.test_paired_terms"},
 
     // -- Recovery ---------------------------------------------------------------------------------
 
@@ -309,7 +305,7 @@ constexpr JudgeRow all[] = {
      {},
      exempt,
      "this Raft prefers some voters to others",
-     "JudgeCases.PrioritiesMustBeDeclared",
+     "Cases.test_priorities",
      "recovery.each_voter",
      &Traits::has_priorities},
 
@@ -321,7 +317,7 @@ constexpr JudgeRow all[] = {
     // The cluster has recovered, and a probe begins. Only then does the leader carry out an old
     // request, and removes the voter that should lead, or one of the healthy majority.
     {"recovery", members_changed, exempt, "the members changed during that check",
-     "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.lasting_fault"},
+     "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.members_changed"},
 
     // n2 forwards a request to n1, which has just been deposed. etcd's raft drops it.
     {"recovery.unanswered_request", leader_changed, exempt, "the leader changed during that check",
@@ -333,21 +329,21 @@ constexpr JudgeRow all[] = {
      advice,
      "to serve here, a Raft needs a leader that commits without its own disk (§10.2.1), or that "
      "steps down when its writes stall",
-     "Verdicts.AnOutageThatRaftAllowsIsAdvice"},
+     "Service.UnderAStalledDiskIsAdvice"},
 
     // The leader n1 hears nobody, but its heartbeats keep it in office.
     {"recovery.needs_check_quorum",
      {},
      advice,
      "to serve here, a Raft needs check-quorum, so that a leader without answers steps down",
-     "Verdicts.AnOutageThatRaftAllowsIsAdvice"},
+     "Service.UnderBadLinksIsAdviceWithoutCheckQuorum"},
 
     // n3 hears nobody, and deposes each leader with its ever higher terms.
     {"recovery.needs_pre_vote",
      {},
      advice,
      "to serve here, a Raft needs pre-vote, so that a server that can't win deposes nobody",
-     "Verdicts.AnOutageThatRaftAllowsIsAdvice"},
+     "Verdicts.AnOutageWithoutPreVoteIsAdvice"},
 
     // -- Waste ------------------------------------------------------------------------------------
 

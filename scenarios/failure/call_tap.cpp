@@ -6,6 +6,7 @@
 #include <memory>
 #include <utility>
 
+#include "scenarios/judge/judge.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -53,6 +54,7 @@ CallTap::CallTap(RunOptions& options, Listener listener)
     : listener_(std::move(listener)),
       collector_(*options.trace),
       next_(options.recording == nullptr ? collector_ : *options.recording) {
+    traits_ = judge_for(options).traits;
     options.recording = this;
     if (options.guest != nullptr) {
         options.consensus = tapped_guest(*options.guest, *this);
@@ -66,7 +68,8 @@ CallTap::CallTap(RunOptions& options, Listener listener)
 void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
     // An audited scenario first runs without a trace. Any other call follows an event.
     if (last_ == 0) return;
-    listener_({kind, node, last_, activity().now, std::move(text), std::move(words)});
+    listener_({kind, node, last_, activity().now, in_terms_of(traits_, std::move(text)),
+               std::move(words)});
 }
 
 void CallTap::on_record(const sim::Record& record, std::string_view text) {

@@ -307,8 +307,9 @@ TEST(Violations, ReadAsInTheTranscript) {
     add_states(violations);
     add_promises(violations);
     add_durability(violations);
-    // exactly_once and linearizability are checked elsewhere, and membership_test.cpp has four.
-    EXPECT_EQ(violations.checks.size(), check_count - 6);
+    // exactly_once and linearizability are checked elsewhere. membership_test.cpp has four, and
+    // designs_test.cpp three.
+    EXPECT_EQ(violations.checks.size(), check_count - 9);
     testing::expect_transcript("tests/raft/transcripts/violations.txt", violations.text);
 }
 

@@ -111,11 +111,11 @@ TEST(Settings, GiveASlowRaftLongerTimeoutsAndDeadlines) {
 // Only a Raft with CheckQuorum passes.
 const std::string steps_down = "elect n1\nisolate n1\nawait n1 is follower within 2s\n";
 
-TEST(AFailedStep, IsExcusedIfItMayRelyOnASettingThatTheRaftDidNotGet) {
+TEST(AFailedStep, IsNotApplicableIfItMayRelyOnASettingThatTheRaftDidNotGet) {
     const RunResult result = run_as(declaring(WW_NEVER_CHECK_QUORUM),
                                     scenario_of("raft check-quorum on\n" + steps_down));
-    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(exempt(result), "setting.check-quorum step.failed ");
+    EXPECT_EQ(result.verdict, Verdict::vacuous) << complaint(result);
+    EXPECT_EQ(exempt(result), "step.failed setting.check-quorum ");
     EXPECT_TRUE(result.figures.recovery);
 }
 

@@ -146,8 +146,17 @@ TEST(QuorumHabits, TwoOfFourMayCommitAndAreNotEvenUnusualIfDeclared) {
     }
 }
 
+TEST(QuorumHabits, ALargeElectionTeachesNothing) {
+    CheckerHarness h(5);
+    elect_with(h, n1, 1, NodeSet::of(n2, n3, n4));
+    commit_on_two(h, n2);
+    EXPECT_EQ(h.failures(),
+              "quorum_recount.acknowledgements acknowledged_before_durable.no_majority ");
+}
+
 TEST(QuorumHabits, TwoOfFiveMayCommitAsLongAsFourElect) {
     CheckerHarness h(5);
+    h.safety.declare({{.voters = 5, .to_elect = 4, .to_commit = 2}});
     elect_with(h, n1, 1, NodeSet::of(n2, n3, n4));
     commit_on_two(h, n2);
     EXPECT_EQ(h.failures(), "");
@@ -168,7 +177,7 @@ TEST(QuorumHabits, AUnanimousElectionDoesNotMakeOneCopyACommit) {
 
 TEST(QuorumHabits, ADeclarationExcusesNothingThatIsUnsafe) {
     CheckerHarness h(5);
-    h.safety.declare({{.voters = 5, .to_elect = 4, .to_commit = 2}});
+    h.safety.declare({{.voters = 5, .to_elect = 3, .to_commit = 2}});
     elect_with(h, n1, 1, NodeSet::of(n2, n3));
     commit_on_two(h, n2);
     EXPECT_EQ(h.failures(),

@@ -170,7 +170,8 @@ TEST(VoteHabits, TheTermMayBeSavedBeforeTheVoteButNotAfterIt) {
         h.sync(n3);
         h.term(n2, 2);
         h.vote_for(n2, n3);
-        EXPECT_EQ(h.failures(), is_term_first ? "" : "vote_once_per_term.two_votes ");
+        EXPECT_EQ(h.failures(),
+                  is_term_first ? "" : "vote_once_per_term.two_votes keeps_saved_vote.changed ");
     }
 }
 

@@ -195,9 +195,9 @@ enum {
     WW_INSTALL_SNAPSHOT_REPLY,
     WW_TIMEOUT_NOW,
     WW_PLAIN_MESSAGE, /* it promises nothing, such as a forwarded request or a receipt */
-  /* Version 5. A follower asks for the entries after its own entry `index`. If the leader has that
-   * entry, too, this acknowledges it. Send the leader's answer as WW_APPEND_ENTRIES. */
-  WW_FETCH
+    /* Version 5. A follower asks for the entries after its own entry `index`. If the leader has
+     * that entry, too, this acknowledges it. Send the leader's answer as WW_APPEND_ENTRIES. */
+    WW_FETCH
 };
 enum { WW_NOT_TOLD, WW_ACCEPTED, WW_REJECTED };
 
@@ -227,11 +227,11 @@ typedef struct {
 /* Version 5. Why a server can't go on. The ID of the finding has the message without its numbers,
  * and the first frame that isn't a helper for assertions. */
 typedef struct {
-  uint32_t struct_size;
-  const char *kind; /* such as "panic", or the class of an exception */
-  const char *message;
-  const char *const *frames; /* the names of functions, the innermost first */
-  uint32_t frame_count;
+    uint32_t struct_size;
+    const char *kind; /* such as "panic", or the class of an exception */
+    const char *message;
+    const char *const *frames; /* the names of functions, the innermost first */
+    uint32_t frame_count;
 } ww_crash;
 
 struct ww_status;
@@ -271,11 +271,11 @@ struct ww_harness {
     /* Tells the trace that a thread stalls at `place`. The adapter lets it sleep, and wakes it. */
     void (*stall)(ww_harness *, uint64_t duration_us, const char *place);
 
-  /* Version 5 */
-  /* Like report(), but takes the status. So it works during start(), too. */
-  void (*report_status)(ww_harness *, const struct ww_status *);
-  /* Like fail(), for a panic or an exception that the adapter has caught. */
-  void (*crashed)(ww_harness *, const ww_crash *);
+    /* Version 5 */
+    /* Like report(), but takes the status. So it works during start(), too. */
+    void (*report_status)(ww_harness *, const struct ww_status *);
+    /* Like fail(), for a panic or an exception that the adapter has caught. */
+    void (*crashed)(ww_harness *, const ww_crash *);
 };
 
 /* ---- The state of a server -------------------------------------------------------------------- */
@@ -286,8 +286,8 @@ enum { WW_UNKNOWN_ROLE, WW_FOLLOWER, WW_PRE_CANDIDATE, WW_CANDIDATE, WW_LEADER, 
  * sizeof before; fill in what you know. A check that lacks its input is skipped, and the output
  * says so. Pointers stay valid until the next call. */
 typedef struct ww_status {
-  uint32_t struct_size;
-  uint32_t role;
+    uint32_t struct_size;
+    uint32_t role;
     uint32_t leader;
     uint64_t term;
     uint64_t commit_index;
@@ -324,11 +324,11 @@ enum { /* ww_raft.supports */
     WW_SUPPORTS_FOLLOWER_READS = 32768, /* followers and learners call serve_read(), too */
     WW_SUPPORTS_LATE_APPLYING = 65536,  /* it obeys apply_delay_us */
     WW_PLANNED_CHANGES = 131072,        /* it wants WW_CHANGE_STEP */
-  /* Version 5: traits of the design. None of them switches off a property. */
-  WW_RESUMES_TERM = 262144,           /* a restarted leader may go on leading its term */
-  WW_PAIRED_TERMS = 524288,           /* a term is a round and a candidate; see WW_TERM */
-  WW_PRIORITIES = 1048576,            /* some voters never win while others run */
-  WW_LEARNERS_NEVER_STAND = 2097152   /* a server stands only if it is a voter in its own log */
+    /* Version 5: traits of the design. None of them switches off a property. */
+    WW_RESUMES_TERM = 262144,           /* a restarted leader may go on leading its term */
+    WW_PAIRED_TERMS = 524288,           /* a term is a round and a candidate; see WW_TERM */
+    WW_PRIORITIES = 1048576,            /* some voters never win while others run */
+    WW_LEARNERS_NEVER_STAND = 2097152   /* a server stands only if it is a voter in its own log */
 };
 enum { /* ww_raft.needs: what the Raft relies on, so the harness doesn't violate it */
     WW_NEEDS_ORDERED_LINKS = 1,   /* messages arrive in order and once, as with TCP */

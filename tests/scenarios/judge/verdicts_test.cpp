@@ -1,0 +1,123 @@
+// The rows of the judge's table that are about steps, recovery, and whole runs.
+#include <gtest/gtest.h>
+
+#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/tally.hpp"
+#include "tests/scenarios/adapters/declared.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios::verdicts_test {
+namespace {
+
+RunResult as_a_guest(const std::string& text) {
+    RunOptions options;
+    options.fail_on = raft::Gravity::hazard;
+    return play(text, options);
+}
+
+TEST(Verdicts, AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise) {
+    const std::string text = "ideally await leader within 1ms\nc1 put x 1 -> ok\n";
+    EXPECT_EQ(play(text).verdict, Verdict::liveness);
+    EXPECT_EQ(as_a_guest(text).verdict, Verdict::passed);
+    EXPECT_EQ(as_a_guest(text).advice.at(0).name, "await");
+    EXPECT_EQ(as_a_guest(text + "c1 get x -> 99\n").verdict, Verdict::expectation);
+}
+
+TEST(Verdicts, AMistakeOfTheScenarioHasNoGravity) {
+    for (const char* text :
+         {"elect n1\ncrash leader\nrestart leader\n", "c1 put x 1 -> ok\nat 1ms\n"}) {
+        const RunResult result = play(text);
+        EXPECT_EQ(result.verdict, Verdict::expectation);
+        EXPECT_EQ(gravity_of(result.findings.at(0)), "") << text;
+    }
+    EXPECT_EQ(gravity_of(play("expect leader\n").findings.at(0)), "harm");
+}
+
+TEST(Verdicts, MustViolateExcusesOnlyWhatItNames) {
+    const auto exemptions_with = [](const std::string& checks) {
+        const Scenario scenario =
+            scenario_of("must violate " + checks + " within 1 seeds\nawait leader within 1ms\n");
+        RunResult result = run(scenario, {});
+        excuse_expected(scenario, result);
+        return exempt(result);
+    };
+    EXPECT_EQ(exemptions_with("liveness"), "must.expected ");
+    EXPECT_EQ(exemptions_with("durability or liveness"), "must.inconclusive ");
+    EXPECT_EQ(exemptions_with("durability"), "");
+}
+
+TEST(Verdicts, AVacuousRunOfASearchIsNamed) {
+    RunResult result = play("partition n1 | rest\nheal\n");
+    EXPECT_EQ(result.verdict, Verdict::vacuous);
+    excuse_vacuous(result);
+    EXPECT_EQ(exempt(result), "vacuous.run ");
+}
+
+TEST(Verdicts, AVoterNeedNotWinAgainstALeaderThatNeverStepsDown) {
+    const RunResult result = play("nodes 2\nraft check-quorum off\nliveness each-voter\nwait 1s\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_EQ(exempt(result), "recovery.each_voter ");
+}
+
+TEST(Verdicts, AnOutageWithoutPreVoteIsAdvice) {
+    RunResult result;
+    Judge{.fail_on = raft::Gravity::hazard}.admit(
+        make_finding(Verdict::liveness, "recovery.needs_pre_vote", "no write was served"), result);
+    EXPECT_NE(result.advice.at(0).sentence.find("needs pre-vote"), std::string::npos);
+}
+
+TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
+    const Scenario scenario = in_library("bugs/learner_never_stands");
+    const std::uint64_t usual = all_changes | WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_CHECK_QUORUM;
+    RunOptions options;
+    options.fail_on = raft::Gravity::hazard;
+    while (options.seed < 100 &&
+           run_as(declaring(usual), scenario, options).verdict != Verdict::liveness)
+        ++options.seed;
+    const RunResult result = run_as(declaring(usual | WW_LEARNERS_NEVER_STAND), scenario, options);
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_EQ(result.advice.at(0).name, "recovery");
+}
+
+TEST(Verdicts, WasteIsAdvice) {
+    for (const char* id : {"audit_flow_control.window", "budget.traffic"}) {
+        RunResult result;
+        Judge{}.admit(make_finding(Verdict::expectation, id, ""), result);
+        EXPECT_EQ(gravity_of(result.findings.at(0)), "advice");
+    }
+}
+
+// Probes a cluster with one paused follower, which `meanwhile` gets, and judges the outcome.
+RunResult probed(const std::function<void(kv::Cluster&, NodeId)>& meanwhile) {
+    const scenarios::Setup setup = scenario_of("nodes 5\nwait 1s\n").setup;
+    kv::Cluster cluster(cluster_settings(setup, 1));
+    while (!cluster.is_converged()) cluster.step();
+    const NodeId silent = (cluster.servers() - NodeSet::of(*cluster.lasting_leader())).lowest();
+    const auto check = check_each_member(setup, cluster, Patience::usual);
+    cluster.world().inject(sim::OnMachines{NodeSet::of(silent), Pause{}});
+    meanwhile(cluster, silent);
+    while (!check->advance()) cluster.step();
+    RunResult result;
+    Judge{}.admit(check->failure.value(), result);
+    return result;
+}
+
+TEST(Verdicts, AProbeEndsWhenItsPremiseIsGone) {
+    EXPECT_EQ(probed([](kv::Cluster&, NodeId) {}).findings.at(0).id, "recovery.unanswered_request");
+    const auto depose = [](kv::Cluster& cluster, NodeId) {
+        cluster.world().inject(sim::OnMachines{NodeSet::of(*cluster.lasting_leader()), Crash{}});
+    };
+    EXPECT_EQ(exempt(probed(depose)), "recovery.each_member ");
+    const auto remove = [](kv::Cluster& cluster, NodeId silent) {
+        cluster.ask(
+            *cluster.lasting_leader(),
+            raft::ChangeMembers{raft::Configuration(cluster.servers() - NodeSet::of(silent))});
+    };
+    EXPECT_EQ(exempt(probed(remove)), "recovery.members_changed ");
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::verdicts_test
