@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "scenarios/budgets/duties/duties.hpp"
-#include "sim/fault.hpp"
 
 namespace whitewater::scenarios {
 
@@ -15,8 +14,7 @@ class RunMeter::Duties {
 
     void add(const sim::Record& event) {
         finish({});
-        is_over_ =
-            is_over_ || event.seq > most_events || event.seq < last_.seq || slows_applying(event);
+        is_over_ = is_over_ || event.seq > most_events || event.seq < last_.seq;
         what_ = is_over_ ? duties::What::nothing : duties::what_is(event);
         if (what_ != duties::What::nothing) last_ = event;
     }
@@ -26,7 +24,7 @@ class RunMeter::Duties {
         if (what_ == duties::What::nothing) return;
         const duties::What what = std::exchange(what_, duties::What::nothing);
         advance_to(last_.time);
-        if (!is_node(last_.node)) return model.follow_others(last_);
+        if (!is_node(last_.node)) return model.follow_others(last_, details);
         const duties::Event event = model.read(what, last_, details);
         for (const auto watch : duties::watchers) watch(model, event);
         model.follow(event);
@@ -49,12 +47,6 @@ class RunMeter::Duties {
     // The model remembers each message, so it follows only the beginning of a very long run.
     // Nor does it follow the repetition of a failed run.
     static constexpr sim::Seq most_events = 200'000;
-
-    // The duties assume that a server applies what it commits. With `apply n1 slow by 1s`, n1 has a
-    // quorum for a read and still can't answer it, and a guest may not even send its heartbeats.
-    static bool slows_applying(const sim::Record& event) {
-        return event.kind == sim::Kind::fault_on && sim::row_of(event).verb == "apply";
-    }
 
     void advance_to(Time now) {
         if (now <= model.now()) return;

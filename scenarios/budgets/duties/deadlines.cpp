@@ -57,6 +57,7 @@ void Model::expect(Duty duty, const Server& s, Duration within, std::function<bo
 
 void Model::advance_to(Time time) {
     now_ = time;
+    disturb_slow_servers();
     for (Expectation& each : fresh_) judge(each);
     fresh_.clear();
     while (!open_.empty() && open_.begin()->first < now_)

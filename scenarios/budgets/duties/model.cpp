@@ -59,7 +59,7 @@ Model::Model(const Setup& setup, std::set<Feature> lacking)
     }
 }
 
-void Model::follow_others(const sim::Record& record) {
+void Model::follow_others(const sim::Record& record, sim::Details details) {
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::invoke) {
         const bool is_read = static_cast<kv::OperationKind>(record.label) == kv::OperationKind::get;
@@ -69,13 +69,33 @@ void Model::follow_others(const sim::Record& record) {
     }
     if (kind == TraceKind::requested && kv::RequestKind{record.label} == kv::RequestKind::snapshot)
         snapshot_wanted_ = true;
-    if (record.kind == Kind::fault_off) damaging_.erase(record.a);
+    if (record.kind == Kind::fault_off) {
+        damaging_.erase(record.a);
+        slow_applying_.erase(record.a);
+    }
     if (record.kind != Kind::fault_on) return;
     is_faultless_ = false;
     const FaultRow& row = sim::row_of(record);
     if (row.verb == "damage") damaging_.insert(record.a);
+    if (const auto by = details.find(sim::DetailKey::by_us); by && row.verb == "apply") {
+        slow_applying_[record.a] = {details.nodes(sim::DetailKey::nodes) & machines,
+                                    Duration{static_cast<std::int64_t>(*by)}};
+        disturb_slow_servers();
+    }
     if (row.course == FaultRow::Course::loses_disk || row.verb == "restore")
         for (Server& s : servers_) s.download = {};
+}
+
+// With `apply n1 slow by 1s`, n1 has a quorum for a read and still can't answer it, and a guest may
+// not even send its heartbeats. Entries that begin to wait now still do when the fault has ended.
+void Model::disturb_slow_servers() {
+    if (slow_applying_.empty()) return;
+    for (Server& s : servers_) {
+        Time applied = now_;
+        for (const auto& [ordinal, fault] : slow_applying_)
+            if (fault.servers.contains(s.id)) applied = applied + fault.by;
+        if (applied > now_) s.disturbed = std::max(s.disturbed, applied);
+    }
 }
 
 void Model::follow(const Event& event) {

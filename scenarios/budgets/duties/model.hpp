@@ -55,7 +55,7 @@ class Model {
     void advance_to(Time time);
     Event read(What what, const sim::Record& record, sim::Details details);
     void follow(const Event& event);
-    void follow_others(const sim::Record& record);
+    void follow_others(const sim::Record& record, sim::Details details);
 
     Time now() const { return now_; }
     sim::Seq seq() const { return seq_; }
@@ -113,6 +113,12 @@ class Model {
         std::function<bool()> is_done;
     };
 
+    struct SlowApplying {
+        NodeSet servers;
+        Duration by;
+    };
+
+    void disturb_slow_servers();
     void judge(Expectation& open);
     void count_at(Duty duty, NodeId server, Time time, Case one);
     void read_sent(Event& event, sim::Details details);
@@ -135,8 +141,9 @@ class Model {
     std::deque<Message> messages_;
     std::vector<Message*> by_seq_;
     Message to_client_;
-    std::set<std::uint64_t> damaging_;  // the ordinals of such faults
-    bool snapshot_wanted_ = false;      // the administrator has asked for one
+    std::set<std::uint64_t> damaging_;                     // the ordinals of such faults
+    std::map<std::uint64_t, SlowApplying> slow_applying_;  // by ordinal
+    bool snapshot_wanted_ = false;                         // the administrator has asked for one
     std::array<OperationId, max_addresses> invoked_{};
     std::array<OperationId, max_addresses> reads_{};
     std::array<sim::Seq, max_addresses> answers_{};

@@ -216,7 +216,7 @@ struct Life {
 struct Server : Life {
     NodeId id;
     Clock clock;
-    Time disturbed;  // the end of the last start, pause, stall, or change of its clock
+    Time disturbed;  // the end of the last start, pause, stall, slow apply, or change of its clock
     Time restarted = long_ago;
     bool is_paused = false;
     bool is_replacement = false;  // it may abstain, because it has forgotten its votes

@@ -108,6 +108,17 @@ TEST(Duties, NoticeASettingWithoutItsEffect) {
     for (const Neglect& each : all) expect_noticed(each);
 }
 
+TEST(Duties, ExcuseOnlyTheServerThatAppliesSlowly) {
+    const std::string write = "c2 put x 1 via n1\n";
+    for (const char* fault : {"apply n2 slow by 300ms\n", "apply n1 slow by 300ms for 200ms\n"})
+        expect_noticed(
+            {"late_heartbeats", "elect n1\n" + (fault + write), {}, [](raft::Settings& s) {
+                 s.heartbeat = milliseconds(140);
+             }});
+    const std::string slow = reads + "apply n1 slow by 300ms for 200ms\nwait 150ms\n" + write;
+    EXPECT_EQ(count_of({"late_reads", slow}).cost.needless, 0U);
+}
+
 TEST(Duties, NoticeAFeatureWithoutItsEffect) {
     using enum raft::MessageKind;
     const std::string leads = "elect n1\nwait 100ms\n";
