@@ -1,8 +1,8 @@
-// Tells the harness the results of a step of the core: the actions and the status.
+// Tells the harness the results of the steps of the core: the actions and the status.
 #include <algorithm>
+#include <utility>
 #include <variant>
 
-#include "raft/codec.hpp"
 #include "raft/guest/adapter.hpp"
 #include "raft/guest/observer.hpp"
 #include "tests/dialects/server.hpp"
@@ -18,102 +18,73 @@ namespace {
 constexpr std::array<std::uint32_t, 5> roles = {WW_FOLLOWER, WW_PRE_CANDIDATE, WW_CANDIDATE,
                                                 WW_LEADER, WW_LEARNER};
 
-ww_message message_to(NodeId to, std::uint32_t kind) {
-    ww_message message{};
-    message.struct_size = sizeof message;
-    message.to = to.value;
-    message.kind = kind;
-    return message;
-}
-
-// Fills in the optional fields. `log` is the sender's.
-void add_details(const Message& sent, const Log& log, ww_message& message) {
-    if (const auto* request = std::get_if<RequestVote>(&sent)) {
-        message.last_term = request->last.term.value;
-    } else if (const auto* append = std::get_if<AppendEntries>(&sent)) {
-        message.last_term = log.id_if_known({message.index}).term.value;
-        message.prev_index = append->prev.index.value;
-        message.prev_term = append->prev.term.value;
-        message.commit_index = append->commit.value;
-    } else if (const auto* part = std::get_if<InstallSnapshot>(&sent)) {
-        message.last_term = part->last.term.value;
-        message.chunk_offset = part->chunk.offset;
-        message.chunk_end = part->chunk.offset + part->chunk.bytes.size();
-        message.snapshot_size = part->size;
-    } else if (const auto* reply = std::get_if<InstallSnapshotReply>(&sent)) {
-        message.chunk_offset = reply->offset;
-        message.chunk_end = reply->received;
-    }
-}
-
 }  // namespace
 
-void Server::act(std::uint64_t id) {
+// Takes a step of the core, and keeps its results for act().
+void Server::run(const Event& event) {
+    raft_.step(now_, event, output_);
     for (const Observation& seen : output_.observations) {
         if (seen.kind == ObservationKind::term_changed) votes_ = {};
         if (seen.kind == ObservationKind::vote_received) votes_.insert(seen.peer);
     }
+    if (has(commits_early)) commit_in_memory();
+    if (output_.persist) saves_.add(*output_.persist);
+    for (Send& send : output_.messages) {
+        auto* append = std::get_if<AppendEntries>(&send.message);
+        if (append != nullptr && has(sends_early_commit)) append->commit = early_commit_;
+        outbox_.add(send);
+    }
+    if (output_.restore) must_restore_ = true;
+    reads_.insert(reads_.end(), output_.reads.begin(), output_.reads.end());
+}
+
+// Only the status shows this index. Messages and commands wait for the commit index of the core.
+void Server::commit_in_memory() {
+    if (raft_.role() != Role::leader || !memory_.waiting.empty()) return;
+    const Log& log = raft_.log();
+    const Index copied = raft_.configuration().reached([&](NodeId voter) {
+        const Progress* follower = raft_.progress(voter);
+        return follower != nullptr ? follower->match() : log.last().index;
+    });
+    if (copied > std::max(raft_.commit(), early_commit_) && log.matches({raft_.term(), copied}) &&
+        shows(commits_early))
+        early_commit_ = copied;
+}
+
+void Server::act() {
+    if (std::exchange(is_unsaved_, false)) saves_.write();  // nothing may precede the first entries
+    const bool saves_log = saves_.has_write() && !must_restore_;
+    if (saves_.has_write() && has(commits_early)) report_status();
     // A blocking save holds up everything after it. So what doesn't depend on it comes first.
-    const auto is_early = [](const Send& send) {
-        return has(blocking_saves) && send.after == Token{};
-    };
-    for (const Send& message : output_.messages)
-        if (is_early(message)) send(message);
-    if (!has(applies_late) && !output_.restore && applied_ < raft_.commit() && output_.persist &&
+    if (has(blocking_saves)) outbox_.send_early();
+    if (saves_log && !has(applies_late) && applied_ < raft_.commit() &&
         (raft_.role() == Role::leader || shows(applies_first)))
         apply();
 
-    if (output_.persist) {
-        saves_.write(*output_.persist);
-        written_ = output_.persist->token;
-    }
+    saves_.write();
     saves_.write_truncation();
-    if (output_.persist && !output_.restore) report();
-    for (const Send& message : output_.messages)
-        if (!is_early(message)) send(message);
-    if (output_.restore) {
-        applied_ = output_.restore->last.index;
-        harness_->restore(harness_, applied_.value, bytes_of(output_.restore->state));
+    if (saves_log) report();
+    outbox_.send_all();
+    if (std::exchange(must_restore_, false)) {
+        applied_ = raft_.snapshot().last().index;
+        harness_->restore(harness_, applied_.value, bytes_of(raft_.snapshot().state()));
     }
     if (!has(applies_late)) apply();
-
-    if (output_.proposed && output_.proposed->answer != Proposed::Answer::appended)
-        harness_->refuse(harness_, id, output_.proposed->leader.value);
-    for (const ReadAnswer& read : output_.reads) {
-        if (read.answer == ReadAnswer::Answer::at_index)
-            harness_->serve_read(harness_, read.id.value, read.index.value);
-        else
-            harness_->refuse(harness_, read.id.value, read.leader.value);
-    }
+    answer_reads();
     report();
 }
 
-void Server::send(const Send& send) {
-    Bytes bytes;
-    ww_message message = message_to(send.to, WW_REQUEST_VOTE);
-    std::visit(
-        [&](const auto& m) {
-            encode(m, bytes);
-            message.kind += static_cast<std::uint32_t>(kind_of(m));  // both lists have this order
-            if (kind_of(m) > MessageKind::other) message.kind = WW_PLAIN_MESSAGE;
-            message.term = m.term.value;
-            message.index = index_of(m).value;
-        },
-        send.message);
-    if (std::holds_alternative<ReadIndexReply>(send.message)) shows(follower_reads);
-    if (!has(declares_nothing)) add_details(send.message, raft_.log(), message);
-    const auto* vote = std::get_if<RequestVoteReply>(&send.message);
-    const bool accepts = send.promise.kind != Promise::Kind::none ||
-                         (vote != nullptr && vote->answer == VoteAnswer::granted);
-    message.accepted = accepts ? WW_ACCEPTED : WW_REJECTED;
-    message.after_save = Saves::id_of(send.after);
-    message.data = bytes_of(bytes);
-    harness_->send(harness_, &message);
-}
-
-void Server::send_receipt(NodeId to) {
-    const ww_message receipt = message_to(to, WW_PLAIN_MESSAGE);
-    harness_->send(harness_, &receipt);
+void Server::answer_reads() {
+    for (const ReadAnswer& read : std::exchange(reads_, {})) {
+        if (read.answer != ReadAnswer::Answer::at_index)
+            harness_->refuse(harness_, read.id.value, read.leader.value);
+        else if (!shows(waits_for_reads))
+            harness_->serve_read(harness_, read.id.value, read.index.value);
+        else if (read.index <= applied_)
+            harness_->serve_read(harness_, read.id.value, 0);
+        else
+            reads_.push_back(read);
+    }
 }
 
 void Server::apply() {
@@ -129,12 +100,36 @@ void Server::report() {
     if (shows(reports)) harness_->report(harness_);
 }
 
+// Works during the start, too.
+void Server::report_status() {
+    ww_status now{};
+    now.struct_size = sizeof now;
+    status(now);
+    harness_->report_status(harness_, &now);
+}
+
+// Each first entry stands for one member. So a server that applies them has n1, then n1 n2, and so
+// on, although nobody has asked for these members.
+void Server::replay_first_members(const ww_start& from) {
+    ww_status then{};
+    then.struct_size = sizeof then;
+    then.role = WW_FOLLOWER;
+    then.term = raft_.term().value;
+    then.commit_index = memory_.known_commit.value;
+    then.members = from.members;
+    while (then.member_count < from.member_count && then.member_count < then.commit_index) {
+        then.applied_index = then.members_index = ++then.member_count;
+        harness_->report_status(harness_, &then);
+    }
+}
+
 void Server::status(ww_status& out) {
     out.role = roles[static_cast<std::size_t>(raft_.role())];
     out.leader = raft_.leader().value;
     out.term = raft_.term().value;
     const bool has_only_snapshot = recovered_ > Index{} && raft_.commit() == recovered_;
     out.commit_index = has_only_snapshot && shows(commit_zero) ? 0 : raft_.commit().value;
+    out.commit_index = std::max(out.commit_index, early_commit_.value);
     out.applied_index = applied_.value;
     out.lease_end_us = static_cast<std::uint64_t>(raft_.lease_end().value_or(LocalTime{}).us);
     if (const LocalTime due = std::min(raft_.deadline(), chores_due_); due != LocalTime::never())

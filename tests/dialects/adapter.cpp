@@ -44,12 +44,17 @@ std::uint64_t supported() {
 
 // Adds what version 1 of the header couldn't say.
 void declare(ww_raft& raft) {
-    raft.obeys = WW_OBEYS_BATCH | WW_OBEYS_INFLIGHT | WW_OBEYS_CHUNK | WW_OBEYS_KEEP;
+    raft.obeys = WW_OBEYS_BATCH | WW_OBEYS_CHUNK | WW_OBEYS_KEEP;
+    if (!has(pulls)) raft.obeys |= WW_OBEYS_INFLIGHT;
     if (has(always_pre_vote)) raft.supports |= WW_ALWAYS_PRE_VOTE;
     if (has(never_pre_vote)) raft.supports |= WW_NEVER_PRE_VOTE;
     if (has(always_check_quorum)) raft.supports |= WW_ALWAYS_CHECK_QUORUM;
     if (has(never_check_quorum)) raft.supports |= WW_NEVER_CHECK_QUORUM;
     if (has(follower_reads)) raft.supports |= WW_SUPPORTS_FOLLOWER_READS;
+    if (has(resumes_term)) raft.supports |= WW_RESUMES_TERM;
+    if (has(paired_terms)) raft.supports |= WW_PAIRED_TERMS;
+    if (has(priorities)) raft.supports |= WW_PRIORITIES;
+    if (has(only_voters_stand)) raft.supports |= WW_LEARNERS_NEVER_STAND;
     if (has(leaves)) raft.needs |= WW_NEEDS_NEW_IDS;
     if (has(small_commits)) {
         raft.quorums = std::begin(halves);

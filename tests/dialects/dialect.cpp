@@ -29,11 +29,24 @@ constexpr std::array names = {"blocking_saves",
                               "never_check_quorum",
                               "leaves",
                               "follower_reads",
+                              "first_entries",
+                              "term_zero",
+                              "resumes_term",
+                              "paired_terms",
+                              "priorities",
+                              "only_voters_stand",
+                              "demotes_first",
+                              "pulls",
+                              "votes_for_leader",
+                              "forwards_writes",
                               "two_terms",
                               "vote_apart",
                               "compacts_apart",
                               "saves_commit",
                               "more_syncs",
+                              "truncates_apart",
+                              "wraps_commands",
+                              "batches",
                               "applies_first",
                               "applies_late",
                               "state_at_once",
@@ -41,9 +54,21 @@ constexpr std::array names = {"blocking_saves",
                               "two_events",
                               "receipts",
                               "reports",
+                              "commits_early",
+                              "waits_for_reads",
                               "declares_nothing",
-                              "changes_members_anyway"};
-static_assert(names.size() == static_cast<std::size_t>(changes_members_anyway) + 1);
+                              "changes_members_anyway",
+                              "first_entries_differ",
+                              "first_entries_hold_command",
+                              "sends_unsaved_entries",
+                              "reads_on_resuming",
+                              "compares_only_rounds",
+                              "priority_beats_log",
+                              "promoted_never_stands",
+                              "fetches_before_save",
+                              "appends_after_vote",
+                              "sends_early_commit"};
+static_assert(names.size() == static_cast<std::size_t>(sends_early_commit) + 1);
 
 struct Conflict {
     Habit one;
@@ -56,7 +81,19 @@ constexpr Conflict conflicts[] = {
     {idle_leader, repeats_members},
     {switches_when_saved, switches_when_applied},
     {applies_late, switches_when_applied},
-    // These need their declarations.
+    {idle_leader, first_entries},
+    {idle_leader, term_zero},
+    {paired_terms, two_terms},
+    {batches, two_terms},
+    {batches, vote_apart},
+    {batches, compacts_apart},
+    {batches, truncates_apart},
+    // These need their declarations, or the optional fields of a message.
+    {resumes_term, declares_nothing},
+    {paired_terms, declares_nothing},
+    {priorities, declares_nothing},
+    {only_voters_stand, declares_nothing},
+    {commits_early, declares_nothing},
     {leaves, declares_nothing},
     {small_commits, declares_nothing},
     // A restarted server takes every configuration but the last for committed. A repeated one would
@@ -66,6 +103,22 @@ constexpr Conflict conflicts[] = {
     // committed, it waits for that vote forever.
     {leaves, switches_when_applied},
 };
+
+// Each dialect costs a run of the library and of all bugs, so these habits share one with another.
+struct Companion {
+    Habit habit;
+    Habit of;
+};
+constexpr Companion companions[] = {
+    {wraps_commands, first_entries}, {term_zero, paired_terms},
+    {votes_for_leader, pulls},       {waits_for_reads, forwards_writes},
+    {truncates_apart, vote_apart},   {demotes_first, forwards_writes},
+};
+
+bool is_companion(Habit habit) {
+    return std::any_of(std::begin(companions), std::end(companions),
+                       [&](const Companion& each) { return each.habit == habit; });
+}
 
 bool fits(Habit habit, Dialect dialect) {
     return std::none_of(std::begin(conflicts), std::end(conflicts), [&](const Conflict& conflict) {
@@ -99,14 +152,22 @@ std::optional<Dialect> dialect_named(std::string_view name) {
 
 std::vector<Habit> all_habits() {
     std::vector<Habit> habits;
-    for (std::size_t i = 1; i + 1 < names.size(); ++i) habits.push_back(static_cast<Habit>(i));
+    for (int i = 1; i < static_cast<int>(changes_members_anyway); ++i)
+        habits.push_back(static_cast<Habit>(i));
     return habits;
 }
 
 std::vector<Dialect> all_dialects() {
     std::vector<Dialect> all = {{}, {blocking_saves}};
-    for (const Habit habit : all_habits())
-        all.insert(all.end(), {{habit}, {blocking_saves, habit}});
+    for (const Habit habit : all_habits()) {
+        if (is_companion(habit)) continue;
+        Dialect dialect{habit};
+        for (const Companion& each : companions)
+            if (each.of == habit) dialect.add(each.habit);
+        all.push_back(dialect);
+        dialect.add(blocking_saves);
+        all.push_back(dialect);
+    }
     return all;
 }
 
@@ -114,7 +175,10 @@ Dialect random_mixture(std::uint64_t seed) {
     const Key key = Key(seed).with("mixture");
     Dialect mixture;
     if (chance(key, Ratio::percent(50))) mixture.add(blocking_saves);
-    for (const Habit habit : all_habits()) {
+    // Of two habits in conflict, the first one wins. So each must be the first in some mixtures.
+    std::vector<Habit> habits = all_habits();
+    if (chance(key.with("order"), Ratio::percent(50))) std::reverse(habits.begin(), habits.end());
+    for (const Habit habit : habits) {
         // These two rule out changes of members, where most of the others show.
         const Ratio often =
             Ratio::percent(habit == leads_alone || habit == small_commits ? 10 : 25);

@@ -32,6 +32,16 @@ enum class Habit : std::uint8_t {
     never_check_quorum,
     leaves,  // a removed server shuts down for good
     follower_reads,
+    first_entries,  // each new member writes one per member, and commits them by itself
+    term_zero,      // its first entries are of term 0, and there is at least one
+    resumes_term,
+    paired_terms,
+    priorities,
+    only_voters_stand,
+    demotes_first,
+    pulls,  // a follower asks for entries, and that acknowledges those before them
+    votes_for_leader,
+    forwards_writes,  // to the leader; a server that no longer leads drops them
 
     // The disk
     two_terms,  // in one call
@@ -39,19 +49,34 @@ enum class Habit : std::uint8_t {
     compacts_apart,
     saves_commit,
     more_syncs,
+    truncates_apart,
+    wraps_commands,
+    batches,  // handles several messages, saves once, and then sends and applies
 
     // The calls of the harness
     applies_first,  // before it saves
     applies_late,   // in the next call, which may then save a snapshot
     state_at_once,
-    commit_zero,  // after a restart from a snapshot
-    two_events,   // keeps a message, and handles it together with the next event
-    receipts,     // plain messages
-    reports,      // its status between actions, and members_index
+    commit_zero,      // after a restart from a snapshot
+    two_events,       // keeps a message, and handles it together with the next event
+    receipts,         // plain messages
+    reports,          // its status between actions, and members_index
+    commits_early,    // in its status, a leader counts its own copy before that is saved
+    waits_for_reads,  // until it has applied their index, and then passes 0
     declares_nothing,
 
-    // This is a bug, so no dialect draws it: leads_alone and small_commits without their condition.
-    changes_members_anyway,
+    // These are bugs, so no dialect draws them. Each breaks the condition of a habit.
+    changes_members_anyway,  // leads_alone, small_commits
+    first_entries_differ,
+    first_entries_hold_command,
+    sends_unsaved_entries,  // resumes_term
+    reads_on_resuming,
+    compares_only_rounds,  // paired_terms
+    priority_beats_log,
+    promoted_never_stands,  // only_voters_stand
+    fetches_before_save,    // pulls
+    appends_after_vote,     // batches
+    sends_early_commit,     // commits_early
 };
 using enum Habit;
 
@@ -78,7 +103,7 @@ std::optional<Dialect> dialect_named(std::string_view name);
 
 // Returns the habits that a correct Raft may have, except for blocking_saves.
 std::vector<Habit> all_habits();
-// Returns the plain dialect and one for each habit, all with both kinds of saves.
+// Returns the plain dialect and one for each habit or group, all with both kinds of saves.
 std::vector<Dialect> all_dialects();
 // Returns habits that fit together.
 Dialect random_mixture(std::uint64_t seed);

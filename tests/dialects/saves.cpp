@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
+#include "raft/guest/observer.hpp"
 #include "tests/dialects/spoken.hpp"
 
 namespace whitewater::dialects {
@@ -20,12 +21,15 @@ namespace {
 constexpr std::uint64_t most_parts = 8;
 constexpr std::string_view commit_key = "commit";
 constexpr std::string_view farewell_key = "left";
+constexpr std::string_view led_key = "led";
 
 ww_bytes bytes_of_text(std::string_view text) {
     return {text.data(), text.size()};
 }
 
 Entry entry_of(const ww_entry& entry) {
+    if (entry.kind == WW_WRAPPED_COMMAND)
+        return {{entry.term}, EntryKind::command, view_of(entry.data).subspan(entry.tag)};
     const EntryKind kind = entry.kind == WW_COMMAND ? EntryKind::command
                            : entry.kind == WW_NOOP  ? EntryKind::noop
                                                     : EntryKind::configuration;
@@ -36,6 +40,21 @@ ww_entry entry_of(const Entry& entry) {
                                : entry.kind == EntryKind::noop  ? WW_NOOP
                                                                 : WW_CONFIGURATION;
     return {entry.term.value, kind, 0, bytes_of(entry.command)};
+}
+
+// Puts a header of 1 to 4 bytes before the command. The entry then points into `room`.
+void wrap(ww_entry& entry, Bytes& room) {
+    const ByteView command = view_of(entry.data);
+    const auto size = static_cast<std::uint32_t>(1 + entry.term % 4);
+    room.resize(size);
+    room.insert(room.end(), command.begin(), command.end());
+    entry = {entry.term, WW_WRAPPED_COMMAND, size, bytes_of(room)};
+}
+
+// The key points into `room`.
+ww_key key_with(std::string_view name, std::uint64_t number, Bytes& room) {
+    Writer(room).u64(number);
+    return {bytes_of_text(name), bytes_of(room)};
 }
 
 // A leader appends a configuration only when the one before is committed. Returns that one's index.
@@ -61,56 +80,92 @@ Found::Found(const ww_start& from)
         for (const ww_entry& entry : entries.subspan(covered)) log.append(entry_of(entry));
 
     if (has(idle_leader)) commit = {1};
+    if (has(first_entries) || has(term_zero)) add_first_entries(from);
     if (has(switches_when_applied)) commit = std::max(commit, second_last_configuration(log));
     for (const ww_key& key : std::span(from.keys, from.key_count)) {
         const std::string_view name = as_text(view_of(key.key));
         if (name == farewell_key) has_left = true;
+        if (name == led_key) has_led = Reader(view_of(key.value)).u64() == from.term;
         if (name != commit_key) continue;
         const Index saved{Reader(view_of(key.value)).u64()};
         if (saved > snapshot.last().index && shows(saves_commit)) commit = std::max(commit, saved);
     }
 }
 
-Saves::Saves(ww_harness* harness, const Raft& raft)
-    : harness_(harness), raft_(raft), term_(raft.term()), last_(raft.log().last().index) {}
+// All initial members begin with the same entries, so those are committed with a single copy. A
+// server that joins later gets them from its leader.
+void Found::add_first_entries(const ww_start& from) {
+    const Configuration first = guest::configuration_of({from.members, from.member_count});
+    const Index last{shows(first_entries) ? from.member_count : 1};
+    is_unsaved = log.last().index == Index{} && first.members().contains({from.id});
+    if (is_unsaved) {
+        const Term term{shows(term_zero) ? 0U : 1U};
+        hard_state.term = std::max(hard_state.term, term);
+        if (from.id == 2 && has(first_entries_differ)) log.append({term, EntryKind::noop, {}});
+        if (has(first_entries_hold_command)) log.append({term, EntryKind::command, as_bytes("x")});
+        while (log.last().index < last) log.append({term, EntryKind::configuration, first.bytes()});
+    }
+    commit = std::min(last, log.last().index);
+}
 
-std::uint64_t Saves::id_of(Token token) {
-    return has(blocking_saves) || token == Token{} ? 0 : (token.value + 1) * most_parts - 1;
+Saves::Saves(ww_harness* harness, const Raft& raft, Index saved)
+    : harness_(harness), raft_(raft), term_(raft.term()), last_(saved) {}
+
+std::uint64_t Saves::id_of(Token token) const {
+    if (has(blocking_saves) || token == Token{}) return 0;
+    const auto holder = std::lower_bound(written_.begin(), written_.end(), token);
+    return ((holder == written_.end() ? token : *holder).value + 1) * most_parts - 1;
 }
 
 Token Saves::token_of(std::uint64_t id) {
     return {(id + 1) / most_parts - 1};
 }
 
-void Saves::write(const Persist& write) {
+void Saves::add(const Persist& write) {
+    if (!open_) open_ = Write{};
+    added_ = write.token;
+    const bool is_lower = write.first != Index{} && write.first < open_->first;
+    if (open_->first == Index{} || is_lower || !write.snapshot.empty()) open_->first = write.first;
+    if (!write.snapshot.empty()) open_->has_snapshot = true;
+}
+
+void Saves::write() {
+    if (!open_) return;
+    Write write = *std::exchange(open_, std::nullopt);
+    written_.push_back(added_);
+    const Index last = raft_.log().last().index;
+    write.first = std::min(write.first, next(last));
     ww_save whole = hard_state();
     std::vector<ww_entry> entries;
-    if (write.first != Index{}) {
-        for (Index i = write.first; i <= write.last; i = next(i))
-            entries.push_back(entry_of(raft_.log().at(i)));
-        last_ = write.last;
+    std::vector<Bytes> wrapped;
+    for (Index i = write.first; i != Index{} && i <= last; i = next(i)) {
+        ww_entry& entry = entries.emplace_back(entry_of(raft_.log().at(i)));
+        if (entry.kind == WW_COMMAND && shows(wraps_commands)) wrap(entry, wrapped.emplace_back());
     }
     whole.first_index = write.first.value;
     whole.entries = entries.data();
     whole.entry_count = entries.size();
     const Snapshot& taken = raft_.snapshot();
-    if (!write.snapshot.empty())
+    if (write.has_snapshot)
         whole.snapshot = {taken.last().index.value, taken.last().term.value,
                           bytes_of(taken.state()), bytes_of(taken.bytes())};
     Bytes commit;
-    ww_key key{};
-    if (has(saves_commit)) {
-        Writer(commit).u64(std::min(raft_.commit(), write.last).value);
-        key = {bytes_of_text(commit_key), bytes_of(commit)};
-        whole.keys = &key;
-        whole.key_count = 1;
-    }
+    Bytes term;
+    std::vector<ww_key> keys;
+    if (has(saves_commit))
+        keys.push_back(key_with(commit_key, std::min(raft_.commit(), last).value, commit));
+    if (has(resumes_term) && raft_.role() == Role::leader)
+        keys.push_back(key_with(led_key, whole.term, term));
+    whole.keys = keys.data();
+    whole.key_count = keys.size();
 
     std::vector<ww_save> parts = parts_before(whole);
+    if (write.first != Index{}) last_ = last;
     parts.push_back(whole);
     if (shows(more_syncs)) parts.push_back(hard_state());
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (!shows(blocking_saves)) parts[i].id = id_of(write.token) - (parts.size() - 1 - i);
+        if (!shows(blocking_saves) && added_ != Token{})
+            parts[i].id = id_of(added_) - (parts.size() - 1 - i);
         save(parts[i]);
     }
 }
@@ -126,6 +181,11 @@ std::vector<ww_save> Saves::parts_before(ww_save& whole) const {
     };
     if (whole.term > term_.value + 1 && shows(two_terms)) add_term(whole.term - 1);
     if (whole.term > term_.value && whole.voted_for != 0 && shows(vote_apart)) add_term(whole.term);
+    const bool replaces = whole.first_index != 0 && whole.first_index <= last_.value;
+    if (replaces && whole.snapshot.index == 0 && shows(truncates_apart)) {
+        parts.push_back(hard_state());
+        parts.back().first_index = whole.first_index;
+    }
     if (whole.snapshot.index != 0 && shows(compacts_apart)) {
         parts.push_back(hard_state());
         parts.back().snapshot = std::exchange(whole.snapshot, {});

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <span>
+#include <string_view>
 #include <utility>
 
 #include "raft/codec.hpp"
@@ -18,6 +19,8 @@ namespace {
 
 // How long a server puts off a kept message, or its commands.
 constexpr Duration chores_delay = milliseconds(2);
+// Precedes a forwarded command.
+constexpr std::string_view forwarded = "forwarded ";
 
 // These habits always make a difference: they keep the harness from asking for the opposite.
 Switch chosen(std::uint32_t wanted, Habit always, Habit never) {
@@ -43,9 +46,10 @@ Settings settings_of(const ww_start& from) {
         milliseconds(from.heartbeat_interval_ms) / (shows(more_heartbeats) ? 2 : 1);
     settings.pre_vote = chosen(from.pre_vote, always_pre_vote, never_pre_vote);
     settings.check_quorum = chosen(from.check_quorum, always_check_quorum, never_check_quorum);
+    if (has(pulls)) settings.inflight = 1;  // each fetch gets one answer
     if (shows(declares_nothing)) return settings;
     settings.batch = static_cast<std::uint32_t>(from.batch);
-    settings.inflight = static_cast<std::uint32_t>(from.inflight);
+    if (!has(pulls)) settings.inflight = static_cast<std::uint32_t>(from.inflight);
     settings.chunk = from.chunk;
     return settings;
 }
@@ -62,7 +66,8 @@ Server::Server(ww_harness* harness, const ww_start& from, Found found)
     : harness_(harness),
       settings_(settings_of(from)),
       raft_(settings_, found.hard_state, std::move(found.log)),
-      saves_(harness, raft_),
+      saves_(harness, raft_, found.is_unsaved ? Index{} : raft_.log().last().index),
+      outbox_(harness, raft_, saves_),
       now_{static_cast<std::int64_t>(from.now_us)},
       applied_(found.snapshot.last().index),
       recovered_(applied_) {
@@ -71,26 +76,41 @@ Server::Server(ww_harness* harness, const ww_start& from, Found found)
     raft_.recover_snapshots(std::move(found.snapshot), {});
     raft_.start(now_, output_);  // the harness has restored the snapshot
     if (found.has_stale_log) saves_.remove_stale_log();
+    is_unsaved_ = found.is_unsaved;
+    if (is_unsaved_) saves_.add({{}, found.hard_state, {1}, raft_.log().last().index});
+    if (has(first_entries) && has(switches_when_applied) && recovered_ == Index{})
+        replay_first_members(from);
     run(DeadlinePassed{});  // none has, but the woven changes now take in what the disk held
+    if (has(first_entries) || found.has_led) report_status();
+    memory_.resumes = found.has_led && !found.has_left;
+    if (memory_.resumes) run(DeadlinePassed{});
+    // If saves block, the first entries wait for the first event, and share its save.
+    if (!is_unsaved_ || !has(blocking_saves)) finish();
     if (found.has_left) harness_->leave(harness_);
 }
 
 void Server::step(const ww_event& event) {
     memory = &memory_;
     now_ = {static_cast<std::int64_t>(event.now_us)};
-    chores_due_ = LocalTime::never();
     if (has(applies_late)) apply();
-    if (kept_from_ != nobody) {
-        receive(std::exchange(kept_from_, nobody), kept_);
-        handle(event);
-    } else if (event.kind == WW_MESSAGE && shows(two_events)) {
-        kept_from_ = {event.peer};
-        kept_.assign(view_of(event.data).begin(), view_of(event.data).end());
-        chores_due_ = now_ + chores_delay;
-    } else {
-        handle(event);
+    if (keeps(event)) {
+        if (kept_.empty()) chores_due_ = now_ + chores_delay;
+        const ByteView bytes = view_of(event.data);
+        return kept_.push_back({{event.peer}, Bytes(bytes.begin(), bytes.end())});
     }
+    chores_due_ = LocalTime::never();
+    for (const KeptMessage& message : std::exchange(kept_, {})) {
+        receive(message.from, message.bytes);
+        if (!has(batches)) finish();
+    }
+    handle(event);
+    finish();
     if (has(leaves)) leave_if_removed();
+}
+
+bool Server::keeps(const ww_event& event) const {
+    if (event.kind != WW_MESSAGE) return false;
+    return kept_.empty() ? shows(two_events) || has(batches) : shows(batches);
 }
 
 void Server::handle(const ww_event& event) {
@@ -102,7 +122,7 @@ void Server::handle(const ww_event& event) {
             if (Saves::token_of(event.id) <= raft_.durable()) return;
             return run(Persisted{Saves::token_of(event.id)});
         case WW_PROPOSE:
-            return run(Propose{data}, event.id);
+            return propose(event.id, data);
         case WW_READ:
             return run(ReadRequest{{event.id}});
         case WW_CHANGE_MEMBERS:
@@ -119,25 +139,39 @@ void Server::handle(const ww_event& event) {
 }
 
 void Server::receive(NodeId from, ByteView bytes) {
+    if (as_text(bytes).starts_with(forwarded)) return run(Propose{bytes.subspan(forwarded.size())});
     const std::optional<Message> message = decode(bytes);
     if (!message) return;  // a receipt
     const auto* append = std::get_if<AppendEntries>(&*message);
     const bool asks_for_write = std::holds_alternative<RequestVote>(*message) ||
                                 (append != nullptr && append->entries.count > 0);
-    if (asks_for_write && shows(receipts)) send_receipt(from);
+    if (asks_for_write && shows(receipts)) outbox_.add_plain(from, {});
     run(Received{from, *message});
 }
 
-// Takes a step, and those that follow from it. `id` is that of the proposal, if the event is one.
-void Server::run(const Event& event, std::uint64_t id) {
-    raft_.step(now_, event, output_);
-    act(id);
+void Server::propose(std::uint64_t id, ByteView command) {
+    run(Propose{command});
+    if (!output_.proposed || output_.proposed->answer == Proposed::Answer::appended) return;
+    const NodeId leader = output_.proposed->leader;
+    if (leader == nobody || leader == settings_.self || !shows(forwards_writes))
+        return harness_->refuse(harness_, id, leader.value);
+    Bytes bytes(as_bytes(forwarded).begin(), as_bytes(forwarded).end());
+    bytes.insert(bytes.end(), command.begin(), command.end());
+    outbox_.add_plain(leader, std::move(bytes));
+}
+
+// Acts on the steps so far, and takes those that follow from them.
+void Server::finish() {
+    act();
     if (applied_ < raft_.commit() && shows(applies_late)) chores_due_ = now_ + chores_delay;
-    if (const std::optional<Event> next = next_step()) run(*next);
+    if (const std::optional<Event> next = next_step()) {
+        run(*next);
+        finish();
+    }
 }
 
 std::optional<Event> Server::next_step() {
-    if (has(blocking_saves) && written_ > raft_.durable()) return Persisted{written_};
+    if (has(blocking_saves) && saves_.last() > raft_.durable()) return Persisted{saves_.last()};
     if (has(retires_at_once) && raft_.role() == Role::leader &&
         std::exchange(led_up_to_, raft_.commit()) != raft_.commit())
         return DeadlinePassed{};

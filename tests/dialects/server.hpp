@@ -8,6 +8,7 @@
 
 #include "raft/guest/whitewater.h"
 #include "raft/raft.hpp"
+#include "tests/dialects/outbox.hpp"
 #include "tests/dialects/saves.hpp"
 #include "tests/dialects/spoken.hpp"
 
@@ -23,38 +24,51 @@ class Server {
     void status(ww_status& out);
 
   private:
+    struct KeptMessage {
+        NodeId from;
+        Bytes bytes;
+    };
+
     Server(ww_harness* harness, const ww_start& from, Found found);
 
+    bool keeps(const ww_event& event) const;
     void handle(const ww_event& event);
     void receive(NodeId from, ByteView bytes);
-    void run(const raft::Event& event, std::uint64_t id = 0);
+    void propose(std::uint64_t id, ByteView command);
+    void finish();
     std::optional<raft::Event> next_step();
     bool may_compact(raft::Index index) const;
     void leave_if_removed();
 
     // actions.cpp
-    void act(std::uint64_t id);
-    void send(const raft::Send& send);
-    void send_receipt(NodeId to);
+    void run(const raft::Event& event);
+    void commit_in_memory();
+    void act();
+    void answer_reads();
     void apply();
     void report();
+    void report_status();
+    void replay_first_members(const ww_start& from);
 
     ww_harness* harness_;
     raft::Settings settings_;
     raft::Raft raft_;
     Memory memory_;
     Saves saves_;
+    Outbox outbox_;
     raft::Output output_;
     LocalTime now_;
-    raft::Token written_;
     raft::Index applied_;
+    bool must_restore_ = false;  // the core has installed a snapshot
+    std::vector<raft::ReadAnswer> reads_;
 
     // For habits
     raft::Index recovered_;             // the last entry of the snapshot that it started with
     raft::Index led_up_to_;             // its commit index at the last early tick
     std::uint64_t snapshot_every_ = 0;  // it takes the harness's first offer as its pace
-    NodeId kept_from_;
-    Bytes kept_;  // a message
+    raft::Index early_commit_;
+    bool is_unsaved_ = false;  // its first entries are only in memory
+    std::vector<KeptMessage> kept_;
     LocalTime chores_due_ = LocalTime::never();
     bool was_member_ = false;  // of a committed configuration
 
