@@ -6,7 +6,7 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 bool may_have_been_called(const Server& s) {
-    return s.candidacy.called_in != 0 && s.candidacy.called_in + 1 >= s.term;
+    return s.candidacy.called_in != 0 && s.candidacy.called_in >= s.term_before;
 }
 
 void on_timeout(Model& at, Server& s) {
@@ -34,7 +34,7 @@ void on_own_vote(Model& at, const Event& event) {
     Server& s = event.server;
     Candidacy& own = s.candidacy;
     const Message* cause = s.cause_of(event.record);
-    if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term + 1 == s.term)
+    if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
         own.transfer_term = s.term;
     if (at.raft.pre_vote && at.has(Feature::majorities) && !may_have_been_called(s))
         at.count("ignored_pre_vote", s,

@@ -159,7 +159,7 @@ void Model::follow_state(const Event& event, Server& s) {
         s.vote = record.peer;
         s.members = first_members_;
     } else if (kind == TraceKind::term_changed) {
-        s.term = record.term;
+        s.term_before = std::exchange(s.term, record.term);
         s.vote = s.leader = s.heard_from = nobody;
         s.quiet_since = now_;
         s.duties_began = seq_;

@@ -170,6 +170,7 @@ struct Life {
     Role role{};
     Time role_began;
     Number term = 0;
+    Number term_before = 0;  // it may be far lower, if a term is a round and a candidate
     NodeId vote;
     NodeId leader;
     raft::Configuration members;
