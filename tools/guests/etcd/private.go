@@ -15,6 +15,7 @@ import (
 type innerState struct {
 	tracker *tracker.ProgressTracker // Status would copy the match indexes, and lacks the votes
 	state   *raft.StateType
+	lead    *uint64
 
 	// In ticks.
 	electionElapsed, heartbeatElapsed          *int
@@ -25,6 +26,7 @@ func innerStateOf(raw *raft.RawNode) innerState {
 	return innerState{
 		tracker:                   private[tracker.ProgressTracker](raw, "raft", "trk"),
 		state:                     private[raft.StateType](raw, "raft", "state"),
+		lead:                      private[uint64](raw, "raft", "lead"),
 		electionElapsed:           private[int](raw, "raft", "electionElapsed"),
 		heartbeatElapsed:          private[int](raw, "raft", "heartbeatElapsed"),
 		electionTimeout:           private[int](raw, "raft", "electionTimeout"),

@@ -39,8 +39,10 @@ func (s *server) proposeBatch() {
 
 // read gives the library a context that is unique in the cluster, as it demands.
 func (s *server) read(id uint64) {
-	if s.soft.Lead == raft.None {
-		s.Refuse(id, 0) // the library would drop it without a word
+	// Without a leader, the library would drop it without a word. The latest Ready can't tell: while
+	// that is being saved, a timeout or ForgetLeader may have taken the leader away.
+	if *s.inner.lead == raft.None {
+		s.Refuse(id, 0)
 		return
 	}
 	context := make([]byte, 24)
