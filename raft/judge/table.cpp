@@ -292,7 +292,7 @@ constexpr JudgeRow all[] = {
     {"recovery", voters_in_use_lost_disks, exempt,
      "this Raft switches configurations when it applies them, and no majority has intact disks in "
      "the one in use",
-     "ALateSwitch.NeedNotSurviveTheLossOfAVoterThatIsStillInUse", "recovery.lost_voters"},
+     "ALateSwitch.NeedNotSurviveTheLossOfAVoterThatIsStillInUse", "recovery.late_configuration"},
 
     // n1 and n2 vote. n1 appends its own demotion, and loses its lead before n2 has that entry. n2
     // needs the vote of n1, whose log is better, and n1 doesn't stand.

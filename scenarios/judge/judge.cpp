@@ -107,17 +107,15 @@ void put_in_order(std::vector<Finding>& findings) {
     rank(findings);
 }
 
-// Names the finding in an exemption, unless the result has one of that kind.
 void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
                        std::vector<Exemption>& list) {
     const bool has_failed = finding.verdict != Verdict::vacuous;
     const std::string id(has_failed ? row.exemption : "step.no_effect");
-    if (std::any_of(list.begin(), list.end(), [&](const auto& each) { return each.id == id; }))
-        return;
     const int line = finding.where.line;
     const std::string what = has_failed ? fmt::format("the failure of line {}", line)
                                         : fmt::format("that line {} had no effect", line);
-    list.push_back({id, line == 0 ? finding.id : what, std::string(row.reason)});
+    const std::string of = finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
+list.push_back({id, line == 0 ? finding.id + of : what, std::string(row.reason)});
 }
 
 }  // namespace

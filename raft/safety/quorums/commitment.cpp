@@ -90,7 +90,8 @@ NodeSet Checkers::holders_of(EntryId entry) const {
 
 bool Checkers::is_committed(const ObservedServer& s, EntryId entry) const {
     if (!has(committed_log) || committed_.holds(entry)) return true;
-    const bool has_majority =
+    if (!has({Evidence::members})) return false;
+const bool has_majority =
         s.leads_in(entry.term) && is_majority(confirmed_copies(s, entry), counted_by(s));
     return has_majority || term_of_commit(s, entry).has_value();
 }
