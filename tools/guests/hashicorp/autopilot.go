@@ -26,10 +26,11 @@ func (s *server) hasCaughtUp(learner uint64) bool {
 	return max(inLog, inSnapshot)+allowedLag >= wanted
 }
 
-// Handle answers that question, and passes the library's own requests to its transport.
-func (s *server) Handle(_ uint64, request ww.Message) (reply ww.Message, ok bool) {
-	if request.Kind == ww.PlainMessage {
+// Handle answers that question, which is the only empty message. The transport gets the others.
+func (s *server) Handle(from uint64, request ww.Message) (reply ww.Message, ok bool) {
+	if len(request.Data) == 0 {
 		return ww.Message{Kind: ww.PlainMessage, Data: sim.Encode(s.raft.Stats())}, true
 	}
-	return s.transport.handle(request)
+	s.transport.connections.receive(from, request)
+	return reply, false
 }

@@ -58,7 +58,7 @@ type server struct {
 func start(n *sim.Node) *server {
 	faults := &storeErrors{}
 	s := &server{Node: n}
-	s.transport = newTransport(n)
+	s.transport = newTransport(s)
 	s.stable = newStableStore(n, faults)
 	s.snapshots = newSnapshotStore(n, faults)
 	s.log = newLogStore(n, faults, s.snapshots)

@@ -38,7 +38,7 @@ type pipeline struct {
 	inFlight  chan *future
 	answers   chan raft.AppendFuture
 	closed    chan struct{}
-	isBroken  bool // by a timeout, which closes a real connection
+	isBroken  bool // by a reset or a timeout, which close a real connection
 }
 
 func (t *transport) AppendEntriesPipeline(to raft.ServerID,
@@ -79,7 +79,7 @@ func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	}
 	f := &future{start: time.Now(), request: request, reply: reply}
 	f.done.Add(1)
-	f.call = p.transport.node.Begin(p.to, appendMessage(p.next, request))
+	f.call = p.transport.connections.begin(p.to, appendMessage(p.next, request))
 	p.next.Position++
 	p.inFlight <- f
 	return f, nil
@@ -92,7 +92,7 @@ func (p *pipeline) passAnswersOn() {
 		if !p.isBroken {
 			f.err = p.transport.await(f.call, f.reply)
 		}
-		p.isBroken = f.err == sim.ErrTimeout
+		p.isBroken = f.err == sim.ErrTimeout || f.err == errReset
 		f.done.Done()
 		select {
 		case p.answers <- f:
@@ -106,7 +106,7 @@ type future struct {
 	start   time.Time
 	request *raft.AppendEntriesRequest
 	reply   *raft.AppendEntriesResponse
-	call    *sim.Pending
+	call    *call
 	err     error
 	done    sync.WaitGroup
 }
@@ -135,7 +135,7 @@ func (t *transport) inboxOf(id pipelineID) *inbox {
 	return in
 }
 
-// awaitTurn returns false if an earlier request is lost, which breaks the connection.
+// awaitTurn returns false if an earlier request stays lost, which breaks the connection.
 func (in *inbox) awaitTurn(position uint64, timeout time.Duration) bool {
 	if position == in.next {
 		return true

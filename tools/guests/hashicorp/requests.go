@@ -14,7 +14,8 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 		return true
 	}
 	err := s.raft.Apply(command, 0).Error()
-	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress
+	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress ||
+		isStoreError(err)
 }
 
 // Read follows §6.4 with the library's VerifyLeader. It compares the term afterwards, because a

@@ -6,10 +6,16 @@ package main
 import (
 	"errors"
 	"math/rand"
+	"strings"
 	"time"
 )
 
 var errStore = errors.New("the store has failed, and nothing has changed")
+
+// isStoreError compares texts, because LogCache quotes the error instead of wrapping it.
+func isStoreError(err error) bool {
+	return err != nil && strings.Contains(err.Error(), errStore.Error())
+}
 
 // One in this many calls fails. A server writes its log far more often than anything else.
 const oddsForLog, oddsForOthers = 100, 20

@@ -1,14 +1,10 @@
 // The transport. It has the concurrency of the library's NetworkTransport: each connection has a
 // goroutine, which handles heartbeats itself and passes other requests to the main goroutine.
-//
-// Unlike TCP, it never sends a lost message again, so each loss lasts until the timeout.
 
 package main
 
 import (
-	"context"
 	"io"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -19,7 +15,7 @@ import (
 type transport struct {
 	node        *sim.Node
 	address     []byte
-	timeout     time.Duration
+	connections *connections
 	requests    chan raft.RPC
 	spare       chan raft.RPCResponse // of an earlier request, or nil
 	heartbeat   func(raft.RPC)        // nil: heartbeats are requests like all others
@@ -28,14 +24,15 @@ type transport struct {
 	preVoteTerm uint64 // the last one for which it has asked
 }
 
-func newTransport(n *sim.Node) *transport {
-	return &transport{
-		node:     n,
-		address:  []byte(nameOf(n.ID)),
-		timeout:  must(time.ParseDuration(n.Options["timeout"])),
+func newTransport(s *server) *transport {
+	t := &transport{
+		node:     s.Node,
+		address:  []byte(nameOf(s.ID)),
 		requests: make(chan raft.RPC),
 		inboxes:  map[pipelineID]*inbox{},
 	}
+	t.connections = newConnections(s, t.handle)
+	return t
 }
 
 func (t *transport) SetHeartbeatHandler(handler func(raft.RPC)) {
@@ -86,22 +83,22 @@ func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
 }
 
 func (t *transport) call(to raft.ServerID, request ww.Message, reply any) error {
-	return t.await(t.node.Begin(idOf(to), request), reply)
+	return t.await(t.connections.begin(idOf(to), request), reply)
 }
 
-func (t *transport) await(call *sim.Pending, reply any) error {
-	answer, err := call.Await(context.Background(), t.timeout)
+func (t *transport) await(begun *call, reply any) error {
+	answer, err := t.connections.await(begun)
 	if err != nil {
 		return err
 	}
-	return decodeReply(answer.Data, reply)
+	return decodeReply(answer, reply)
 }
 
 func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 	rpc, at := decodeRequest(request)
 	if at != (place{}) {
 		inbox := t.inboxOf(at.Pipeline)
-		if !inbox.awaitTurn(at.Position, t.timeout) {
+		if !inbox.awaitTurn(at.Position, t.connections.timeout) {
 			return reply, false
 		}
 		defer inbox.endTurn()

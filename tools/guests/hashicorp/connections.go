@@ -1,0 +1,240 @@
+// Calls that behave as over TCP: each is handled once, a lost message is sent again, and a restart
+// of the receiver ends them with an error.
+//
+// TCP would simply repeat whatever isn't acknowledged. But Whitewater counts every append and vote
+// as the library's, so here a caller first asks what has become of its call, in plain messages.
+// Only a message that is missing leaves again. It keeps its kind, so `drop append_entries` hits it.
+
+package main
+
+import (
+	"encoding/binary"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// firstPause is Linux's shortest retransmission timeout. It doubles with each attempt.
+const firstPause = 200 * time.Millisecond
+
+// keptReplies is far more than a server gives within a timeout while a caller is held up.
+const keptReplies = 1024
+
+var errReset = errors.New("connection reset by peer")
+
+// The purposes of messages.
+const (
+	isRequest = iota
+	isReply
+	asksForNews // about a call without a reply. While that is being handled, nothing answers
+	lacksRequest
+	hasReplied
+	lacksReply
+)
+
+var purposeTexts = [...]string{
+	asksForNews:  "TCP: has the request arrived?",
+	lacksRequest: "TCP: the request is missing",
+	hasReplied:   "TCP: the reply has left",
+	lacksReply:   "TCP: the reply is missing",
+}
+
+// callID has the server at the other end, and the caller's incarnation and count of calls.
+type callID struct{ peer, incarnation, number uint64 }
+
+// standing is the term and the role of a server.
+type standing struct {
+	term  uint64
+	state raft.RaftState
+}
+
+func (s *server) standing() standing {
+	if s.raft == nil { // its goroutines start before NewRaft returns
+		return standing{}
+	}
+	return standing{*termOf(s.raft), s.raft.State()}
+}
+
+// sentMessage is a request or a reply that may have to leave again.
+type sentMessage struct {
+	ww.Message
+	standing standing
+}
+
+type call struct {
+	id       callID
+	request  sentMessage
+	receiver uint64 // its incarnation, as far as that was known
+	pause    time.Duration
+	nextAsk  time.Time
+	deadline time.Time
+	ended    chan struct{} // closed when the fields below are set
+	reply    []byte
+	err      error
+}
+
+type connections struct {
+	node     *sim.Node
+	timeout  time.Duration
+	standing func() standing
+	handle   func(request ww.Message) (reply ww.Message, ok bool)
+
+	calls        uint64
+	open         []*call
+	isTending    bool
+	replies      map[callID]*sentMessage // for each request that has arrived; nil: none is kept
+	replied      []callID                // those whose replies are kept, the oldest first
+	incarnations map[uint64]uint64       // of the other servers, as far as they are known
+}
+
+func newConnections(s *server, handle func(ww.Message) (ww.Message, bool)) *connections {
+	return &connections{
+		node:         s.Node,
+		timeout:      must(time.ParseDuration(s.Options["timeout"])),
+		standing:     s.standing,
+		handle:       handle,
+		replies:      map[callID]*sentMessage{},
+		incarnations: map[uint64]uint64{},
+	}
+}
+
+// begin sends a request, and doesn't block.
+func (c *connections) begin(to uint64, request ww.Message) *call {
+	c.calls++
+	begun := &call{
+		id:       callID{to, c.node.Incarnation, c.calls},
+		receiver: max(c.incarnations[to], 1),
+		pause:    firstPause,
+		nextAsk:  time.Now().Add(firstPause),
+		deadline: time.Now().Add(c.timeout), // in case nobody awaits it
+		ended:    make(chan struct{}),
+	}
+	c.open = append(c.open, begun)
+	begun.request = c.send(isRequest, begun.id, request)
+	if !c.isTending {
+		c.isTending = true
+		go c.tend()
+	}
+	return begun
+}
+
+// await returns the data of the reply. After an error, the request may have been handled.
+func (c *connections) await(k *call) ([]byte, error) {
+	k.deadline = time.Now().Add(c.timeout)
+	<-k.ended
+	return k.reply, k.err
+}
+
+func (c *connections) end(k *call, reply []byte, err error) {
+	k.reply, k.err = reply, err
+	c.open = slices.DeleteFunc(c.open, func(each *call) bool { return each == k })
+	close(k.ended)
+}
+
+// tend runs while calls are open. It is cheaper than a timer for each, and less exact.
+func (c *connections) tend() {
+	for len(c.open) > 0 {
+		time.Sleep(firstPause / 2)
+		now := time.Now()
+		for _, k := range slices.Clone(c.open) {
+			if !now.Before(k.deadline) {
+				c.end(k, nil, sim.ErrTimeout)
+			} else if !now.Before(k.nextAsk) {
+				k.pause *= 2
+				k.nextAsk = now.Add(k.pause)
+				c.tell(asksForNews, k.id)
+			}
+		}
+	}
+	c.isTending = false
+}
+
+func (c *connections) send(purpose uint64, id callID, message ww.Message) sentMessage {
+	data := make([]byte, 0, 8+len(message.Data))
+	for _, number := range [...]uint64{purpose, c.node.Incarnation, id.incarnation, id.number} {
+		data = binary.AppendUvarint(data, number)
+	}
+	message.Data = append(data, message.Data...)
+	c.node.Send(id.peer, message)
+	return sentMessage{message, c.standing()}
+}
+
+func (c *connections) tell(purpose uint64, id callID) {
+	c.send(purpose, id, ww.Message{Kind: ww.PlainMessage, Text: purposeTexts[purpose]})
+}
+
+// sendAgain lets a message stay lost once the server has another term or role. Whitewater takes
+// each message for what the library says now. If n2 acknowledges entry 5 in term 2, and replaces
+// that entry in term 3, a second copy would be a false promise that the library never made.
+func (c *connections) sendAgain(to uint64, sent *sentMessage) {
+	if sent != nil && sent.standing == c.standing() {
+		c.node.Send(to, sent.Message)
+	}
+}
+
+func (c *connections) receive(from uint64, message ww.Message) {
+	next := func() uint64 {
+		number, size := binary.Uvarint(message.Data)
+		message.Data = message.Data[size:]
+		return number
+	}
+	purpose, incarnation, id := next(), next(), callID{from, next(), next()}
+	c.incarnations[from] = max(c.incarnations[from], incarnation)
+	switch purpose {
+	case isRequest:
+		c.serve(id, message)
+	case isReply:
+		if k := c.find(id); k != nil {
+			c.end(k, message.Data, nil)
+		}
+	case asksForNews:
+		if reply, hasArrived := c.replies[id]; !hasArrived {
+			c.tell(lacksRequest, id)
+		} else if reply != nil {
+			c.tell(hasReplied, id)
+		}
+	case lacksRequest:
+		if k := c.find(id); k != nil && k.receiver == incarnation {
+			c.sendAgain(from, &k.request)
+		} else if k != nil { // an earlier process may have handled it
+			c.end(k, nil, errReset)
+		}
+	case hasReplied:
+		if c.find(id) != nil {
+			c.tell(lacksReply, id)
+		}
+	case lacksReply:
+		c.sendAgain(from, c.replies[id])
+	}
+}
+
+// find returns nil unless the call is open.
+func (c *connections) find(id callID) *call {
+	for _, k := range c.open {
+		if k.id == id {
+			return k
+		}
+	}
+	return nil
+}
+
+func (c *connections) serve(id callID, request ww.Message) {
+	if _, hasArrived := c.replies[id]; hasArrived {
+		return
+	}
+	c.replies[id] = nil
+	if reply, ok := c.handle(request); ok {
+		sent := c.send(isReply, id, reply)
+		c.replies[id] = &sent
+		c.replied = append(c.replied, id)
+	}
+	if len(c.replied) > keptReplies {
+		c.replies[c.replied[0]] = nil
+		c.replied = c.replied[1:]
+	}
+}
