@@ -37,6 +37,8 @@ bool is_reply(MessageKind kind) {
 
 // Returns what traces show of the message; nullopt if the adapter tells nothing.
 std::optional<MessageContent> content_of(const ww_message& message) {
+    // n2 fetches after its entry 7. That accepts or rejects, depending on the leader's log.
+    if (message.kind == WW_FETCH) return std::nullopt;
     const MessageContent content{message.accepted == WW_ACCEPTED ? Refusal::none : Refusal::untold,
                                  {message.last_term},
                                  {{message.prev_term}, {message.prev_index}},
