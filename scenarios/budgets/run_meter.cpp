@@ -10,7 +10,8 @@ namespace whitewater::scenarios {
 
 class RunMeter::Duties {
   public:
-    Duties(const Setup& setup, std::set<Feature> lacking) : model(setup, std::move(lacking)) {}
+    Duties(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)
+        : model(setup, std::move(lacking), traits) {}
 
     void add(const sim::Record& event) {
         finish({});
@@ -87,8 +88,8 @@ class RunMeter::AskedServer final : public raft::Consensus {
     std::unique_ptr<raft::Consensus> inner_;
 };
 
-RunMeter::RunMeter(const Setup& setup, std::set<Feature> lacking)
-    : costs_(setup), duties_(std::make_unique<Duties>(setup, std::move(lacking))) {}
+RunMeter::RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)
+    : costs_(setup), duties_(std::make_unique<Duties>(setup, std::move(lacking), traits)) {}
 
 RunMeter::~RunMeter() = default;
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "kv/cluster/cluster.hpp"
+#include "raft/judge/traits.hpp"
 #include "scenarios/budgets/cost_meter.hpp"
 #include "scenarios/budgets/counts.hpp"
 
@@ -17,7 +18,7 @@ namespace whitewater::scenarios {
 class RunMeter final : public sim::Sink {
   public:
     // `setup` must be fitted to the Raft, and outlive the meter. The Raft lacks these features.
-    RunMeter(const Setup& setup, std::set<Feature> lacking);
+    RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits = {});
     ~RunMeter() override;
 
     // Returns a factory whose servers show the administrator's requests to this meter.

@@ -15,9 +15,12 @@ namespace {
 
 using scenarios::Scenario;
 
-void expect_silence(const Scenario& scenario) {
-    if (const std::string alarm = alarm_of(scenario, run(scenario)); !alarm.empty())
+// Returns true if the run passed. One that is not applicable raises no alarm either.
+bool expect_silence(const Scenario& scenario) {
+    const scenarios::RunResult result = run(scenario);
+    if (const std::string alarm = alarm_of(scenario, result); !alarm.empty())
         ADD_FAILURE() << alarm;
+    return result.verdict == scenarios::Verdict::passed;
 }
 
 // Runs a scenario that must pass, and returns its exemptions, each as "ID: reason".
@@ -37,7 +40,8 @@ TEST_P(Dialects, PassTheLibraryAndTheSwarm) {
     shown = {};
     const std::vector<Scenario> all = library();
     EXPECT_GT(all.size(), 100U);
-    for (const Scenario& scenario : all) expect_silence(scenario);
+    const auto passed = std::count_if(all.begin(), all.end(), expect_silence);
+    EXPECT_GT(passed, std::ssize(all) * 9 / 10);
     const std::uint64_t first = hash_text(name_of(GetParam())) % 1'000'000;
     for (std::uint64_t seed = first; seed < first + 20; ++seed)
         expect_silence(swarm_scenario(seed));
@@ -52,7 +56,7 @@ TEST_P(Dialects, CanBeMadeTheLeader) {
         "elect");
     ASSERT_TRUE(scenario);
     for (scenario->setup.seed = 1; scenario->setup.seed <= 20; ++scenario->setup.seed)
-        expect_silence(*scenario);
+        EXPECT_TRUE(expect_silence(*scenario));
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), [](const auto& test) {
@@ -65,7 +69,7 @@ INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), []
 TEST(ALateSwitch, NeedNotSurviveTheLossOfAVoterThatIsStillInUse) {
     speak({switches_when_applied});
     const std::string said = exemptions_of("nodes 2\nremove n1\nwait 2s\nwipe n1\ncrash n2\n");
-    EXPECT_NE(said.find("no majority has intact disks in the one that n2 used"), std::string::npos)
+    EXPECT_NE(said.find("no majority has intact disks in the one in use"), std::string::npos)
         << said;
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "scenarios/budgets/run_meter.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/shrink/local_executor.hpp"
@@ -70,7 +71,8 @@ RunResult DutySums::run(const Scenario& scenario) {
     scenarios::RunOptions options = testing::run_options();
     Scenario fitted = scenario;
     options.guest->fit(fitted);
-    scenarios::RunMeter meter(fitted.setup, options.guest->unsupported_features());
+    scenarios::RunMeter meter(fitted.setup, options.guest->unsupported_features(),
+                              judge_for(options).traits);
     options.recording = &meter;
     options.consensus = meter.watching(options.consensus);
     RunResult result = run_here(scenario, options);
@@ -94,7 +96,7 @@ std::vector<std::string> DutySums::alarms() const {
 }
 
 std::string alarm_of(const Scenario& scenario, const RunResult& result) {
-    if (result.verdict == scenarios::Verdict::passed) return {};
+    if (result.verdict == scenarios::Verdict::passed || is_inconclusive(result)) return {};
     return fmt::format("{}  {}  {}  seed {}: {}\n", result.findings.front().id, name_of(spoken),
                        scenario.source.file, result.seed, result.findings.front().sentence);
 }

@@ -24,7 +24,8 @@ scenarios::Scenario swarm_scenario(std::uint64_t seed);
 
 // Runs the scenario with its own seed. A random one may be vacuous.
 scenarios::RunResult run(const scenarios::Scenario& scenario);
-// Returns a line with the finding's ID, the dialect, and the seed; empty if the run passed.
+// Returns a line with the finding's ID, the dialect, and the seed; empty if the run passed, or was
+// not applicable.
 std::string alarm_of(const scenarios::Scenario& scenario, const scenarios::RunResult& result);
 
 // Adds up the budgets of the duties. The others are about needless work, which some habits do.

@@ -42,8 +42,9 @@ What what_is(const sim::Record& record) {
     return is_node(record.peer) ? What::gets : What::gets_request;
 }
 
-Model::Model(const Setup& setup, std::set<Feature> lacking)
+Model::Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits)
     : raft(setup.raft),
+      traits(its_traits),
       machines(NodeSet::first(setup.machines())),
       at_once(std::max(raft.heartbeat / 4, milliseconds(3))),
       in_time(raft.heartbeat * 2 + at_once),

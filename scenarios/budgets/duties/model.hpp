@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "raft/judge/traits.hpp"
 #include "scenarios/budgets/counts.hpp"
 #include "scenarios/budgets/duties/state.hpp"
 #include "scenarios/budgets/duties/table.hpp"
@@ -49,7 +50,7 @@ struct Case {
 
 class Model {
   public:
-    Model(const Setup& setup, std::set<Feature> lacking);
+    Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits);
 
     // For each event, call advance_to(), and then either the next two or follow_others().
     void advance_to(Time time);
@@ -98,6 +99,7 @@ class Model {
     const auto& counts() const { return counts_; }
 
     const RaftSettings& raft;
+    const raft::Traits traits;
     const NodeSet machines;
     const Duration at_once;  // leaves time to collect a batch, but not to wait for a heartbeat
     const Duration in_time;  // leaves time to wait for a heartbeat

@@ -39,6 +39,8 @@ void on_vote_request(Model& at, const Event& event) {
                                               (s.vote == nobody || s.vote == candidate));
     if (!is_free || !has_vote || may_be_behind) return;
     if (s.leader != nobody && !m.is_for_transfer) return;  // it may wait for its own timeout
+    // With priorities, a voter may prefer itself or a third server to this candidate.
+    if (at.traits.has_priorities) return;
     // It may have been handling another message.
     at.expect("refused_votes", s, at.in_time, [&s, &link, &m, seq, candidate] {
         return link.agreed > seq || s.term > m.term || *is_behind(m, s) ||

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/budgets/run_meter.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -110,7 +111,8 @@ Task Runs::task() const {
         if (!is_measured(run)) return task_of(only, task)({0, run.seed, assignment.should_stop});
         Scenario fitted = only.front();
         if (options_.guest) options_.guest->raft().fit(fitted);
-        scenarios::RunMeter meter(fitted.setup, swarms_.front().missing);
+        scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
+                                  judge_for(task.options).traits);
         FeatureMeter features(meter);
         task.options.recording = &features;
         task.options.consensus = meter.watching(task.options.consensus);
