@@ -46,7 +46,6 @@ std::optional<MessageContent> content_of(const ww_message& message) {
                                  message.chunk_offset,
                                  message.chunk_end,
                                  message.snapshot_size};
-    if (message.kind == WW_FETCH) return std::nullopt;  // only its receiver knows what it confirms
     const MessageKind kind = message_kinds[message.kind];
     if (kind == MessageKind::install_snapshot || kind == MessageKind::install_snapshot_reply)
         return (content.offset | content.end | content.size) != 0 ? std::optional(content)
