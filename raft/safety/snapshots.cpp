@@ -37,7 +37,7 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     }
     while (s.log.last().index < last) {
         EntryId run = covered.end_of_run(next(s.log.last().index));
-        if (run.term == Term{} || run.index >= last) run = o.entry;
+        if (run.index == Index{} || run.index >= last) run = o.entry;
         s.log.extend(run.term, run.index);
         if (s.is_recovering)
             s.disk.recovered_entry(run);
