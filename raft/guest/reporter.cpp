@@ -211,6 +211,9 @@ void Reporter::show_members(const ww_status& status) {
     // It waits until a save brings the new entry, or removes the one in use.
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
     const bool is_first = source->index <= first_entries();
+    // A new server writes an entry for each of n1, n2, and n3, and has the member n1 once it has
+    // applied one. The checkers can't say yet that these are first entries.
+    if (!is_first && !has_sent_ && source->index <= written_alone_) return;
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);
     if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
