@@ -30,7 +30,8 @@ constexpr JudgeRow all[] = {
 
     // n1 leads term 3, sends entries up to 7, restarts with all of them, and goes on, as openraft
     // does. Without entry 7, it could make a second one. read_covers_writes checks its reads. The
-    // second row is for an only voter, whose election is counted when a learner hears from it.
+    // second row is for an only voter, whose election is counted when a learner hears from it,
+    // and for a leader that has since replaced the voters that elected it.
     {"election_safety", kept_its_term, lawful, "because it resumes with all that it has sent",
      "Designs.ALeaderMayResumeItsTermIfDeclaredAndWithAllThatItSent", "", &Traits::resumes_term},
     {"quorum_recount", kept_its_term, lawful, "because it resumes with all that it has sent",
@@ -299,6 +300,12 @@ constexpr JudgeRow all[] = {
     {"recovery", no_voter_can_win, advice,
      "it is a limit of every Raft whose learners never stand: only such a server could win",
      "Verdicts.LearnersThatNeverStandAreALimitOnlyIfDeclared", "", &Traits::learners_never_stand},
+
+    // The same happens during `await leader`, so the later steps can't run.
+    {"", no_voter_can_win, not_applicable,
+     "only a server that is no voter could win, and in this Raft those never stand",
+     "OnlyVotersStand.SoAStepThatAwaitsAnotherLeaderIsNotApplicable", "step.failed",
+     &Traits::learners_never_stand},
 
     // n1 has a higher priority than n2, so n2 doesn't win while n1 runs.
     {"recovery.cannot_lead",

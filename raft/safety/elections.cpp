@@ -7,6 +7,15 @@
 
 namespace whitewater::raft {
 
+namespace {
+
+// Returns true if a former leader restarted with its term, its vote, and all that it had sent.
+bool has_kept_its_term(const ObservedServer& s) {
+    return s.started_in == s.term && s.disk.vote() == s.self && s.recovering_to >= s.sent_up_to;
+}
+
+}  // namespace
+
 void Checkers::term_changed(ObservedServer& s, Term term) {
     monotonic_term(s, term);
     if (term != s.term) s.counted = {};
@@ -52,9 +61,7 @@ void Checkers::election_safety(const ObservedServer& s) {
     if (other->leader == s.self) {
         if (s.led_in == s.term) return election_safety_of_restart(s, s.term, Fact::never_restarted);
         const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
-        const bool has_kept_all =
-            s.started_in == s.term && s.disk.vote() == s.self && s.recovering_to >= s.sent_up_to;
-        const Facts facts{{Fact::kept_its_term, has_kept_all}};
+        const Facts facts{{Fact::kept_its_term, has_kept_its_term(s)}};
         if (is_alone) unproven_.push_back({s.self, s.term, true, facts});
         return election_safety_of_restart(s, s.term, facts | Facts{{Fact::unheard, is_alone}});
     }
@@ -107,7 +114,9 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
         (is_majority_for(s, votes | self) || is_skipped(Check::quorum_recount));
     if (may_be_unproven && earlier == nullptr)
         unproven_.push_back({.leader = s.self, .term = s.term});
-    const Facts facts{{Fact::unheard, may_be_unproven}};
+    const Facts facts{{Fact::unheard, may_be_unproven},
+                      {Fact::kept_its_term,
+                       earlier != nullptr && earlier->leader == s.self && has_kept_its_term(s)}};
     report_with(Check::quorum_recount, facts, [&] {
         const Configuration& members = counted_by(s);
         return details({"votes", {s.self}},

@@ -114,7 +114,7 @@ class Run {
         while (true) {
             advance_steps();
             if (has_failed()) return;
-            if (steps_.failure().has_value()) return add_of_step(*steps_.failure());
+            if (steps_.failure().has_value()) return add_failed_step(*steps_.failure());
             if (steps_.is_over() || is_finished()) return;
             if (cluster_.world().now() >= limit) return add_limit_exceeded(limit);
             advance(std::min(steps_.wakes_at(), limit));
@@ -276,6 +276,11 @@ class Run {
 
     void add(Finding finding) {
         judge_.admit(found_now(std::move(finding), cluster_.world()), result_);
+    }
+
+    void add_failed_step(const Finding& finding) {
+        const bool has_waited = finding.verdict == Verdict::liveness || steps_.has_missed_answer();
+        add_of_step(finding, has_waited ? facts_of_stall(cluster_) : raft::Facts{});
     }
 
     void add_of_step(Finding finding, raft::Facts facts = {}) {

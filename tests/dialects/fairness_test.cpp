@@ -106,6 +106,28 @@ never leader among n3 n4 n5 for 2s
 )");
 }
 
+TEST(AResumedLeader, NeedsNoVotesOfTheVotersThatItHasAdded) {
+    speak({resumes_term});
+    exemptions_of(
+        "nodes 1\nspares 2\nmembers n1 n2 n3\nawait members = n1 n2 n3 within 5s\ncrash n1 for "
+        "1ms\nwait 20ms\nexpect n1 is leader\n");
+}
+
+TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
+    speak({first_entries, switches_when_applied});
+    exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");
+}
+
+TEST(OnlyVotersStand, SoAStepThatAwaitsAnotherLeaderIsNotApplicable) {
+    speak({only_voters_stand});
+    const std::string stuck =
+        "nodes 2\nelect n1\nawait converged within 2s\nisolate n2\nremove n1 for 1ms\nwait "
+        "20ms\ncrash n1\nheal\nrestart n1\n";
+    EXPECT_FALSE(expect_silence(adapted(stuck + "await leader within 5s\n", "test").value()));
+    EXPECT_EQ(run(adapted(stuck + "expect n2 is down\n", "test").value()).verdict,
+              scenarios::Verdict::expectation);
+}
+
 TEST(Mixtures, PassTheLibrary) {
     for (std::uint64_t seed = 1; seed <= 4; ++seed) {
         speak(random_mixture(seed));

@@ -78,15 +78,6 @@ bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
     return has_other_server;
 }
 
-raft::Facts facts_of_stall(const kv::Cluster& cluster) {
-    const bool has_no_leader = cluster.leader_count() == 0;
-    return {
-        {raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
-        {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
-        {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)},
-        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
-}
-
 // Returns the servers that the leader sends heartbeats to, and itself. nullopt: they are unknown.
 std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
     const std::optional<NodeId> leader = cluster.leader(cluster.servers());
@@ -108,6 +99,15 @@ NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
 }
 
 }  // namespace
+
+raft::Facts facts_of_stall(const kv::Cluster& cluster) {
+    const bool has_no_leader = cluster.leader_count() == 0;
+    return {
+        {raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
+        {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
+        {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)},
+        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
+}
 
 // NOLINTNEXTLINE(readability-function-size): programs call it with the first four
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,

@@ -86,4 +86,7 @@ class LivenessPhase {
     std::vector<Exemption> exemptions_;
 };
 
+// Says what may keep the cluster from making progress.
+raft::Facts facts_of_stall(const kv::Cluster& cluster);
+
 }  // namespace whitewater::scenarios
