@@ -57,11 +57,12 @@ wait 500ms
 }
 
 TEST(Conditions, ALeaderThatResumesMustNotReadBeforeItKnowsItsCommits) {
-    expect_found({resumes_term}, reads_on_resuming, "read_covers_writes", R"(nodes 3
-network latency 10ms
+    expect_found({resumes_term, saves_commit}, reads_on_resuming, "read_covers_writes", R"(nodes 3
 elect n1
 c1 put x 1 -> ok
+c1 put y 1 -> ok
 crash n1
+hold append_entries_reply from all to n1 for 50ms
 restart n1
 c1 get x via n1 -> 1
 )");
@@ -107,7 +108,8 @@ raft pre-vote off check-quorum off
 network latency 1ms
 elect n1
 await converged within 1s
-partition n1 | n3
+cut n1 -> n3
+cut n3 -> n1
 hold request_vote from n3 to n2
 await n3 is candidate within 1s
 wait 20ms

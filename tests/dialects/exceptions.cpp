@@ -9,6 +9,9 @@ std::span<const Exception> exceptions() {
     constexpr std::string_view replaced =
         "the adapter replaces raft/server.cpp, where it is planted";
     constexpr std::string_view only_committed = "it uses only committed configurations";
+    constexpr std::string_view one_candidate = "a term has only one candidate";
+    constexpr std::string_view needs_pushing =
+        "its scenario needs a leader that is known to go on without answers";
     static const std::vector<Exception> all = {
         {"apply_before_commit", {}, replaced},
         {"failed_sync_ignored", {}, replaced},
@@ -17,15 +20,12 @@ std::span<const Exception> exceptions() {
          "it is planted in the files, to which a guest's saves are only appended"},
         {"commit_regress", {}, "the server learns the commit index again", Seen::advice},
         {"match_not_monotonic", {}, "the leader only sends entries again", Seen::advice},
-        // In these two, a leader's no-op makes it refuse its rivals. An idle leader votes for them.
+        {"forget_vote_on_restart", {paired_terms}, one_candidate},
+        {"leader_grants_vote", {paired_terms}, one_candidate},
+        // A leader's no-op makes it refuse its rivals. An idle leader votes for them.
         {"leader_grants_vote",
          {},
          "it steps down, so its first vote is void",
-         Seen::advice,
-         idle_leader},
-        {"forget_vote_on_stepdown",
-         {},
-         "its vote for itself no longer counts",
          Seen::advice,
          idle_leader},
         {"ack_from_old_term", {}, "the follower still has what it acknowledged", Seen::advice},
@@ -45,9 +45,15 @@ std::span<const Exception> exceptions() {
          {},
          "half of the others have the entry, and they meet every majority",
          Seen::advice},
-        {"rejection_keeps_timer",
-         {declares_nothing},
-         "its scenario needs a leader that is known to go on without answers"},
+        {"rejection_keeps_timer", {declares_nothing}, needs_pushing},
+        {"rejection_keeps_timer", {pulls}, needs_pushing},
+        {"read_index_stays_behind",
+         {waits_for_reads},
+         "it passes no index, and has applied all that is committed when it answers"},
+        {"sole_voter_keeps_term", {resumes_term}, "it may, because it sends only saved entries"},
+        {"commit_needs_own_disk",
+         {resumes_term},
+         "no follower has an entry before its leader's disk"},
         {"commit_needs_own_disk", {blocking_saves}, "a leader whose save blocks is replaced"},
         {"commit_needs_own_disk", {}, "Raft promises no service with a stalled disk", Seen::advice},
         {"pre_candidate_never_stands", {never_pre_vote}, "it has no pre-candidates"},

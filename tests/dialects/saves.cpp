@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "kv/command.hpp"
 #include "raft/guest/adapter.hpp"
 #include "raft/guest/observer.hpp"
 #include "tests/dialects/spoken.hpp"
@@ -49,6 +50,16 @@ void wrap(ww_entry& entry, Bytes& room) {
     room.resize(size);
     room.insert(room.end(), command.begin(), command.end());
     entry = {entry.term, WW_WRAPPED_COMMAND, size, bytes_of(room)};
+}
+
+Bytes some_command() {
+    kv::Command put{};
+    put.client = {max_nodes + 2};
+    put.sequence = put.attempt = 1;
+    put.kind = kv::OperationKind::put;
+    Bytes bytes;
+    encode(put, bytes);
+    return bytes;
 }
 
 // The key points into `room`.
@@ -102,7 +113,7 @@ void Found::add_first_entries(const ww_start& from) {
         const Term term{shows(term_zero) ? 0U : 1U};
         hard_state.term = std::max(hard_state.term, term);
         if (from.id == 2 && has(first_entries_differ)) log.append({term, EntryKind::noop, {}});
-        if (has(first_entries_hold_command)) log.append({term, EntryKind::command, as_bytes("x")});
+        if (has(first_entries_hold_command)) log.append({term, EntryKind::command, some_command()});
         while (log.last().index < last) log.append({term, EntryKind::configuration, first.bytes()});
     }
     commit = std::min(last, log.last().index);
