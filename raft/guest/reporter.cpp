@@ -104,7 +104,7 @@ void Reporter::reports(const ww_status& status) {
     counted.commit_index = std::min(claimed_, observer_.commit()).value;
     observer_.knowledge(counted, disk_.log(), bootstrapped_);
     show_members(status);
-    settled_ = std::min(durable_last_, claimed_);
+    if (observer_.uses_members_of(status)) settled_ = std::min(durable_last_, claimed_);
     has_reported_ = true;
 }
 
@@ -182,12 +182,13 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
     Index commit = std::min(Index{status.commit_index}, relied_on);
     const Index saved = std::min(Index{status.commit_index}, disk_.log().last().index);
     if (saved > std::max(commit, observer_.commit()) && is_committed(saved)) commit = saved;
-// n1 leads term 3, and applies entry 15 of term 2, while its commit index of 17 is ahead of its
-// disk. Then it relies on entry 16, the first of its own term (§3.6.2).
-if (observer_.role() == Role::leader && observer_.commit() < commit && commit < saved) {
-const Index own = disk_.log().first_with_term_at_least(observer_.term());
-if (commit < own && own <= saved && is_committed(own)) commit = own;
-}
+    // n1 leads term 3, and applies entry 15 of term 2, while its commit index of 17 is ahead of its
+    // disk. Then it relies on entry 16, the first of its own term (§3.6.2).
+    if (observer_.role() == Role::leader && observer_.commit() < commit && commit < saved) {
+        const Index own = disk_.log().first_with_term_at_least(observer_.term());
+        if (commit < own && own <= saved && (is_committed(own) || !is_committed(commit)))
+            commit = own;
+    }
     if (commit <= observer_.commit()) return;
     show_log_up_to(status, commit);
     if (!adapter_.supports(WW_APPLIES_MEMBERS) || status.members == nullptr) {
@@ -202,10 +203,12 @@ if (commit < own && own <= saved && is_committed(own)) commit = own;
 
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
-    // No list means the initial members, but not after it has committed others. Only a leader proves that, because a server that joins may have no members for a while.
+    // No list means the initial members, but not after it has committed others. Only a leader
+    // proves that, because a server that joins may have no members for a while.
     const Index in_force{adapter_.supports(WW_APPLIES_MEMBERS) ? status.applied_index
                                                                : status.commit_index};
-    if (status.members == nullptr && status.role == WW_LEADER && disk_.configured_at(in_force).index > first_entries())
+    if (status.members == nullptr && status.role == WW_LEADER &&
+        disk_.configured_at(in_force).index > first_entries())
         observer_.missing(Evidence::members);
     const std::optional<EntryId> source = source_of_members(status);
     // It waits until a save brings the new entry, or removes the one in use.
