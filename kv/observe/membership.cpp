@@ -30,6 +30,12 @@ Configuration first_configuration(const sim::Trace& trace) {
 // Once an entry is committed, each configuration with a smaller ID is either committed or dead.
 bool Membership::follow(const raft::Observation& said, const ServerView& view) {
     if (said.kind == ObservationKind::recovered) used_.erase(said.node);
+    // n3 appends a configuration as entry 5, and loses it in a crash before it has sent it. If it
+    // resumes its term, its next entry has the same ID.
+    if (said.kind == ObservationKind::role_changed && said.role == raft::Role::leader)
+        std::erase_if(pending_, [&](const auto& each) {
+            return each.first.term == said.term && each.first.index > view.last;
+        });
     if (said.kind == ObservationKind::configured) {
         used_[said.node] = said.configuration;
         if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())

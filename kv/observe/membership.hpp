@@ -23,7 +23,8 @@ class Membership {
     // Returns false if follow() would ignore it. That is much faster than to call it.
     static bool cares_about(raft::ObservationKind kind) {
         using enum raft::ObservationKind;
-        return kind == commit_advanced || kind == configured || kind == recovered;
+        return kind == commit_advanced || kind == configured || kind == recovered ||
+               kind == role_changed;
     }
     // Returns true if another configuration is committed now. `view` has followed it already.
     bool follow(const raft::Observation& said, const ServerView& view);

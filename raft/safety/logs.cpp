@@ -71,7 +71,7 @@ void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_
     if (known == nullptr) return entries_.add(reported, entry.index);
     const bool is_made_again = differ(reported, *known) && !s.is_recovering &&
                                (known->first_server == s.self || s.leads_in(entry.term)) &&
-                               entry.index > committed_.last().index &&
+                               !committed_.holds(entry) &&
                                (holders_of(entry) - NodeSet::of(s.self)).is_empty();
     if (!is_made_again) return log_matching(entry, reported, *known, {});
     log_matching(entry, reported, *known, Fact::only_copy);

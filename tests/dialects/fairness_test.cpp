@@ -113,6 +113,27 @@ TEST(AResumedLeader, NeedsNoVotesOfTheVotersThatItHasAdded) {
         "1ms\nwait 20ms\nexpect n1 is leader\n");
 }
 
+// Nobody has seen the lost entry, whose index and term the next one gets.
+TEST(AResumedLeader, MayReplaceAnEntryThatItNeverSent) {
+    speak({resumes_term});
+    const std::string leads =
+        "nodes 3\nclients 2\ndisk sync 30ms crash losing\nelect n1\nwait 200ms\n";
+    exemptions_of(
+        leads +
+        "remove n2 for 1ms\ncrash n1\nrestart n1\nc1 put x 1 -> ok\nexpect members = n1 n2 n3\n");
+    exemptions_of(leads +
+                  "c1 put x 1 via n1\nwait 10ms\ncrash n1\nwait 1s\nisolate n1\nrestart n1\nc2 put "
+                  "x 2 via n1\nwait 50ms\n");
+}
+
+// The call that ends the save of the no-op commits it, and applies an older configuration.
+TEST(ALateSwitch, ReliesOnTheLeadersOwnEntryForAnOlderConfiguration) {
+    speak({switches_when_applied, never_pre_vote, priorities, two_terms, receipts, reports});
+    exemptions_of(
+        "nodes 3\nseed 2\ndisk sync 5ms..40ms\nwait 1s\npartition n2 | n1\nremove n3\nwait "
+        "1s\npartition n3 | rest\nwait 1s\n");
+}
+
 TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
     speak({first_entries, switches_when_applied});
     exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");
