@@ -91,7 +91,8 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
     at.count("needless_resends", s,
              {s.synced < at.now() &&
               (is_hasty || is_double || (is_clear && (is_outdated || has_them)))});
-    peer.tries = {peer.tries[1], at.now()};
+    // Tries that have waited for a save leave together, however far apart they were made.
+    if (s.synced < at.now()) peer.tries = {peer.tries[1], at.now()};
     peer.flight.clear();
     if (cause == nullptr || cause->answer != Message::Answer::yes) peer.is_flowing = false;
 }

@@ -156,7 +156,7 @@ void Model::follow_state(const Event& event, Server& s) {
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::recovered) {
         s.is_up = true;
-        s.term = record.term;
+        s.term = s.started_in = record.term;
         s.vote = record.peer;
         s.members = first_members_;
     } else if (kind == TraceKind::term_changed) {
@@ -175,6 +175,8 @@ void Model::follow_state(const Event& event, Server& s) {
         s.office = {};
         s.office.term = s.term;
         s.office.peers.resize(servers_.size());
+        // A leader that resumes its term may ignore answers to what it sent before the restart.
+        if (s.restarted != long_ago && s.term == s.started_in) s.office.ever_members = machines;
         add_peers(s, s.others());
     } else if (kind == TraceKind::configured) {
         if (s.leads()) add_peers(s, event.members.members() - s.members.members());

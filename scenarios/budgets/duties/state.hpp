@@ -171,6 +171,7 @@ struct Life {
     Time role_began;
     Number term = 0;
     Number term_before = 0;  // it may be far lower, if a term is a round and a candidate
+    Number started_in = 0;
     NodeId vote;
     NodeId leader;
     raft::Configuration members;
