@@ -174,9 +174,6 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
         Guest::perform(h, "fail", {}, [&](Guest& g) { g.fail({0, "", why, nullptr, 0}); });
     };
-    crashed = [](ww_harness* h, const ww_crash* given) {
-        Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
-    };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
         Guest::perform(h, "take_snapshot", {}, [&](Guest& g) {
             if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
@@ -188,6 +185,11 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         Guest::perform(h, "restore", {.bytes = given.size},
                        [&](Guest& g) { g.restore({index}, view_of(given)); });
     };
+    add_later_functions();
+}
+
+// Sets those that came after version 1 of the header.
+void Harness::add_later_functions() {
     report = [](ww_harness* h) {
         Guest::perform(h, "report", {}, [](Guest& g) {
             if (g.server_ != nullptr) g.report();
@@ -212,6 +214,9 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
             g.note("it leaves the cluster");
             g.call_.leaves = true;
         });
+    };
+    crashed = [](ww_harness* h, const ww_crash* given) {
+        Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
     };
     stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
         const std::string_view place = given == nullptr ? "" : given;
@@ -248,7 +253,7 @@ void Guest::save(ww_save save) {
     CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
           save.term, save.voted_for);
     CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
-    // Earlier versions of the header let a save that keeps the log have any count.
+    // Before version 5 of the header, the count didn't matter without a first index.
     CHECK(save.first_index != 0 || save.entry_count == 0 || adapter_.functions().header_version < 5,
           "there is no index 0; if your log begins there, add 1 to each index");
     if (save.first_index == 0) save.entry_count = 0;

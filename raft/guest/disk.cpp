@@ -62,6 +62,7 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
             observe(ObservationKind::snapshot_loaded, end, seen).hash = snapshot().log_hash();
         }
     }
+    if (save.entry_count > 0) extend_replaced_log(save);
     const bool is_whole = contents_.continues_snapshot();
     if (save.snapshot.index != 0 || !was_whole || !is_whole)
         follow_entries({1}, seen);
@@ -78,9 +79,23 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
 }
 
 void Disk::load_snapshot() {
-    if (log_.size() > 0) replaced_logs_.push_back(std::move(log_));
+    replaced_logs_.push_back(std::move(log_));
     log_ = Log(snapshot().last(), snapshot().log_hash());
     configurations_ = ConfigurationLog({contents_.state().configured, {}});
+}
+
+// n3 has entries up to 5, and saves a snapshot up to 9, but fails to restore it. Another leader
+// then sends it entry 6, and it may apply that.
+void Disk::extend_replaced_log(const ww_save& save) {
+    const Index first{save.first_index};
+    for (Log& old : replaced_logs_) {
+        if (first > log_.base().index || first <= old.base().index ||
+            first > next(old.last().index))
+            continue;
+        if (first <= old.last().index) old.truncate_from(first);
+        for (const ww_entry& entry : std::span(save.entries, save.entry_count))
+            old.append_unchecked(encoded(entry));
+    }
 }
 
 // Makes the log equal to the contents from `from` on. Some libraries save entries again, and that

@@ -59,6 +59,7 @@ class Disk {
     static constexpr std::size_t tag_size = 4;
 
     void load_snapshot();
+    void extend_replaced_log(const ww_save& save);
     void follow_entries(Index from, std::vector<Observation>& seen);
     Entry encoded(const ww_entry& entry);
     Observation& observe(ObservationKind kind, EntryId entry, std::vector<Observation>& seen) const;

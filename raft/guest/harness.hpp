@@ -12,6 +12,9 @@ struct Harness : ww_harness {
 
     Guest& owner;
     bool is_in_call = false;  // true while the adapter may call these functions
+
+  private:
+    void add_later_functions();
 };
 
 }  // namespace whitewater::raft::guest

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/judge/follows.hpp"
+#include "raft/judge/table.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
@@ -37,6 +38,7 @@ constexpr Successor successors[] = {
     {"recovery.no_leader", "recovery: had not elected a leader", "recovery.no_leader_in_change"},
     // These rules notice a bug before the checks that used to.
     {"linearizability.no_order", "", "read_covers_writes.stale_index"},
+    {"unobserved_violation.real_time_order", "", "read_covers_writes.stale_index"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.changed"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.erased"},
     // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
@@ -109,7 +111,9 @@ void Findings::find_the_first() {
         const bool is_graver = first && kept_[*first].gravity == Gravity::advice &&
                                each.gravity != Gravity::advice &&
                                each.property == kept_[*first].property;
-        if (!first || is_graver) first = i;
+        const bool is_older_rule =
+            first && is_early_warning(kept_[*first].property) && !is_early_warning(each.property);
+        if (!first || is_graver || is_older_rule) first = i;
     }
 }
 

@@ -13,6 +13,7 @@
 // it to whole runs. A new family of Rafts gets a row here, and a trait only if no general rule
 // describes it.
 #include "raft/judge/table.hpp"
+#include "raft/safety/names.hpp"
 
 namespace whitewater::raft {
 namespace judge_rows {
@@ -203,7 +204,14 @@ constexpr JudgeRow all[] = {
     {"latest_configuration", only_lags, advice, "as long as it counts no votes",
      "MemberHabits.AServerMaySwitchLateButNotCountVotesWithOldVoters"},
 
-    // -- What the user has asked for --------------------------------------------------------------
+    // n3 saves a snapshot with new members, but fails to open it. hashicorp/raft then goes on with
+    // its old log and members, like any server that is behind.
+    {"latest_configuration", snapshot_not_restored, advice,
+     "as long as it hasn't restored that snapshot",
+     "Designs.ASnapshotBringsItsMembersOnlyWhenItIsRestored"},
+
+    // -- The user's own choices -----
+    // --------------------------------------------------------------
 
     // `--known persisted_before_sent` names an early acknowledgement of n2.
     {"", known, exempt, "it is known", "KnownFindings.DoNotHideOthers", "known."},
@@ -222,7 +230,7 @@ constexpr JudgeRow all[] = {
     {"", lenient, exempt, "the scenario has `lenient on`", "Lenient.SkipsAStepThatFailsAndSaysSo",
      "step.skipped"},
 
-    // With one seed of a campaign, a partition meets no message.
+    // With one seed of a campaign, n1 is down when a step would pause it.
     {"", vacuous_in_search, exempt, "other runs may test something",
      "Verdicts.AVacuousRunOfASearchIsNamed", "vacuous.run"},
 
@@ -375,6 +383,10 @@ const JudgeRow* row_for(std::string_view id, Facts facts, const Traits& traits) 
         if (row.about.empty() || row.about == check || row.about == id) return &row;
     }
     return nullptr;
+}
+
+bool is_early_warning(std::string_view check) {
+    return check_named(check) >= Check::read_covers_writes;
 }
 
 }  // namespace whitewater::raft

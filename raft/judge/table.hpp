@@ -45,10 +45,11 @@ enum class Fact : std::uint8_t {
     same_voters,
     uses_saved_members,
     only_lags,  // its log still has the configuration that it uses, and it counts no votes now
+    snapshot_not_restored,
     // Recovery
     majority_lost_disks,
     voters_in_use_lost_disks,
-    no_voter_can_win,  // and some member takes itself for no voter
+    no_voter_can_win,  // and the best log is at a server that takes itself for no voter
     members_changed,
     leader_changed,
     needs_vote_of_leader,  // and there is no check-quorum
@@ -68,7 +69,7 @@ enum class Fact : std::uint8_t {
 };
 static_assert(static_cast<int>(Fact::follows_from_known) < 64, "Facts has a bit for each");
 
-// What becomes of a finding.
+// Says what becomes of a finding.
 enum class Ruling : std::uint8_t {
     lawful,          // it is none
     advice,          // it fails only with --fail-on advice, and its sentence gets the reason
@@ -94,5 +95,9 @@ std::span<const JudgeRow> judge_table();
 
 // Returns the first row that applies to a finding, or null if the finding stands as it is.
 const JudgeRow* row_for(std::string_view id, Facts facts, const Traits& traits = {});
+
+// Returns true for the rules that often notice a bug before the check that names it in users'
+// scenarios, scripts, and failure folders. They never take the place of that check.
+bool is_early_warning(std::string_view check);
 
 }  // namespace whitewater::raft

@@ -1,4 +1,4 @@
-// What a Raft has declared about its design. Ours declares nothing.
+// The traits that a Raft has declared about its design. Ours declares nothing.
 #pragma once
 
 #include <string>

@@ -214,7 +214,7 @@ class Checkers {
     bool persisted_before_sent_of_vote(const ObservedServer& s, const Observation& o);
     bool persisted_before_sent_of_ack(const ObservedServer& s, const Observation& o);
     EntryId leaders_entry(Term term, Index index) const;
-    Facts facts_of_late_ack(const ObservedServer& s, const Observation& o) const;
+    Facts facts_of_late_ack(const ObservedServer& s, const Observation& o);
     bool persisted_before_sent_of_request(const ObservedServer& s, const SentMessage& request);
     void match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match);
     void monotonic_match(const ObservedServer& s, NodeId follower, Index match);

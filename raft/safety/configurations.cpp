@@ -181,6 +181,7 @@ void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
     if (s.configuration == latest) return;
     if (uses_removed_configuration(s)) facts = {};
     facts.add({{Fact::uses_saved_members, s.configuration == saved_by(s)},
+               {Fact::snapshot_not_restored, has({Evidence::states}) && s.applied < s.snapshot},
                {Fact::same_voters, have_same_voters(s.configuration, latest)}});
     report_with(Check::latest_configuration, facts, [&] {
         return details({"not_in_use", {s.self}},

@@ -132,7 +132,7 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     });
 }
 
-// §6.4: a read "must return the results of the latest committed write". A server that allows one at
+// §6.4: a read must see each write that was complete before it. A server that allows one at
 // too low an index often has applied more by chance, and then no client notices.
 // Cost: one comparison.
 void Checkers::read_covers_writes(const ServedRead& read) {

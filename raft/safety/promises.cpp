@@ -153,7 +153,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
 }
 
 // Says what became of the entries if the disk has a later term than their acknowledgement.
-Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) const {
+Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) {
     if (s.disk.term() <= o.term) return {};
     const EntryId entry = leaders_entry(o.term, o.entry.index);
     const auto lacks_it = [&](const Election& e) {
@@ -164,10 +164,12 @@ Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o)
         return vote.first > o.term && vote.second < entry;
     };
     const bool is_saved = s.disk.holds(entry);
+    const bool was_sent = entries_.find(entry) != nullptr ||
+                          (is_node(o.peer) && server(o.peer).sent_up_to >= entry.index);
     return {
         {Fact::saved_with_later_term, is_saved && s.disk.last_on_entering_term() >= entry.index},
         {Fact::replaced_by_later_leader,
-         !is_saved && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
+         !is_saved && was_sent && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
         {Fact::no_vote_for_worse_log,
          std::none_of(s.supported.begin(), s.supported.end(), is_worse)}};
 }

@@ -38,7 +38,7 @@ struct ServedRead {
     Index acknowledged;  // the last write that a client knew of when the read arrived
 };
 
-// What a request wants these servers to be.
+// Says what a request wants these servers to be.
 struct MemberRequest {
     NodeSet voters{};
     NodeSet learners{};

@@ -96,9 +96,9 @@ void list_known(RunResult& result) {
 
 // Ranks the findings. A stale read that a client has seen stays "not linearizable".
 void put_in_order(std::vector<Finding>& findings) {
-    const auto early =
-        std::stable_partition(findings.begin(), findings.end(),
-                              [](const Finding& each) { return !is_early_warning(each.name); });
+    const auto early = std::stable_partition(
+        findings.begin(), findings.end(),
+        [](const Finding& each) { return !raft::is_early_warning(each.name); });
     const bool has_wrong_answer = std::any_of(findings.begin(), early, [](const Finding& each) {
         return each.verdict == Verdict::not_linearizable;
     });
@@ -115,7 +115,7 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
     const std::string what = has_failed ? fmt::format("the failure of line {}", line)
                                         : fmt::format("that line {} had no effect", line);
     const std::string of = finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
-list.push_back({id, line == 0 ? finding.id + of : what, std::string(row.reason)});
+    list.push_back({id, line == 0 ? finding.id + of : what, std::string(row.reason)});
 }
 
 }  // namespace

@@ -59,10 +59,4 @@ inline constexpr const char* inapplicable_step = "not_applicable.step";
 // Returns true for such a run, and for one that a known finding has ended.
 bool is_inconclusive(const RunResult& result);
 
-// Returns true for the rules that often notice a bug before the check that names it in users' `must
-// violate` lines, scripts, and failure folders. They never take the place of that check.
-inline bool is_early_warning(std::string_view check) {
-    return raft::check_named(check) >= raft::Check::read_covers_writes;
-}
-
 }  // namespace whitewater::scenarios

@@ -14,7 +14,7 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     };
     std::vector<Finding> findings;
     for (const Finding& each : result.findings) {
-        if (!is_early_warning(each.name))
+        if (!raft::is_early_warning(each.name))
             findings.push_back(each);
         else if (each.name == must.property)
             return MustResult::expected;

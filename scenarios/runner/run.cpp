@@ -7,10 +7,10 @@
 
 #include "raft/judge/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/judge/audit_order.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
-#include "scenarios/runner/audit_order.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
@@ -361,7 +361,10 @@ class Run {
     // another finding, this one would add nothing.
     void add_unobserved_violations() {
         const std::string sentence = unobserved_violations(cluster_.operations());
-        if (sentence.empty() || !result_.findings.empty()) return;
+        const auto is_early = [](const Finding& each) { return raft::is_early_warning(each.name); };
+        if (sentence.empty() ||
+            !std::all_of(result_.findings.begin(), result_.findings.end(), is_early))
+            return;
         Finding finding =
             make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
         finding.gravity = raft::Gravity::hazard;

@@ -233,7 +233,8 @@ TEST(Run, UndecidedWhenTheSearchBudgetRunsOut) {
     text.insert(text.find(put), put);
     EXPECT_EQ(play(text).verdict, Verdict::not_linearizable);
     const RunResult result = play(text, options);
-    EXPECT_EQ(result.verdict, Verdict::undecided) << complaint(result);
+    EXPECT_EQ(result.findings.at(0).name, "read_covers_writes");  // that needs no search
+    EXPECT_EQ(result.findings.back().verdict, Verdict::undecided) << complaint(result);
 }
 
 // The read is stale, but the newer write has the same value, so no client can notice.
@@ -241,7 +242,10 @@ TEST(Run, WarnsOfAnUnobservedViolationAndFailsIfStrict) {
     std::string text = stale_read;
     const std::string put = "c2 put x 2 via new";
     text.replace(text.find(put), put.size(), "c2 put x 1 via new");
-    const RunResult result = play(text);
+    EXPECT_EQ(play(text).findings.at(0).name, "read_covers_writes");
+    RunOptions knowing;
+    knowing.known = {"read_covers_writes"};
+    const RunResult result = play(text, knowing);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     ASSERT_EQ(result.warnings.size(), 1u);
     EXPECT_NE(result.warnings[0].find("no client noticed: c1's get of x"), std::string::npos)

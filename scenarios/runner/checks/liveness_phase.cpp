@@ -57,8 +57,8 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
     return best;
 }
 
-// Returns true if no running voter could get enough votes, and some member takes itself for
-// no voter.
+// Returns true if no running voter could get enough votes, and the best log is at a server that
+// takes itself for no voter.
 bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
     const auto end_at = [&](NodeId id) {
         const kv::ServerView& view = cluster.view(id);
@@ -71,7 +71,7 @@ bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
         for (const NodeId other : cluster.up())
             if (end_at(other) <= end_at(id)) supporters.insert(other);
         if (!used.voters().contains(id))
-            has_other_server |= cluster.membership().possible_members().contains(id);
+            has_other_server |= supporters == cluster.up();
         else if (used.is_met_by(supporters))
             return false;
     }

@@ -57,7 +57,7 @@ TEST_F(GuestOrder, ACommandThatIsAppliedBeforeItsSaveIsAppliedBeforeIt) {
                   Script::append(h, 0, 2, 1, "b");
                   status.commit_index = 2;
               }),
-              "commit 1, append 2, commit 2, apply 1, apply 2, write");
+              "append 2, commit 2, apply 1, apply 2, write");
 }
 
 TEST_F(GuestOrder, ALeaderCommitsBeforeItStepsDown) {

@@ -11,7 +11,7 @@ TEST(ElectionSafety, ReportsTwoLeadersInOneTerm) {
     CheckerHarness harness;
     harness.elect(n1, 1, n2);
     harness.elect(n3, 1, n2);
-    EXPECT_EQ(harness.broken(), "election_safety vote_once_per_term ");
+    EXPECT_EQ(harness.broken(), "election_safety vote_once_per_term keeps_saved_vote ");
     EXPECT_TRUE(harness.reports(Check::election_safety, {"n3", "n1"}));
     EXPECT_EQ(harness.first(Check::election_safety)->involved, (std::vector<NodeId>{n3, n1}));
 }

@@ -23,10 +23,10 @@ std::string skipped_without(EvidenceSet missing) {
 
 TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({}), "");
-    EXPECT_EQ(skipped_without({votes}), "vote_once_per_term ");
+    EXPECT_EQ(skipped_without({votes}), "vote_once_per_term keeps_saved_vote ");
     EXPECT_EQ(skipped_without({disk}),
               "persisted_before_sent quorum_recount acknowledged_before_durable "
-              "durable_state_recovered ");
+              "durable_state_recovered keeps_saved_vote ");
     EXPECT_EQ(skipped_without({recovery}), "durable_state_recovered ");
     EXPECT_EQ(skipped_without({states}), "exactly_once apply_within_commit ");
     EXPECT_EQ(skipped_without({votes_sent}),
@@ -42,7 +42,8 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({roles}),
               "election_safety leader_append_only leader_completeness durability quorum_recount "
               "counts_votes_sent match_is_acknowledged commits_own_term_only leader_commits_first "
-              "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease ");
+              "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease "
+              "keeps_saved_vote ");
     EXPECT_EQ(skipped_without({log}),
               "leader_append_only log_matching leader_completeness durability "
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
@@ -50,6 +51,9 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "removes_only_conflicts keeps_committed durable_state_recovered overlapping_quorums "
               "one_change_at_a_time latest_configuration ");
     EXPECT_EQ(skipped_without({configurations}), "latest_configuration ");
+    EXPECT_EQ(skipped_without({members}),
+              "quorum_recount acknowledged_before_durable overlapping_quorums one_change_at_a_time "
+              "latest_configuration members_as_requested ");
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
@@ -131,7 +135,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 27 of 29; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 30 of 32; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");

@@ -118,8 +118,8 @@ TEST(AFaultForOneKindOfMessage, ProvesNothingIfTheRaftNamesNoKinds) {
         "nodes 3\nawait converged within 5s\nlet deaf = follower\n"
         "drop append_entries from all to deaf\nc1 put x 1 -> ok\nwait 20ms\n";
     const RunResult result = play(steps + "expect log of deaf lacks 1\n", with<NamesNoKinds>(1));
-    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_TRUE(exempt(result).starts_with("step.failed step.no_effect ")) << exempt(result);
+    EXPECT_EQ(result.verdict, Verdict::vacuous) << complaint(result);
+    EXPECT_TRUE(exempt(result).starts_with("step.failed ")) << exempt(result);
     EXPECT_EQ(play(steps + "expect log of deaf holds 1\n").verdict, Verdict::expectation);
 }
 
@@ -174,8 +174,8 @@ TEST(AStepThatViolatesANeed, IsRefusedEvenIfOnlyTheRunShowsThat) {
         run_as(declaring(all_changes | WW_ALWAYS_PRE_VOTE, WW_NEEDS_NEW_IDS),
                scenario_of("nodes 3\nelect n1\nlet gone = follower\nremove gone\nadd gone\n"
                            "wait 1s\nexpect members = n1 n2 n3\n"));
-    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(exempt(result), "step.failed step.no_effect needs.reused-ids ");
+    EXPECT_EQ(result.verdict, Verdict::vacuous) << complaint(result);
+    EXPECT_EQ(exempt(result), "step.failed needs.reused-ids ");
 }
 
 }  // namespace

@@ -40,7 +40,8 @@ chaos      for 4s
 // and the others need membership changes or leases.
 Names checks_beyond_these_runs() {
     return {"exactly_once",         "linearizability",      "overlapping_quorums",
-            "one_change_at_a_time", "latest_configuration", "exclusive_lease"};
+            "members_as_requested", "one_change_at_a_time", "latest_configuration",
+            "exclusive_lease"};
 }
 
 Names all_checks() {
@@ -140,6 +141,7 @@ TEST(CorrectRaft, GivesEachCheckThatIsNotSkippedSomethingToCompare) {
     for (std::uint8_t i = 0; i < raft::evidence_count; ++i) {
         const EvidenceSet missing{Evidence{i}};
         Names expected = checks_beyond_these_runs();
+        expected.insert("read_covers_writes");  // checked_without() passes no reads on
         for (const raft::SkippedCheck& each : checks_skipped_without(missing))
             expected.insert(name_of(each.check));
         Names idle = all_checks();

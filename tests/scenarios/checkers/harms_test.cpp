@@ -44,7 +44,8 @@ std::vector<Story> stories() {
         {"snapshot_without_config", {latest_configuration}, leader_completeness},
         {"sole_voter_keeps_term", {quorum_recount}, election_safety},
         {"half_commits_a_change", {quorum_recount}, leader_completeness},
-        {"lease_clock_drift", {exclusive_lease}, Check::linearizability},
+        {"lease_clock_drift", {exclusive_lease, read_covers_writes}, Check::linearizability},
+        {"forget_vote_on_stepdown", {keeps_saved_vote}, election_safety},
     };
 }
 
@@ -90,8 +91,16 @@ TEST(Hazards, LeadToTheirHarm) {
     }
 }
 
+TEST(Hazards, OfAnUnwantedRemovalLeavesAServerBehind) {
+    const RunResult result = play(
+        "mutation demotion_removes\nc1 put x 1 -> ok\nmembers n1 n2 n3 learners n4 for 1ms\nwait "
+        "1s\nc1 put x 2 -> ok\nawait log of n4 holds 2 within 5s\n");
+    EXPECT_EQ(result.findings.at(0).id, "members_as_requested.removed");
+    EXPECT_EQ(result.findings.back().verdict, Verdict::liveness);
+}
+
 TEST(Hazards, EachHaveAStory) {
-    std::set<Check> told;
+    std::set<Check> told{members_as_requested};  // above, because its harm is no property
     for (const Story& story : stories())
         for (const Check rule : story.rules) {
             EXPECT_TRUE(check_row(rule).leads_to.contains(story.harm)) << name_of(rule);

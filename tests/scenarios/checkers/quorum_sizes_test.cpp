@@ -37,7 +37,9 @@ TEST(QuorumSizes, ReachTheMembershipAndTheTrace) {
     const DeclaredRun large("nodes 5\nwait 1s\n", {.voters = 5, .to_elect = 4, .to_commit = 2});
     EXPECT_FALSE(large.are_three_enough);
     EXPECT_EQ(kv::quorum_sizes_in(large.trace), (raft::QuorumSizes{{5, 4, 2}}));
-    EXPECT_EQ(kv::judge_offline(large.trace).findings.verdict(), nullptr);
+    // Our Raft elects with three votes, whatever is declared for it.
+    EXPECT_EQ(kv::judge_offline(large.trace).findings.all().at(0).id,
+              "quorum_recount.disjoint_quorums");
 
     const DeclaredRun other("nodes 5\nwait 1s\n", {.voters = 4, .to_elect = 3, .to_commit = 2});
     EXPECT_TRUE(other.are_three_enough);

@@ -50,7 +50,7 @@ TEST(Verdicts, MustViolateExcusesOnlyWhatItNames) {
 }
 
 TEST(Verdicts, AVacuousRunOfASearchIsNamed) {
-    RunResult result = play("partition n1 | rest\nheal\n");
+    RunResult result = play("crash n1\npause n1\n");
     EXPECT_EQ(result.verdict, Verdict::vacuous);
     excuse_vacuous(result);
     EXPECT_EQ(exempt(result), "vacuous.run ");

@@ -107,7 +107,7 @@ TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
     }
 }
 
-TEST(CrashId, OfFieldsHasTheFirstFunctionThatIsNoHelper) {
+TEST(CrashId, OfFieldsSkipsTheFunctionsThatOnlyAssert) {
     const std::vector<std::string> stacks[] = {
         {"runtime.goPanicIndex", "a.org/raft.must[...]", "a.org/raft.(*r).checkQuorum.func1.2"},
         {"log.(*Logger).Panicf", "raft.checkQuorum[...]-range1", "main.main"},

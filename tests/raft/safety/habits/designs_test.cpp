@@ -181,6 +181,23 @@ TEST(Designs, ACandidateMayOverlookANewLearner) {
     EXPECT_EQ(h.advice(), "latest_configuration.not_in_use ");
 }
 
+TEST(Designs, ASnapshotBringsItsMembersOnlyWhenItIsRestored) {
+    for (const bool is_restored : {true, false}) {
+        CheckerHarness h;
+        h.elect(n1, 1, n2);
+        h.configure(n1, Configuration(NodeSet::first(2)));
+        h.replicate(n1, n2);
+        h.commit(n1, 2);
+        h.snapshot(n3, ObservationKind::snapshot_loaded, n1, 2);
+        if (is_restored) h.snapshot(n3, ObservationKind::restored, n1, 2);
+        h.term(n3, 2);
+        h.sync(n3);
+        h.role(n3, Role::candidate);
+        h.vote_for(n3, n2);
+        EXPECT_EQ(h.failures(), is_restored ? "latest_configuration.not_in_use " : "");
+    }
+}
+
 TEST(MissingEvidence, LeavesOnlyAdviceAboutCommits) {
     CheckerHarness h;
     h.hide(Evidence::disk);
