@@ -21,7 +21,8 @@ enum class ObservationKind : std::uint8_t {
     appended,       // entry, hash = of the log up to and including it, detail = EntryKind,
     //   peer = the server itself if this is one of the first entries that it writes alone
     truncated,        // entry.index = first index removed
-    commit_advanced,  // entry = last committed, hash = of the log up to it, term = current term
+    commit_advanced,  // entry = last committed, hash = of the log up to it, term = current term,
+                      //   detail = 1 if the rest of its commit index doesn't count yet
     applied,          // entry, hash = of the state machine after it, detail = its effect, in the
                       //   numbering of the state machine
     match_advanced,   // a leader learned that peer's log matches up to entry.index; term

@@ -161,7 +161,7 @@ void Observer::persisted(Token token) {
     observe(ObservationKind::persisted).token = token;
 }
 
-void Observer::commit(Index index, const Log& log, Index bootstrapped) {
+void Observer::commit_part(Index index, Index whole, const Log& log, Index bootstrapped) {
     const Index commit = std::max(index, loaded_);
     if (commit == commit_ || (commit <= bootstrapped && commit_ <= bootstrapped)) return;
     const bool is_unknown = acknowledged_by_.is_empty() && !unknown_from_.is_empty();
@@ -171,6 +171,7 @@ void Observer::commit(Index index, const Log& log, Index bootstrapped) {
     Observation& advanced = observe(ObservationKind::commit_advanced);
     advanced.entry = is_in_log ? log.id_at(commit) : EntryId{{}, commit};
     advanced.hash = is_in_log ? log.hash_at(commit) : 0;
+    advanced.detail = commit < whole ? 1 : 0;
 }
 
 void Observer::knowledge(const ww_status& status, const Log& log, Index bootstrapped) {

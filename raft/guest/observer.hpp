@@ -45,7 +45,11 @@ class Observer {
     // `bootstrapped`, because those entries were committed before the run.
     void knowledge(const ww_status& status, const Log& log, Index bootstrapped);
     // Reports only the commit index.
-    void commit(Index index, const Log& log, Index bootstrapped);
+    void commit(Index index, const Log& log, Index bootstrapped) {
+        commit_part(index, index, log, bootstrapped);
+    }
+    // Reports the part of the commit index `whole` that counts so far.
+    void commit_part(Index index, Index whole, const Log& log, Index bootstrapped);
 
     // Reports a new configuration, which is from `entry`.
     void configuration(const ww_status& status, EntryId entry);

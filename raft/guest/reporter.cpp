@@ -64,8 +64,11 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     const Index shown = message.content ? message.content->commit : Index{};
     // If the message is held, or is ahead of the log that we know, its receiver will be judged.
     if (message.after > durable_ || shown > disk_.log().last().index) return;
+    // A heartbeat of dragonboat to a new follower has no entry, and truly the commit index 0.
+    const bool is_shown =
+        shows_commits_ || (message.kind == MessageKind::append_entries && message.index == Index{});
     if (observer_.role() == Role::leader)
-        show_commit(status, shows_commits_ ? shown : std::min(claimed_, disk_.log().last().index));
+        show_commit(status, is_shown ? shown : std::min(claimed_, disk_.log().last().index));
     else if (shown > observer_.commit())
         show_commit(status, shown);
 }
@@ -182,12 +185,12 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
     Index commit = std::min(Index{status.commit_index}, relied_on);
     const Index saved = std::min(Index{status.commit_index}, disk_.log().last().index);
     if (saved > std::max(commit, observer_.commit()) && is_committed(saved)) commit = saved;
-    // n1 leads term 3, and applies entry 15 of term 2, while its commit index of 17 is ahead of its
-    // disk. Then it relies on entry 16, the first of its own term (§3.6.2).
-    if (observer_.role() == Role::leader && observer_.commit() < commit && commit < saved) {
+    // n1 leads term 3, and applies entry 15 of term 2, while its commit index is 17. If that is too
+    // early, its mistake is to count entry 16, the first of its own term (§3.6.2).
+    if (observer_.role() == Role::leader && observer_.commit() < commit && commit < saved &&
+        !is_committed(commit)) {
         const Index own = disk_.log().first_with_term_at_least(observer_.term());
-        if (commit < own && own <= saved && (is_committed(own) || !is_committed(commit)))
-            commit = own;
+        if (own <= saved) commit = std::max(commit, own);
     }
     if (commit <= observer_.commit()) return;
     show_log_up_to(status, commit);
@@ -198,7 +201,7 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
         // It may have applied the new members and then committed more by counting those.
         observer_.missing(Evidence::configurations);
     }
-    observer_.commit(commit, disk_.log(), bootstrapped_);
+    observer_.commit_part(commit, {status.commit_index}, disk_.log(), bootstrapped_);
 }
 
 void Reporter::show_members(const ww_status& status) {

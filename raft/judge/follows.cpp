@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <utility>
+#include "raft/judge/table.hpp"
 
 namespace whitewater::raft {
 
@@ -100,6 +101,8 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
         if (cause.event > event || cause.gravity == Gravity::advice ||
             !can_lead_to(check_of(cause), linearizability))
             continue;
+        // `--known unobserved_violation` covers a stale read index, but no wrong answer.
+        if (is_early_warning(cause.property) && check_in(each.word) != cause.property) continue;
         const bool has_answered = std::any_of(servers.begin(), servers.end(),
                                               [&](NodeId id) { return each.servers.contains(id); });
         if (cause.gravity == Gravity::harm || stake_of(cause) == Stake::everything ||

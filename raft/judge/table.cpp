@@ -118,6 +118,11 @@ constexpr JudgeRow all[] = {
     {"", first_entries, lawful, "because every server begins with these entries",
      "Designs.FirstEntriesAreCommittedButMustBeTheSame"},
 
+    // The only voter n1 leads term 3, and has the commit index 16 in memory. Before its save ends,
+    // it applies entry 15 of term 2, which was on its disk in that term.
+    {"", Facts(committed) | part_of_commit, lawful, "because that part is committed",
+     "Designs.ALeaderMayRelyOnTheOldPartOfItsCommit"},
+
     // n1 commits with two of four copies, as MicroRaft declares. Every election needs three votes.
     {"quorum_recount", Facts(committed) | declared_quorum, lawful,
      "because the copies meet every election",

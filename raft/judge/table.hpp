@@ -28,6 +28,7 @@ enum class Fact : std::uint8_t {
     follower_has_entries,
     // Commits and logs
     committed,        // in fact: no server that lacks the entry can become leader
+    part_of_commit,   // the server's commit index is higher, but nothing relies on the rest
     first_entries,    // that each new server writes by itself
     made_the_entry,   // as the leader of its term
     declared_quorum,  // the copies are as many as the Raft says that it needs

@@ -179,8 +179,8 @@ class Checkers {
     void leader_completeness_at_election(const ObservedServer& s);
     void leader_completeness_at_commit(const ObservedServer& s, EntryId entry, Term in);
     NodeSet confirmed_copies(const ObservedServer& s, EntryId entry) const;
-    void quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry);
-    void commits_own_term_only(const ObservedServer& s, EntryId entry);
+    void quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry, Facts facts);
+    void commits_own_term_only(const ObservedServer& s, EntryId entry, Facts facts);
     void leader_commits_first(const ObservedServer& s, EntryId entry);
     bool commit_within_log(const ObservedServer& s, EntryId entry);
     void monotonic_commit(const ObservedServer& s, Index index);

@@ -18,8 +18,9 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     if (!has(committed_log)) return;
     const bool is_leader = s.role == Role::leader;
     if (is_leader && !committed_.holds(o.entry)) {
-        commits_own_term_only(s, o.entry);
-        quorum_recount_of_acknowledgements(s, o.entry);
+        const Facts facts{{Fact::part_of_commit, o.detail == 1}};
+        commits_own_term_only(s, o.entry, facts);
+        quorum_recount_of_acknowledgements(s, o.entry, facts);
         s.promised = std::max(s.promised, o.entry.index);
     }
     const bool agrees = state_machine_safety_of_commits(s, o.entry);
@@ -79,15 +80,16 @@ void Checkers::leader_completeness_at_commit(const ObservedServer& s, EntryId en
 // the acknowledgements to this leader in its term that were durable when they were sent, and the
 // leader's own log if that is durable.
 // Cost: O(voters).
-void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry) {
+void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, EntryId entry,
+                                                  Facts facts) {
     if (is_skipped(Check::quorum_recount)) return;
     count_comparison(Check::quorum_recount);
     const Configuration& members = counted_by(s);
     const NodeSet holders = confirmed_copies(s, entry);
     if (is_majority(holders, members)) return;
-    const Facts facts{{Fact::declared_quorum, quorums_.is_declared_enough(holders, members)},
-                      {Fact::members_in_flux,
-                       members != configuration_of(s) || is_skipped(Check::latest_configuration)}};
+    facts.add({{Fact::declared_quorum, quorums_.is_declared_enough(holders, members)},
+               {Fact::members_in_flux,
+                members != configuration_of(s) || is_skipped(Check::latest_configuration)}});
     report_with(Check::quorum_recount, facts | facts_of_commit(s, entry), [&] {
         const bool is_for_change =
             !members.is_joint() && quorums_.meets_every_election(holders, members);
@@ -115,10 +117,10 @@ NodeSet Checkers::confirmed_copies(const ObservedServer& s, EntryId entry) const
 // §3.6.2, Figure 3.7: "only log entries from the leader's current term are committed by counting
 // replicas". Older entries are committed along with them, because even an old entry on a majority
 // of the servers can still be overwritten (Figure 8 of the short paper). Cost: one comparison.
-void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry) {
+void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry, Facts facts) {
     count_comparison(Check::commits_own_term_only);
     if (entry.term == s.term) return;
-    report_with(Check::commits_own_term_only, facts_of_commit(s, entry), [&] {
+    report_with(Check::commits_own_term_only, facts | facts_of_commit(s, entry), [&] {
         return details({"other_term", {s.self}, {entry}},
                        "{}, leader of term {}, advanced its commit index to entry {}, which is "
                        "from another "

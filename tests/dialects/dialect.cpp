@@ -175,7 +175,7 @@ Dialect random_mixture(std::uint64_t seed) {
     const Key key = Key(seed).with("mixture");
     Dialect mixture;
     if (chance(key, Ratio::percent(50))) mixture.add(blocking_saves);
-    // Of two habits in conflict, the first one wins. So each must be the first in some mixtures.
+    // The first of two habits in conflict wins. So each must be the first in some mixtures.
     std::vector<Habit> habits = all_habits();
     if (chance(key.with("order"), Ratio::percent(50))) std::reverse(habits.begin(), habits.end());
     for (const Habit habit : habits) {

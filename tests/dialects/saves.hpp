@@ -44,7 +44,7 @@ class Saves {
 
     // Returns the last write that was added.
     raft::Token last() const { return added_; }
-    // Returns the ID of the save that completes the write; 0 if saves block.
+    // Returns the ID of the last save of the write; 0 if saves block.
     std::uint64_t id_of(raft::Token token) const;
     // Returns the last write that is complete with this save.
     static raft::Token token_of(std::uint64_t id);

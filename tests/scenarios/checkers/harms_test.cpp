@@ -45,7 +45,7 @@ std::vector<Story> stories() {
         {"sole_voter_keeps_term", {quorum_recount}, election_safety},
         {"half_commits_a_change", {quorum_recount}, leader_completeness},
         {"lease_clock_drift", {exclusive_lease, read_covers_writes}, Check::linearizability},
-        {"forget_vote_on_stepdown", {keeps_saved_vote}, election_safety},
+        {"heartbeat_erases_vote", {keeps_saved_vote}, election_safety},
     };
 }
 
@@ -66,6 +66,21 @@ partition  n1 | rest
 wait       900ms
 )";
 
+// n3 votes for n1, and rejects its entries. Then the request of n2 arrives.
+constexpr const char* erased_vote = R"(
+nodes      3
+raft       pre-vote off check-quorum off election 150ms..160ms
+log        n1 terms 1
+log        n2 terms 1
+mutation   heartbeat_erases_vote
+
+cut        n1 -> n2
+cut        n2 -> n1
+slow       n2 -> n3 by 60ms
+drop       append_entries_reply from n3 to n1
+wait       1s
+)";
+
 bool tells(const Story& story, const std::vector<Finding>& found) {
     const auto has = [&found](Check check, Gravity gravity) {
         return std::any_of(found.begin(), found.end(), [&](const Finding& each) {
@@ -82,6 +97,7 @@ TEST(Hazards, LeadToTheirHarm) {
         Scenario scenario = story.harm == Check::linearizability
                                 ? scenario_of(stale_lease)
                                 : in_library(std::string("bugs/") + story.bug);
+        if (story.rules.front() == keeps_saved_vote) scenario = scenario_of(erased_vote);
         scenario.setup.must.reset();
         RunOptions options;
         options.fail_on = Gravity::hazard;

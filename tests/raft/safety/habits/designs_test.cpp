@@ -138,6 +138,22 @@ TEST(Designs, AFetchPromisesOnlyWhatTheLeaderHasToo) {
     }
 }
 
+TEST(Designs, ALeaderMayRelyOnTheOldPartOfItsCommit) {
+    for (const bool is_committed : {true, false}) {
+        CheckerHarness h;
+        h.elect(n1, 1, n2);
+        h.append(n1, 1);
+        h.sync(n1);
+        if (is_committed) h.catch_up(n1, n2);
+        h.elect(n1, 2, n2);
+        Observation part = about_entry_1(n1, ObservationKind::commit_advanced, {1});
+        part.hash = h.memory(n1).hash.front();
+        part.detail = 1;
+        h.observe(part);
+        EXPECT_EQ(h.broken(), is_committed ? "" : "quorum_recount commits_own_term_only ");
+    }
+}
+
 TEST(Designs, ACommitMayPrecedeTheReportOfItsMembers) {
     CheckerHarness h(2);
     h.hide(Evidence::configurations);
