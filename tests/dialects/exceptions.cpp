@@ -12,6 +12,8 @@ std::span<const Exception> exceptions() {
     constexpr std::string_view one_candidate = "a term has only one candidate";
     constexpr std::string_view needs_pushing =
         "its scenario needs a leader that is known to go on without answers";
+    constexpr std::string_view leader_saves_first =
+        "no follower has an entry before its leader's disk";
     static const std::vector<Exception> all = {
         {"apply_before_commit", {}, replaced},
         {"failed_sync_ignored", {}, replaced},
@@ -28,8 +30,14 @@ std::span<const Exception> exceptions() {
          "it steps down, so its first vote is void",
          Seen::advice,
          idle_leader},
+        {"forget_vote_on_stepdown",
+         {never_check_quorum},
+         "only a beaten candidate steps down within its term, and nobody counts its vote",
+         Seen::advice},
+        {"learner_never_stands", {only_voters_stand}, "it has declared that limit", Seen::advice},
         {"ack_from_old_term", {}, "the follower still has what it acknowledged", Seen::advice},
         {"async_append_aba", {blocking_saves}, "no entry is replaced while it is being saved"},
+        {"async_append_aba", {resumes_term}, leader_saves_first},
         {"ask_before_persist",
          {blocking_saves},
          "a candidate's whole log is on disk",
@@ -51,9 +59,7 @@ std::span<const Exception> exceptions() {
          {waits_for_reads},
          "it passes no index, and has applied all that is committed when it answers"},
         {"sole_voter_keeps_term", {resumes_term}, "it may, because it sends only saved entries"},
-        {"commit_needs_own_disk",
-         {resumes_term},
-         "no follower has an entry before its leader's disk"},
+        {"commit_needs_own_disk", {resumes_term}, leader_saves_first},
         {"commit_needs_own_disk", {blocking_saves}, "a leader whose save blocks is replaced"},
         {"commit_needs_own_disk", {}, "Raft promises no service with a stalled disk", Seen::advice},
         {"pre_candidate_never_stands", {never_pre_vote}, "it has no pre-candidates"},
