@@ -40,11 +40,18 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
 // Adds the acknowledgement to those that its leader may count, if that has led no later term.
 void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
     // n2 fetches after its entry 7 of term 2, but the leader has another one. That promises
-    // nothing.
-    const bool is_fetch = (o.detail & 2) != 0;
-    if (is_fetch && o.entry.index <= s.log.last().index &&
-        !s.log.holds(leaders_entry(o.term, o.entry.index)))
-        return;
+    // nothing, even if n2 has the leader's entry in memory by the time that the fetch leaves. If
+    // the leader counts it, match_is_acknowledged objects.
+    if (const bool is_fetch = (o.detail & 2) != 0; is_fetch) {
+        const EntryId leaders = leaders_entry(o.term, o.entry.index);
+        // If its log is shorter, the same batch has removed that entry, or a save is about to bring
+        // it.
+        bool has_other = (o.detail & 1) == 0;
+        if (leaders.index <= s.log.last().index) has_other = !s.log.holds(leaders);
+        if (leaders.index <= s.disk.last()) has_other = !s.disk.holds(leaders);
+        // A later leader may have replaced the entry that the fetch is about.
+        if (has_other && !facts_of_late_ack(s, o).has(Fact::replaced_by_later_leader)) return;
+    }
     const bool is_durable = persisted_before_sent_of_ack(s, o);
     if (is_durable && s.disk.term() > o.term && s.disk.holds({o.term, o.entry.index}))
         s.disk.count_in_its_term({o.term, o.entry.index});
