@@ -27,6 +27,17 @@ bool truncates(const Call& call, Call::Part changes, Index index) {
     return false;
 }
 
+// Returns true for a message without the optional fields that has entries, or is of an unknown
+// kind. A heartbeat may lack these fields only because they are 0, as that of dragonboat to a new
+// member.
+bool may_hide_commit(const Call& call, std::size_t at) {
+    const Outgoing& message = std::get<Call::Sending>(call.actions[at]).message;
+    if (message.content) return false;
+    if (message.kind == MessageKind::append_entries) return message.index != Index{};
+    const auto envelope = Envelope::read(ByteView(call.bytes).subspan(message.bytes.begin));
+    return message.kind == MessageKind::other && envelope->claim == Envelope::Claim::unknown;
+}
+
 bool leads_in(const ww_status& status, Term term) {
     return status.role == WW_LEADER && Term{status.term} == term;
 }
@@ -52,24 +63,20 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
     show_members(status);
 }
 
-// A message relies on the commit index that it shows. If the adapter shows none, any message of a
-// leader may carry the one that it last reported.
+// A message relies on the commit index that it shows, or else on the last one that was reported.
 void Reporter::sends(std::size_t at, const Outgoing& message) {
     const ww_status& status = call_.status_from(at);
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
         observer_.role() != Role::leader && leads_in(status, message.term))
         observer_.role(status);
     has_sent_ = true;
-    shows_commits_ |= message.kind == MessageKind::append_entries && message.content;
     const Index shown = message.content ? message.content->commit : Index{};
     // If the message is held, or is ahead of the log that we know, its receiver will be judged.
     if (message.after > durable_ || shown > disk_.log().last().index) return;
-    // A heartbeat of dragonboat to a new follower has no entry, and truly the commit index 0.
-    const bool is_shown =
-        shows_commits_ || (message.kind == MessageKind::append_entries && message.index == Index{});
-    if (observer_.role() == Role::leader)
-        show_commit(status, is_shown ? shown : std::min(claimed_, disk_.log().last().index));
-    else if (shown > observer_.commit())
+    const bool leads = observer_.role() == Role::leader;
+    if (leads && may_hide_commit(call_, at))
+        show_commit(status, std::min(claimed_, disk_.log().last().index));
+    else if (leads || shown > observer_.commit())
         show_commit(status, shown);
 }
 
@@ -223,6 +230,11 @@ void Reporter::show_members(const ww_status& status) {
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);
     if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
+    // In one batch, n5 commits entry 17, and then appends the next configuration as entry 18.
+    if (const Index commit{status.commit_index}; observer_.role() == Role::leader &&
+                                                 observer_.commit() < commit &&
+                                                 commit < source->index && is_committed(commit))
+        observer_.commit(commit, disk_.log(), bootstrapped_);
     observer_.configuration(status, is_first ? EntryId{} : *source);
 }
 
@@ -237,8 +249,14 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     if (!is_gone && !is_unseen && observer_.uses_members_of(status)) return std::nullopt;
     if (status.members_index > log.last().index.value) return std::nullopt;  // not saved yet
     if (status.members_index != 0) return disk_.configured_at({status.members_index});
-    if (adapter_.supports(WW_APPLIES_MEMBERS))
-        return disk_.configured_at({std::max(status.applied_index, log.base().index.value)});
+    if (adapter_.supports(WW_APPLIES_MEMBERS)) {
+        const EntryId applied =
+            disk_.configured_at({std::max(status.applied_index, log.base().index.value)});
+        // n3 has taken up the members of entry 2, and reports before it raises its applied index.
+        const bool is_applying = applied.index <= std::max(known.index, first_entries()) &&
+                                 disk_.configured_at({status.commit_index}).index > applied.index;
+        return is_applying ? std::nullopt : std::optional(applied);
+    }
     // If this call saved no configuration, the server has switched because a write has ended.
     const EntryId latest = disk_.configured_at(log.last().index);
     const EntryId durable = disk_.configured_at(durable_last_);

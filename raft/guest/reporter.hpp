@@ -66,9 +66,8 @@ class Reporter {
     Index
         written_alone_;  // the end of the entries that it may have made up itself, as a new server
     bool has_sent_ = false;
-    bool shows_commits_ = false;  // its messages have the optional fields
-    Index claimed_;               // the commit index of its last status
-    std::size_t shown_ = 0;       // the count of the call's changes that were reported
+    Index claimed_;          // the commit index of its last status
+    std::size_t shown_ = 0;  // the count of the call's changes that were reported
     Token durable_;
     Index durable_last_;
     Index settled_;  // the log was durable and committed up to here at the last status

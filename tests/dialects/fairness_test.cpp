@@ -134,6 +134,11 @@ TEST(ALateSwitch, ReliesOnTheLeadersOwnEntryForAnOlderConfiguration) {
         "1s\npartition n3 | rest\nwait 1s\n");
 }
 
+TEST(ALateSwitch, MayShowItsMembersBeforeItsAppliedIndex) {
+    speak({blocking_saves, retires_at_once, switches_when_applied, pulls, batches, commits_early});
+    exemptions_of("nodes 3\nelect n3\nmembers n1 learners n2 n3\nwait 1s\n");
+}
+
 TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
     speak({first_entries, switches_when_applied});
     exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");
