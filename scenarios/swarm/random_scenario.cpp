@@ -64,10 +64,52 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
     play_game(script);
 }
 
+bool is_for_guest(const Swarm& swarm) {
+    return swarm.missing.contains(Feature::own_raft);
+}
+
+// Libraries have shortcuts for one voter, and two voters need each other for everything. A short
+// game may use all features, because it has too few steps for one to hide another.
+Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
+    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
+    if (draws["few voters"].one_in(4) && is_free(Setting::nodes))
+        base.nodes = draws["few voters"].between(has(Feature::single_voter) ? 1 : 2, 2);
+    if (base.machines() + 7 <= max_nodes) {
+        if (has(Feature::learners) && is_free(Setting::learners))
+            base.learners = draws["learners"].between(0, 1);
+        if (has(Feature::membership) && is_free(Setting::spares))
+            base.spares = draws["spares"].between(0, 1);
+    }
+    if (has(Feature::snapshots) && is_free(Setting::raft_keep))
+        base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    if (swarm.fixed.contains(Setting::raft_snapshot_every))
+        swarm.missing.insert(Feature::snapshots);
+    Script script(draws["game"], setup, swarm.missing);
+    play_short_game(script);
+    return script;
+}
+
+// Our own Raft is checked for an uncommitted write only with `each-voter`.
+Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
+    const bool is_checked =
+        is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
+    if (is_checked && draws["last write"].one_in(5)) lose_last_write(script);
+    return game_of(script);
+}
+
 // These would change what the steps of a base mean, so a swarm with such steps draws only chaos.
+// Only guests get short games, because a seed of our own Raft must keep its faults.
 std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
-    if (!swarm.base.steps.empty() || draws["only chaos"].one_in(2)) return std::nullopt;
+    if (!swarm.base.steps.empty()) return std::nullopt;
     if (swarm.fixed.contains(Setting::lenient) && !swarm.base.setup.is_lenient) return std::nullopt;
+    const bool is_chaos = draws["only chaos"].one_in(2);
+    if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))  // chaos costs most
+        return with_ending(short_game(draws, swarm, seed), draws, swarm);
+    if (is_chaos) return std::nullopt;
     if (draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
     Setup setup = setup_for_opponent(draws, swarm);
@@ -77,7 +119,7 @@ std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, s
         play_with_slow_applying(script, draws["slow apply"]);
     else
         play_game(script);
-    return game_of(script);
+    return with_ending(std::move(script), draws, swarm);
 }
 
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {

@@ -18,6 +18,12 @@ inline constexpr std::uint32_t clients_of_opponent = 6;
 // Plays from the start of a run.
 void play_game(Script& script);
 
+// Plays a game with only one subject, from the start of a run.
+void play_short_game(Script& script);
+
+// Ends a game with a write whose messages are lost, so the leader must send them again by itself.
+void lose_last_write(Script& script);
+
 // Plays this many terms from the script's position on.
 void play_terms(Script& script, std::uint32_t count);
 
