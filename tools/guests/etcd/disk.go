@@ -87,7 +87,7 @@ func (d *disk) hasDurableWrite() bool {
 // publish lets the library read a write that has ended.
 func (d *disk) publish(w *write) {
 	if w.hasSnapshot() {
-		check(d.ApplySnapshot(field(w.snapshot)))
+		d.applySnapshot(w.snapshot)
 	}
 	check(d.Append(w.entries))
 }
@@ -102,9 +102,7 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 	if index <= d.snapshotIndex {
 		return
 	}
-	created, err := d.CreateSnapshot(index, pointerTo(members), state)
-	check(err)
-	save := ww.Save{Snapshot: savedSnapshot(pointerTo(created)), KeepsLog: d.keepsOnDisk}
+	save := ww.Save{Snapshot: d.createSnapshot(index, members, state), KeepsLog: d.keepsOnDisk}
 	if index > d.keep {
 		d.Compact(index - d.keep) // an error only says that those entries are gone
 		if d.keepsOnDisk {
@@ -124,7 +122,7 @@ func (d *disk) Snapshot() (none snapshot, err error) {
 		d.harness.TakeSnapshot(d.membersIndex)
 		return none, raft.ErrSnapshotTemporarilyUnavailable
 	}
-	return d.MemoryStorage.Snapshot()
+	return d.storedSnapshot()
 }
 
 func (d *disk) nextID() uint64 {

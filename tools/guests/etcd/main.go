@@ -41,6 +41,11 @@ type server struct {
 	nextLeave     time.Duration // the earliest time to propose the end of a joint configuration
 	status        ww.Status
 	soft          raft.SoftState // of the latest Ready
+	retries       []retry        // the earliest is first
+
+	handedOut  uint64 // the index of the last committed entry or snapshot in a Ready
+	idleReadys int    // since the latest event, durable write, or committed entry
+	hasFailed  bool
 }
 
 func main() {
@@ -69,7 +74,7 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	s.beginEvent(from.Now)
 	s.nextTick = from.Now + s.tickInterval
 	s.disk = load(harness, from)
-	s.status.AppliedIndex = from.Snapshot.Index
+	s.status.AppliedIndex, s.handedOut = from.Snapshot.Index, from.Snapshot.Index
 	s.setMembers(s.disk.initialMembers, 0)
 
 	config := configOf(from)
@@ -83,7 +88,7 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 
 // beginEvent sets the time, and the source from which the library draws its election timeouts.
 func (s *server) beginEvent(now time.Duration) {
-	s.now = now
+	s.now, s.idleReadys = now, 0
 	cryptorand.Reader = s.random
 }
 
@@ -108,7 +113,13 @@ func (s *server) Step(e ww.Event) {
 	case ww.SnapshotTaken:
 		s.compact(e.ID, e.Data)
 	}
+	if s.callsNeedlessly && e.Kind != ww.Tick && e.Kind != ww.Received && e.Kind != ww.Saved {
+		s.callNeedlessly()
+	}
 	s.work()
+	if e.Kind == ww.Tick && !s.awaitsAdvance {
+		s.checkAnnounced()
+	}
 	s.setAlarm()
 }
 

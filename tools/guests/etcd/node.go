@@ -24,6 +24,7 @@ type node interface {
 	TransferLeader(uint64)
 	ReportUnreachable(uint64)
 	ReportSnapshot(uint64, raft.SnapshotStatus)
+	BasicStatus() raft.BasicStatus
 	HasReady() bool
 	Ready() raft.Ready
 	Advance(raft.Ready)
@@ -136,6 +137,8 @@ func (n *steppedNode) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 	defer n.wait()
 	n.node.ReportSnapshot(id, status)
 }
+
+func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }
 
 // HasReady can't ask the channel, because the goroutine may not have reached its select yet.
 func (n *steppedNode) HasReady() bool { return n.raw.HasReady() }

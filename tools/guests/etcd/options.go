@@ -26,6 +26,10 @@ var options = []ww.Option{
 	{Name: "advance", Values: "before-applying after-applying"},
 	// The opposite of DisableProposalForwarding.
 	{Name: "forwarding", Values: "on off"},
+	// Whether an unanswered ReadIndex is repeated with the same context.
+	{Name: "read-retries", Values: "off on"},
+	// Whether the application also makes calls that must have no effect.
+	{Name: "needless-calls", Values: "off on"},
 
 	// MaxInflightBytes, in full messages. 0 is no limit.
 	{Name: "inflight-size", Values: "0 1 4"},
@@ -64,6 +68,8 @@ type settings struct {
 	reportsLosses    bool
 	detectsFailures  bool
 	snapshotsAtOnce  bool
+	retriesReads     bool
+	callsNeedlessly  bool
 }
 
 func settingsOf(from *ww.Start) settings {
@@ -83,6 +89,8 @@ func settingsOf(from *ww.Start) settings {
 		reportsLosses:    from.Options["loss-reports"] == "on",
 		detectsFailures:  from.Options["failure-detector"] == "on",
 		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",
+		retriesReads:     from.Options["read-retries"] == "on",
+		callsNeedlessly:  from.Options["needless-calls"] == "on",
 	}
 }
 

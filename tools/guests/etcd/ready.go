@@ -11,11 +11,12 @@ import (
 
 // work goes on until the library, the disk, and the state machine all have to wait.
 func (s *server) work() {
-	for {
+	for !s.hasFailed {
 		switch {
 		case !s.awaitsAdvance && s.node.HasReady():
 			s.handleReady()
 		case s.disk.hasDurableWrite():
+			s.idleReadys = 0
 			s.afterSave(takeFirst(&s.disk.writes))
 		case len(s.batches) > 0 && s.batches[0].due <= s.now:
 			s.applyNextBatch()
@@ -38,6 +39,7 @@ func takeFirst[T any](queue *[]T) T {
 func (s *server) handleReady() {
 	ready := s.node.Ready()
 	s.logReady(&ready)
+	s.checkReady(&ready)
 	if ready.SoftState != nil {
 		s.soft = *ready.SoftState
 	}

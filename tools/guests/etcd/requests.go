@@ -3,7 +3,10 @@
 package main
 
 import (
+	"bytes"
 	"encoding/binary"
+	"slices"
+	"time"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -50,11 +53,31 @@ func (s *server) read(id uint64) {
 	binary.LittleEndian.PutUint64(context[8:], s.incarnation)
 	binary.LittleEndian.PutUint64(context[16:], s.id)
 	s.node.ReadIndex(context)
+	if s.retriesReads {
+		s.retries = append(s.retries, retry{context, s.now + s.heartbeat})
+	}
+}
+
+// retry is the second attempt of a read. The client makes further ones, with new contexts.
+type retry struct {
+	context []byte
+	due     time.Duration
+}
+
+func (s *server) retryReads() {
+	for len(s.retries) > 0 && s.retries[0].due <= s.now {
+		s.node.ReadIndex(takeFirst(&s.retries).context)
+	}
 }
 
 // serveReads ignores the leader's answers to reads from before a crash.
 func (s *server) serveReads(reads []raft.ReadState) {
 	for _, read := range reads {
+		asker := binary.LittleEndian.Uint64(read.RequestCtx[16:])
+		s.require(asker == s.id, "a ReadState answers the request of another server")
+		s.retries = slices.DeleteFunc(s.retries, func(each retry) bool {
+			return bytes.Equal(each.context, read.RequestCtx)
+		})
 		id := binary.LittleEndian.Uint64(read.RequestCtx)
 		incarnation := binary.LittleEndian.Uint64(read.RequestCtx[8:])
 		if incarnation == s.incarnation {

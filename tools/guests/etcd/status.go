@@ -33,6 +33,9 @@ func (s *server) Status() ww.Status {
 	if len(s.batches) > 0 {
 		status.NextTick = min(status.NextTick, s.batches[0].due)
 	}
+	if len(s.retries) > 0 {
+		status.NextTick = min(status.NextTick, s.retries[0].due)
+	}
 
 	if !s.awaitsAdvance {
 		s.noteProgress()

@@ -23,8 +23,9 @@ func (s *server) catchUp() {
 	s.nextTick = max(s.nextTick, s.now)
 }
 
-// wakeUp handles the event Tick, which also comes when the state machine has finished a batch.
+// wakeUp handles the event Tick, which also comes when a batch or the retry of a read is due.
 func (s *server) wakeUp() {
+	s.retryReads()
 	if s.now >= s.alarm {
 		s.tick()
 	}

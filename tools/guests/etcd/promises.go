@@ -1,0 +1,77 @@
+// Holds the library to promises of its interface that no check of Raft can see.
+
+package main
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/confchange"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+)
+
+// require ends the run unless the promise is kept. The reason becomes the finding's ID.
+func (s *server) require(isKept bool, reason string) {
+	if !isKept && !s.hasFailed {
+		s.hasFailed = true
+		s.Fail(reason)
+	}
+}
+
+// checkReady expects each committed entry once and in order. Whitewater only sees the commands.
+func (s *server) checkReady(ready *raft.Ready) {
+	// Without input, a few are enough even for the only voter to win and to commit.
+	const mostIdleReadys = 1000
+	s.idleReadys++
+	s.require(s.idleReadys < mostIdleReadys, "Ready repeats without end")
+
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		s.handedOut = get(ready.Snapshot.Metadata.Index)
+	}
+	for _, e := range ready.CommittedEntries {
+		s.handedOut++
+		s.idleReadys = 0
+		s.require(get(e.Index) == s.handedOut, "CommittedEntries skip or repeat an entry")
+	}
+	for i, e := range ready.Entries {
+		s.require(get(e.Index) == get(ready.Entries[0].Index)+uint64(i), "Entries have a gap")
+	}
+}
+
+// checkAnnounced expects that a library without a Ready has told all changes of its state.
+func (s *server) checkAnnounced() {
+	status := s.node.BasicStatus()
+	s.require(status.SoftState == s.soft, "no Ready has the latest SoftState")
+	s.require(get(status.Term) == s.disk.term && get(status.Vote) == s.disk.vote &&
+		get(status.Commit) == s.disk.commit, "no Ready has the latest HardState")
+}
+
+// checkInvalidChanges tries them on a Changer, as an application does that validates a change
+// before it proposes it. ApplyConfChange would panic.
+func (s *server) checkInvalidChanges() {
+	changer := confchange.Changer{Tracker: *s.inner.tracker}
+	refuses := func(_ tracker.Config, _ tracker.ProgressMap, err error) {
+		s.require(err != nil, "a Changer accepts an invalid change")
+	}
+	before := changer.Tracker.ConfState()
+	if len(before.VotersOutgoing) > 0 {
+		refuses(changer.EnterJoint(true, changeOf(pb.ConfChangeAddNode, stranger).Changes...))
+		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, stranger).Changes...))
+	} else {
+		refuses(changer.LeaveJoint())
+		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, stranger, stranger+1).Changes...))
+		removals := changeOf(pb.ConfChangeRemoveNode, before.Voters...)
+		refuses(changer.EnterJoint(true, removals.Changes...))
+	}
+	s.require(slices.Equal(before.Voters, s.inner.tracker.ConfState().Voters),
+		"a refused change has taken effect")
+}
+
+func changeOf(kind pb.ConfChangeType, ids ...uint64) *pb.ConfChangeV2 {
+	change := &pb.ConfChangeV2{}
+	for _, id := range ids {
+		change.Changes = append(change.Changes, confChange(kind, id).AsV2().Changes...)
+	}
+	return change
+}
