@@ -3,6 +3,8 @@
 package main
 
 import (
+	"slices"
+
 	"github.com/hashicorp/raft"
 
 	"whitewater/ww"
@@ -29,34 +31,74 @@ func (s *server) bootstrapAgain() {
 // Compact ignores the state, because the library asks for it when it is ready.
 func (s *server) Compact(uint64, []byte) { s.raft.Snapshot() }
 
-func (s *server) Transfer(to uint64) {
-	successor := serverOf(ww.Member{ID: to})
-	s.raft.LeadershipTransferToServer(successor.ID, successor.Address)
+func (s *server) Transfer(to uint64) { s.transferTo(serverOf(ww.Member{ID: to})) }
+
+func (s *server) transferTo(successor raft.Server) error {
+	s.traffic.successors[successor.ID] = true
+	return s.transfer(func() raft.Future {
+		return s.raft.LeadershipTransferToServer(successor.ID, successor.Address)
+	})
 }
+
+func (s *server) transferToAnybody() error {
+	for _, each := range *serversOf(s.raft) {
+		if each.Suffrage == raft.Voter {
+			s.traffic.successors[each.ID] = true
+		}
+	}
+	return s.transfer(s.raft.LeadershipTransfer)
+}
+
+// transfer trusts a success as an operator does, who then shuts the server down.
+func (s *server) transfer(call func() raft.Future) error {
+	term := *termOf(s.raft)
+	err := s.await("LeadershipTransfer", call)
+	s.require(err != nil || s.raft.State() != raft.Leader || *termOf(s.raft) != term,
+		"LeadershipTransfer has succeeded but the server still leads")
+	return err
+}
+
+const changeOfMembers = "a change of members"
 
 // Change ignores errors, because Whitewater asks again. The library refuses the step if the
 // members from which it was planned have changed meanwhile.
 func (s *server) Change(step []ww.Change) {
 	change, plannedFrom := step[0], *serversIndexOf(s.raft)
 	if change.ID == s.ID && s.Options["handover"] == "on" {
-		if s.raft.LeadershipTransfer().Error() == nil {
+		if s.transferToAnybody() == nil {
 			return
 		}
 	}
 	if change.Kind == ww.Promote && s.Options["autopilot"] == "on" && !s.hasCaughtUp(change.ID) {
 		return
 	}
+	var future raft.IndexFuture
+	err := s.await(changeOfMembers, func() raft.Future {
+		future = s.beginChange(change, plannedFrom)
+		return future
+	})
+	s.require(err != nil || future.Index() <= *commitIndexOf(s.raft),
+		"a change of members has succeeded before it was committed")
+}
+
+func (s *server) beginChange(change ww.Change, plannedFrom uint64) raft.IndexFuture {
 	target, timeout := serverOf(ww.Member{ID: change.ID}), s.ElectionTimeoutMin
 	switch change.Kind {
 	case ww.AddLearner:
-		s.raft.AddNonvoter(target.ID, target.Address, plannedFrom, timeout)
+		return s.raft.AddNonvoter(target.ID, target.Address, plannedFrom, timeout)
 	case ww.AddVoter, ww.Promote:
-		s.raft.AddVoter(target.ID, target.Address, plannedFrom, timeout)
+		return s.raft.AddVoter(target.ID, target.Address, plannedFrom, timeout)
 	case ww.Demote:
-		s.raft.DemoteVoter(target.ID, plannedFrom, timeout)
-	case ww.Remove:
-		s.raft.RemoveServer(target.ID, plannedFrom, timeout)
+		return s.raft.DemoteVoter(target.ID, plannedFrom, timeout)
 	}
+	return s.raft.RemoveServer(target.ID, plannedFrom, timeout)
+}
+
+// hasVote looks at the latest configuration.
+func (s *server) hasVote(id uint64) bool {
+	return slices.ContainsFunc(*serversOf(s.raft), func(each raft.Server) bool {
+		return memberOf(each) == ww.Member{ID: id, Voter: 1}
+	})
 }
 
 func configurationOf(members []ww.Member) (configuration raft.Configuration) {
@@ -67,8 +109,8 @@ func configurationOf(members []ww.Member) (configuration raft.Configuration) {
 }
 
 func serverOf(member ww.Member) raft.Server {
-	name := nameOf(member.ID)
-	server := raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name)}
+	name, address := nameOf(member.ID), addressOf(member.ID)
+	server := raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(address)}
 	if member.Voter == 0 {
 		server.Suffrage = raft.Nonvoter
 	}

@@ -13,14 +13,22 @@ import (
 )
 
 type machine struct {
-	server  *server
-	applied uint64
+	server    *server
+	applied   uint64
+	isWaiting bool // for a slow state machine
 }
 
+// Apply responds with the entry, so the caller can tell whether it got its own response.
 func (m *machine) Apply(entry *raft.Log) any {
-	m.server.AwaitStateMachine()
+	m.wait()
 	m.apply(entry)
-	return nil
+	return entry
+}
+
+func (m *machine) wait() {
+	m.isWaiting = true
+	m.server.AwaitStateMachine()
+	m.isWaiting = false
 }
 
 func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.applied = index }
@@ -37,11 +45,13 @@ type batchingMachine struct{ *machine }
 var _ raft.BatchingFSM = batchingMachine{}
 
 func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
-	m.server.AwaitStateMachine()
-	for _, entry := range entries {
+	m.wait()
+	responses := make([]any, len(entries))
+	for i, entry := range entries {
 		m.apply(entry)
+		responses[i] = entry
 	}
-	return make([]any, len(entries))
+	return responses
 }
 
 // image is what the state machine writes into a snapshot.

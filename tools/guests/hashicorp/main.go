@@ -31,7 +31,7 @@ func main() {
 			Version: version,
 			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsTransfer |
 				ww.SupportsMembership | ww.SupportsLearners | ww.PlannedChanges |
-				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | preVote,
+				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | ww.LearnersNeverStand | preVote,
 			Obeys:      ww.ObeysBatch | ww.ObeysKeep,
 			Options:    append(options, newerOptions...),
 			FirstEntry: firstEntry,
@@ -51,13 +51,15 @@ type server struct {
 	snapshots *snapshotStore
 	machine   *machine
 	roster    roster
+	promises  promises
+	traffic   traffic
 
 	barrierTerm uint64 // the last term in which it has led, and passed a barrier
 }
 
 func start(n *sim.Node) *server {
 	faults := &storeErrors{}
-	s := &server{Node: n}
+	s := &server{Node: n, traffic: newTraffic()}
 	s.transport = newTransport(s)
 	s.stable = newStableStore(n, faults)
 	s.snapshots = newSnapshotStore(n, faults)
@@ -65,10 +67,10 @@ func start(n *sim.Node) *server {
 	s.machine = &machine{server: s}
 
 	config := newConfig(n)
-	if n.Options["barrier"] == "on" {
+	if n.Options["barrier"] == "on" || n.Options["promises"] == "checked" {
 		leadership := make(chan bool, 1)
 		config.NotifyCh = leadership
-		go s.passBarriers(leadership)
+		go s.followLeadership(leadership)
 	}
 	var log raft.LogStore = s.log
 	if n.Options["log-cache"] == "on" {
@@ -89,6 +91,9 @@ func start(n *sim.Node) *server {
 	if n.Options["bootstrap"] == "always" {
 		go s.bootstrapAgain()
 	}
+	if n.Options["promises"] == "checked" {
+		s.checkPromises()
+	}
 	s.startNewerFeatures()
 	return s
 }
@@ -105,12 +110,15 @@ func (s *server) leaveAfterShutdown() {
 	}()
 }
 
-// nameOf returns both the ID and the address that the library has for a server.
+// nameOf returns the ID that the library has for a server.
 func nameOf(id uint64) string { return strconv.Itoa(int(id)) }
 
-// idOf returns 0 for an empty name.
+// addressOf differs from the ID, so that the library can't take one for the other unnoticed.
+func addressOf(id uint64) string { return nameOf(id) + ".host" }
+
+// idOf takes an ID or an address, and returns 0 for an empty one.
 func idOf[Name ~string | ~[]byte](name Name) (id uint64) {
-	for i := 0; i < len(name); i++ {
+	for i := 0; i < len(name) && name[i] != '.'; i++ {
 		id = id*10 + uint64(name[i]-'0')
 	}
 	return id

@@ -43,6 +43,8 @@ var options = []ww.Option{
 	{Name: "bootstrap", Values: "once always"},
 	// A learner is promoted only once it has caught up.
 	{Name: "autopilot", Values: "off on"},
+	// The application also makes needless calls, and checks answers and notifications.
+	{Name: "promises", Values: "trusted checked"},
 	// The stores sometimes return an error.
 	{Name: "store-errors", Values: "off on"},
 }

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -13,7 +14,16 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 	if s.raft.State() != raft.Leader {
 		return true
 	}
-	err := s.raft.Apply(command, 0).Error()
+	var future raft.ApplyFuture
+	err := s.await("Apply", func() raft.Future {
+		future = s.raft.Apply(command, 0)
+		return future
+	})
+	if err == nil {
+		entry, ok := future.Response().(*raft.Log)
+		s.require(ok && entry.Index == future.Index() && bytes.Equal(entry.Data, command),
+			"Apply has succeeded without the response to its command")
+	}
 	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress ||
 		isStoreError(err)
 }
@@ -25,8 +35,22 @@ func (s *server) Read() (index uint64, ok bool) {
 	if s.raft.State() != raft.Leader || !s.hasCommittedIn(term) {
 		return 0, false
 	}
-	err := s.raft.VerifyLeader().Error()
+	err := s.verifyLeader()
 	return index, err == nil && *termOf(s.raft) == term
+}
+
+func (s *server) verifyLeader() error { return s.await("VerifyLeader", s.raft.VerifyLeader) }
+
+// barrier expects the state machine to get at least the last command that is committed now.
+func (s *server) barrier() error {
+	last := s.log.entries[*commitIndexOf(s.raft)]
+	for last != nil && last.Type != raft.LogCommand {
+		last = s.log.entries[last.Index-1]
+	}
+	err := s.await("Barrier", func() raft.Future { return s.raft.Barrier(s.ElectionTimeoutMin) })
+	s.require(err != nil || last == nil || s.machine.applied >= last.Index,
+		"Barrier has returned before an earlier command was applied")
+	return err
 }
 
 func (s *server) hasCommittedIn(term uint64) bool {
@@ -41,10 +65,11 @@ func (s *server) hasCommittedIn(term uint64) bool {
 	return len(all) > 0 && all[0].Index == index && all[0].Term == term
 }
 
-// passBarriers never blocks, because the library waits until its notification has been taken.
-func (s *server) passBarriers(leadership <-chan bool) {
+// followLeadership never blocks, because the library waits until its notification is taken.
+func (s *server) followLeadership(leadership <-chan bool) {
 	for isLeader := range leadership {
-		if isLeader {
+		s.promises.byNotifyCh = isLeader
+		if isLeader && s.Options["barrier"] == "on" {
 			go s.passBarrier(*termOf(s.raft))
 		}
 	}
@@ -53,7 +78,7 @@ func (s *server) passBarriers(leadership <-chan bool) {
 // passBarrier tries again, because a leader refuses barriers during a transfer, which may fail.
 func (s *server) passBarrier(term uint64) {
 	for s.raft.State() == raft.Leader && *termOf(s.raft) == term {
-		if s.raft.Barrier(s.ElectionTimeoutMin).Error() == nil {
+		if s.barrier() == nil {
 			s.barrierTerm = max(s.barrierTerm, term)
 			return
 		}

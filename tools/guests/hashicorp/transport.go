@@ -14,6 +14,7 @@ import (
 
 type transport struct {
 	node        *sim.Node
+	server      *server
 	address     []byte
 	connections *connections
 	requests    chan raft.RPC
@@ -27,7 +28,8 @@ type transport struct {
 func newTransport(s *server) *transport {
 	t := &transport{
 		node:     s.Node,
-		address:  []byte(nameOf(s.ID)),
+		server:   s,
+		address:  []byte(addressOf(s.ID)),
 		requests: make(chan raft.RPC),
 		inboxes:  map[pipelineID]*inbox{},
 	}
@@ -54,8 +56,11 @@ func (t *transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []by
 	return []byte(address)
 }
 
-func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress,
+func (t *transport) AppendEntries(to raft.ServerID, address raft.ServerAddress,
 	request *raft.AppendEntriesRequest, reply *raft.AppendEntriesResponse) error {
+	if t.server.promises.areChecked && isHeartbeat(request) {
+		t.server.checkAddress(to, address)
+	}
 	return t.call(to, appendMessage(place{}, request), reply)
 }
 
@@ -67,6 +72,7 @@ func (t *transport) RequestVote(to raft.ServerID, _ raft.ServerAddress,
 
 func (t *transport) TimeoutNow(to raft.ServerID, _ raft.ServerAddress,
 	request *raft.TimeoutNowRequest, reply *raft.TimeoutNowResponse) error {
+	t.server.checkSuccessor(to)
 	return t.call(to, ww.Message{Kind: ww.TimeoutNow, Data: encodeRequest(place{}, request)}, reply)
 }
 
@@ -102,6 +108,9 @@ func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 			return reply, false
 		}
 		defer inbox.endTurn()
+	}
+	if t.server.promises.areChecked {
+		defer t.server.checkHandling(rpc.Command)()
 	}
 	responses := t.spare
 	t.spare = nil

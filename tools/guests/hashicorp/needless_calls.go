@@ -1,0 +1,68 @@
+// Calls that the library must refuse or survive, as from an operator with an outdated view.
+
+package main
+
+import (
+	"math"
+	"math/rand"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"whitewater/ww"
+)
+
+// stranger is never a member.
+var stranger = serverOf(ww.Member{ID: 64, Voter: 1})
+
+// callNeedlessly names the present members in each change, so none takes effect on later ones.
+func (s *server) callNeedlessly() {
+	servers, index := *serversOf(s.raft), *serversIndexOf(s.raft)
+	if len(servers) == 0 {
+		return
+	}
+	member, leads := servers[rand.Intn(len(servers))], s.raft.State() == raft.Leader
+	isOnlyVoter := s.hasVote(s.ID) && !slices.ContainsFunc(servers, func(each raft.Server) bool {
+		return each.Suffrage == raft.Voter && idOf(each.ID) != s.ID
+	})
+	refuses := func(change func() raft.Future) {
+		s.require(s.await(changeOfMembers, change) != nil, "an invalid change has succeeded")
+	}
+	switch choice := rand.Intn(8); {
+	case choice == 0:
+		s.verifyLeader()
+	case choice == 1 && !leads:
+		s.barrier()
+	case choice == 2 && (!leads || isOnlyVoter):
+		s.transferToAnybody()
+	case choice == 3:
+		s.transferTo(stranger)
+	case choice == 4:
+		refuses(func() raft.Future { return s.raft.RemoveServer(stranger.ID, math.MaxUint64, 0) })
+	case choice == 5:
+		refuses(func() raft.Future { return s.raft.AddVoter(stranger.ID, member.Address, index, 0) })
+	case choice == 6 && isOnlyVoter:
+		self := raft.ServerID(nameOf(s.ID))
+		refuses(func() raft.Future { return s.raft.DemoteVoter(self, index, 0) })
+	case choice == 7 && idOf(member.ID) != s.ID:
+		s.move(member, index)
+	}
+}
+
+// move gives a member its second address. For a voter, AddNonvoter promises to do only that, too.
+func (s *server) move(member raft.Server, index uint64) {
+	const domain = ".moved"
+	if strings.HasSuffix(string(member.Address), domain) {
+		return
+	}
+	add := s.raft.AddNonvoter
+	if member.Suffrage == raft.Voter && rand.Intn(2) == 0 {
+		add = s.raft.AddVoter
+	}
+	member.Address += domain
+	change := add(member.ID, member.Address, index, 0)
+	if change.Error() == nil && change.Index() == *serversIndexOf(s.raft) {
+		s.require(slices.Contains(*serversOf(s.raft), member), "a change of address has gone wrong")
+	}
+}

@@ -1,0 +1,121 @@
+// Holds the library to promises of its interface that no check of Raft can see: calls return, and
+// notifications are true. This needs the option `promises checked`.
+
+package main
+
+import (
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// No timeout could tell a broken promise from a slow disk or a paused process. So the adapter looks
+// regularly, and counts only the looks at which the library has nothing to do.
+const lookEvery, mostIdleLooks = 400 * time.Millisecond, 4
+
+type promises struct {
+	areChecked bool
+	calls      []*openCall
+	wrongLooks map[string]int // in a row, by reason
+
+	// The latest notifications.
+	byLeaderCh, byNotifyCh bool
+	observedState          raft.RaftState
+}
+
+type openCall struct {
+	name      string
+	idleLooks int
+}
+
+// require ends the run unless the promise is kept. The reason becomes the finding's ID.
+func (s *server) require(isKept bool, reason string) {
+	if !isKept && s.promises.areChecked {
+		s.promises.areChecked = false
+		s.Fail(reason)
+	}
+}
+
+// await makes a call that must return once this server doesn't lead. A leader may take any time.
+func (s *server) await(name string, call func() raft.Future) error {
+	p, open := &s.promises, &openCall{name: name}
+	p.calls = append(p.calls, open)
+	err := call().Error()
+	p.calls = slices.DeleteFunc(p.calls, func(each *openCall) bool { return each == open })
+	return err
+}
+
+func (s *server) checkPromises() {
+	p := &s.promises
+	p.areChecked, p.wrongLooks = true, map[string]int{}
+	s.raft.RegisterObserver(raft.NewObserver(nil, false, s.observe))
+	go func() {
+		for p.byLeaderCh = range s.raft.LeaderCh() {
+			s.traffic.noteContact()
+		}
+	}()
+	go func() {
+		for s.raft.State() != raft.Shutdown {
+			applied := s.machine.applied
+			time.Sleep(lookEvery)
+			if s.answersAtOnce() {
+				s.checkNotifications()
+				s.checkCalls(s.machine.isWaiting || s.machine.applied != applied)
+				go s.callNeedlessly()
+			}
+		}
+	}()
+}
+
+// observe is a filter, so it runs in the goroutine that has made the change.
+func (s *server) observe(o *raft.Observation) bool {
+	if state, ok := o.Data.(raft.RaftState); ok {
+		s.promises.observedState = state
+		s.require(state != raft.Candidate || s.hasVote(s.ID) || s.traffic.ordersToStand > 0,
+			"a server without a vote stands for election")
+	}
+	return false
+}
+
+// answersAtOnce asks the main goroutine for something that it refuses in each state.
+func (s *server) answersAtOnce() bool {
+	asked := time.Now()
+	err := s.raft.BootstrapCluster(raft.Configuration{}).Error()
+	s.require(err != nil, "a bootstrap without servers has succeeded")
+	return err != raft.ErrRaftShutdown && time.Since(asked) == 0
+}
+
+func (s *server) checkNotifications() {
+	p, state := &s.promises, s.raft.State()
+	s.requireSoon(p.byLeaderCh == (state == raft.Leader), "LeaderCh contradicts State")
+	s.requireSoon(p.byNotifyCh == (state == raft.Leader), "NotifyCh contradicts State")
+	s.requireSoon(p.observedState == state, "the latest observation contradicts State")
+	s.requireSoon((idOf(s.raft.Leader()) == s.ID) == (state == raft.Leader),
+		"Leader contradicts State")
+	s.requireSoon(s.raft.Stats()["state"] == state.String(), "Stats contradict State")
+	if latest := s.raft.GetConfiguration(); latest.Error() == nil {
+		s.requireSoon(slices.Equal(latest.Configuration().Servers, *serversOf(s.raft)),
+			"GetConfiguration differs from the members in use")
+	}
+}
+
+// requireSoon allows for a change that is under way.
+func (s *server) requireSoon(isKept bool, reason string) {
+	looks := s.promises.wrongLooks
+	if looks[reason]++; isKept {
+		looks[reason] = 0
+	}
+	s.require(looks[reason] < mostIdleLooks, reason)
+}
+
+// checkCalls waits for the state machine, which answers the calls whose entries are committed.
+func (s *server) checkCalls(isApplying bool) {
+	if isApplying || s.raft.State() == raft.Leader {
+		return
+	}
+	for _, open := range s.promises.calls {
+		open.idleLooks++
+		s.require(open.idleLooks < mostIdleLooks, open.name+" does not return")
+	}
+}
