@@ -1,0 +1,87 @@
+// Tests the short games and the lost last write, which the swarm draws for guests.
+#include <gtest/gtest.h>
+
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios::short_games_test {
+namespace {
+
+Swarm swarm_for_guests() {
+    Swarm swarm;
+    swarm.missing = {Feature::own_raft};
+    return swarm;
+}
+
+bool has(const Scenario& scenario, const char* text) {
+    return print(scenario).find(text) != std::string::npos;
+}
+
+TEST(ShortGames, TakeAThirdOfTheSeedsAndOurRaftSurvivesThem) {
+    int changed = 0;
+    for (std::uint64_t seed = 1; seed <= 1'000; ++seed) {
+        const Scenario scenario = random_scenario(seed, swarm_for_guests());
+        if (scenario == random_scenario(seed)) continue;
+        ++changed;
+        const RunResult result = run_here(scenario, {});
+        EXPECT_TRUE(result.verdict == Verdict::passed || result.verdict == Verdict::vacuous)
+            << print(scenario) << result.findings.front().sentence;
+    }
+    EXPECT_GT(changed, 300);
+    EXPECT_LT(changed, 450);
+}
+
+TEST(ShortGames, UseOnlyWhatTheGuestCanDo) {
+    using enum Feature;
+    for (const Feature feature :
+         {snapshots, membership, learners, joint_consensus, transfers, single_voter}) {
+        Swarm swarm = swarm_for_guests();
+        swarm.missing.insert(feature);
+        if (feature == membership) swarm.missing.insert(joint_consensus);
+        for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+            const Scenario scenario = random_scenario(seed, swarm);
+            ASSERT_FALSE(features_of(scenario).contains(feature)) << print(scenario);
+        }
+    }
+}
+
+TEST(ShortGames, KeepAFixedNumberOfServersAndClients) {
+    Swarm swarm = swarm_for_guests();
+    swarm.fixed = {Setting::nodes, Setting::clients};
+    for (std::uint32_t seed = 1; seed <= 600; ++seed) {
+        swarm.base.setup.nodes = seed % 10 == 0 ? max_nodes : 1 + seed % 3;
+        swarm.base.setup.clients = seed % 2;
+        const scenarios::Setup setup = random_scenario(seed, swarm).setup;
+        EXPECT_EQ(setup.nodes, swarm.base.setup.nodes);
+        EXPECT_EQ(setup.clients, swarm.base.setup.clients);
+    }
+}
+
+TEST(ShortGames, LetOldRepliesReachADeposedLeaderWithANewRead) {
+    Swarm swarm = swarm_for_guests();
+    swarm.fixed = {Setting::raft_audit};
+    swarm.base.setup.mutation = "readindex_ctx_reuse";
+    int stale_reads = 0;
+    for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+        const Scenario scenario = random_scenario(seed, swarm);
+        if (!has(scenario, "release    append_entries_reply")) continue;
+        if (run_here(scenario, {}).verdict == Verdict::not_linearizable) ++stale_reads;
+    }
+    EXPECT_GE(stale_reads, 5);
+}
+
+TEST(LostLastWrite, IsInTheLogOfTheLeaderButNotCommitted) {
+    Scenario head;
+    for (head.setup.seed = 1; head.setup.seed <= 20; ++head.setup.seed) {
+        Script script(Draws(Key(head.setup.seed)), head.setup, {});
+        lose_last_write(script);
+        script.add("expect log of leader holds last\nnever committed last for 5ms");
+        head.setup.is_lenient = true;
+        const Scenario scenario = parse(print(head) + "\n" + script.text(), "test").value();
+        EXPECT_EQ(run_here(scenario, {}).verdict, Verdict::passed) << print(scenario);
+    }
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::short_games_test
