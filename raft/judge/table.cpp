@@ -20,6 +20,7 @@ namespace judge_rows {
 
 using enum Fact;
 using enum Ruling;
+constexpr Facts always;
 
 constexpr JudgeRow all[] = {
     // -- Elections --------------------------------------------------------------------------------
@@ -223,7 +224,7 @@ constexpr JudgeRow all[] = {
 
     // Then n2 crashes, and that entry is lost. follows.hpp says what follows from what.
     {"", follows_from_known, exempt, "the known finding {} led to that",
-     "OneKnownWord.AHazardExplainsHarmFromTheStartOfItsCall", "consequence."},
+     "Verdicts.WhatFollowsFromAKnownFindingIsNamed", "consequence."},
 
     // The scenario plants a bug, and says `must violate durability or election_safety`.
     {"", expected, exempt, "the scenario expects it", "Verdicts.MustViolateExcusesOnlyWhatItNames",
@@ -272,34 +273,23 @@ constexpr JudgeRow all[] = {
      "Cases.test_unreported_members", "not_checked.members"},
 
     // `elect n2`, but n1 has a higher priority, and refuses its vote.
-    {"elect",
-     {},
-     not_applicable,
-     "this Raft prefers some voters to others",
-     "Cases.test_priorities",
-     "step.failed",
-     &Traits::has_priorities},
+    {"elect", always, not_applicable, "this Raft prefers some voters to others",
+     "Cases.test_priorities", "step.failed", &Traits::has_priorities},
 
     // `crash leader` and `restart leader`: the second names nobody. Or `at 1s` comes after 2 s.
-    {"selector",
-     {},
-     blameless,
-     "the mistake is the scenario's",
+    {"selector", always, blameless, "the mistake is the scenario's",
      "Verdicts.AMistakeOfTheScenarioHasNoGravity"},
-    {"at",
-     {},
-     blameless,
-     "the mistake is the scenario's",
+    {"at", always, blameless, "the mistake is the scenario's",
      "Verdicts.AMistakeOfTheScenarioHasNoGravity"},
 
     // An adapter declares that its terms are pairs, and then reports only their rounds.
-    {"adapter", {}, blameless, "the mistake is the adapter's", "Cases.test_paired_terms"},
+    {"adapter", always, blameless, "the mistake is the adapter's", "Cases.test_paired_terms"},
 
     // -- Recovery ---------------------------------------------------------------------------------
 
     // Two of three servers have lost their disks, so nobody can be elected.
     {"recovery", majority_lost_disks, exempt, "no majority has intact disks",
-     "Exemptions.NameLostDisks", "recovery.lost_majority"},
+     "Verdicts.NobodyNeedsToLeadOnceAMajorityHasLostItsDisks", "recovery.lost_majority"},
 
     // n1 is removed and wiped. n2 restarts, forgets that the removal was committed, and needs the
     // vote of n1 to learn that again.
@@ -321,13 +311,8 @@ constexpr JudgeRow all[] = {
      &Traits::learners_never_stand},
 
     // n1 has a higher priority than n2, so n2 doesn't win while n1 runs.
-    {"recovery.cannot_lead",
-     {},
-     exempt,
-     "this Raft prefers some voters to others",
-     "Cases.test_priorities",
-     "recovery.each_voter",
-     &Traits::has_priorities},
+    {"recovery.cannot_lead", always, exempt, "this Raft prefers some voters to others",
+     "Cases.test_priorities", "recovery.each_voter", &Traits::has_priorities},
 
     // n2 of two voters should be elected, but n1 leads, and ignores its requests for pre-votes.
     {"recovery.cannot_lead", needs_vote_of_leader, exempt,
@@ -344,34 +329,28 @@ constexpr JudgeRow all[] = {
      "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.each_member"},
 
     // The disk of the leader n1 finishes no sync, but its heartbeats keep it in office.
-    {"recovery.outage_stalled_disk",
-     {},
-     advice,
+    {"recovery.outage_stalled_disk", always, advice,
      "to serve here, a Raft needs a leader that commits without its own disk (§10.2.1), or that "
      "steps down when its writes stall",
      "Service.UnderAStalledDiskIsAdvice"},
 
     // The leader n1 hears nobody, but its heartbeats keep it in office.
-    {"recovery.needs_check_quorum",
-     {},
-     advice,
+    {"recovery.needs_check_quorum", always, advice,
      "to serve here, a Raft needs check-quorum, so that a leader without answers steps down",
      "Service.UnderBadLinksIsAdviceWithoutCheckQuorum"},
 
     // n3 hears nobody, and deposes each leader with its ever higher terms.
-    {"recovery.needs_pre_vote",
-     {},
-     advice,
+    {"recovery.needs_pre_vote", always, advice,
      "to serve here, a Raft needs pre-vote, so that a server that can't win deposes nobody",
      "Verdicts.AnOutageWithoutPreVoteIsAdvice"},
 
     // -- Waste ------------------------------------------------------------------------------------
 
     // A voter sends no refusal, so the candidate only times out.
-    {"audit", {}, waste, "Raft survives that", "Verdicts.WasteIsAdvice"},
+    {"audit", always, waste, "Raft survives that", "Verdicts.WasteIsAdvice"},
 
     // A leader sends each entry twice.
-    {"budget", {}, waste, "it only costs time", "Verdicts.WasteIsAdvice"},
+    {"budget", always, waste, "it only costs time", "Verdicts.WasteIsAdvice"},
 };
 
 }  // namespace judge_rows

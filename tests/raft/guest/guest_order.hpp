@@ -16,7 +16,7 @@
 namespace whitewater::raft::guest {
 
 // Writes down what the effects say, in the order in which a replica executes them.
-class GuestOrder : public ::testing::Test {
+class GuestOrder : public ::testing::Test, StateMachine {
   protected:
     using Script = guest_tests::Script;
 
@@ -30,6 +30,7 @@ class GuestOrder : public ::testing::Test {
         status.role = WW_FOLLOWER;
         status.match_index = matches_.data();
         guest_.emplace(adapter_.emplace(raft_), settings);
+        guest_->attach(*this);
         guest_->start(LocalTime{1}, DiskImage{}, effects_);
     }
 
@@ -73,12 +74,19 @@ class GuestOrder : public ::testing::Test {
     }
 
     Script script;
+    bool are_commits_true = true;
     ww_status& status = script.status;
     NodeSet counted_votes;
     std::uint64_t supports = WW_SUPPORTS_MEMBERSHIP;
     Index recounted;  // the last commit while the members were known
 
   private:
+    State state_after(const std::optional<Restore>& /*restore*/,
+                      const std::vector<Committed>& /*entries*/) const override {
+        return {};
+    }
+    bool is_committed(EntryId /*entry*/) const override { return are_commits_true; }
+
     void tell(std::string& story) {
         const auto add = [&story](const std::string& words) {
             if (!words.empty()) story += (story.empty() ? "" : ", ") + words;

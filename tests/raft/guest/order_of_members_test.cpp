@@ -103,8 +103,11 @@ TEST_F(GuestOrder, ACommitThatOnlyTheNewVotersCanMakeFollowsTheirEntry) {
     status.member_count = 3;
     status.match_index = matches.data();
     status.commit_index = 2;
+    are_commits_true = false;
     EXPECT_EQ(call([](ww_harness& h) { append_configuration(h, 2, 3); }),
-              "append 3, members of 3, commit 2, write");
+              "append 3, members of 3, write");
+    are_commits_true = true;
+    EXPECT_EQ(call([](ww_harness&) {}), "commit 2");
 }
 
 TEST_F(GuestOrder, ARequestThatWaitedWhileTheMembersChangedIsDropped) {
@@ -143,7 +146,7 @@ TEST_F(GuestOrder, MembersThatACallOnlyPassesThroughAreUnknown) {
         status.commit_index = 2;
     };
     EXPECT_EQ(call(change_twice), "append 2, write");
-    EXPECT_EQ(end_sync(), "append 3, changes unknown, members of 3, write");
+    EXPECT_EQ(end_sync(), "append 3, changes unknown, commit 2, members of 3, write");
 }
 
 TEST_F(GuestOrder, AnEntryThatRepeatsTheMembersHidesNoChange) {

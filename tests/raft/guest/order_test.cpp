@@ -60,6 +60,14 @@ TEST_F(GuestOrder, ACommandThatIsAppliedBeforeItsSaveIsAppliedBeforeIt) {
               "append 2, commit 2, apply 1, apply 2, write");
 }
 
+TEST_F(GuestOrder, AFalseCommitCountsOnlyWhenSomethingReliesOnIt) {
+    lead();
+    are_commits_true = false;
+    EXPECT_EQ(call([this](ww_harness&) { status.commit_index = 1; }), "");
+    EXPECT_EQ(call([](ww_harness& h) { send(h, WW_PLAIN_MESSAGE, 1); }), "send");
+    EXPECT_EQ(call([](ww_harness& h) { send(h, WW_OTHER_MESSAGE, 1); }), "commit 1, send");
+}
+
 TEST_F(GuestOrder, ALeaderCommitsBeforeItStepsDown) {
     lead();
     EXPECT_EQ(call([this](ww_harness&) {

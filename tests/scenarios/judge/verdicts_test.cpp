@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -80,6 +81,27 @@ TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
     const RunResult result = run_as(declaring(usual | WW_LEARNERS_NEVER_STAND), scenario, options);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     EXPECT_EQ(result.advice.at(0).name, "recovery");
+}
+
+TEST(Verdicts, WhatFollowsFromAKnownFindingIsNamed) {
+    const Scenario scenario = in_library("bug_demos/ack_before_fsync");
+    RunOptions options;
+    options.seed = scenario.setup.seed;
+    options.known = {"persisted_before_sent"};
+    EXPECT_NE(exempt(run(scenario, options)).find("consequence.durability"), std::string::npos);
+}
+
+TEST(Verdicts, NobodyNeedsToLeadOnceAMajorityHasLostItsDisks) {
+    const scenarios::Setup setup = scenario_of("nodes 3\nwait 1s\n").setup;
+    kv::Cluster cluster(cluster_settings(setup, 1));
+    for (const NodeId lost : NodeSet::first(2)) {
+        cluster.world().inject(sim::OnMachines{NodeSet::of(lost), Wipe{}});
+        Finding stall = make_finding(Verdict::liveness, "recovery.no_leader", "");
+        stall.facts = facts_of_stall(cluster);
+        RunResult result;
+        Judge{}.admit(stall, result);
+        EXPECT_EQ(exempt(result), lost == node(1) ? "" : "recovery.lost_majority ");
+    }
 }
 
 TEST(Verdicts, WasteIsAdvice) {

@@ -110,6 +110,7 @@ TEST(CommitHabits, AMatchIndexMayBeWrongUnlessItCanLeadToAWrongCommit) {
     h.commit(n1, 1);
     h.match(n1, n2, 0);
     h.match(n1, n3, 1);
+    EXPECT_TRUE(h.reports(Check::match_is_acknowledged, {"these entries were committed"}));
     for (const NodeId n : {n1, n2}) h.append(n, 1);
     h.sync(n2);
     h.match(n1, n2, 2);

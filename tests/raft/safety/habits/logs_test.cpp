@@ -82,6 +82,7 @@ TEST(LogHabits, EntriesMayBeSavedBeforeTheirSnapshotButNotAcknowledged) {
         for (int i = 0; i < 2; ++i) h.append(n3, 1);
         h.sync(n3);
         EXPECT_EQ(h.failures(), "");
+        EXPECT_TRUE(h.reports(Check::contiguous_log, {"if a snapshot fills the gap"}));
         if (is_filled) {
             h.snapshot(n3, snapshot_loaded, n1, 2);
             h.append(n3, 1);
