@@ -184,6 +184,8 @@ void Replica::serve_reads() {
     const auto is_due = [this](const Reading& r) { return r.at <= applied_; };
     for (const Reading& reading : confirmed_) {
         if (!is_due(reading)) continue;
+        // The crash may have come before the entries for which the adapter has waited.
+        if (reading.at == raft::Index{} && machine_.is_dying()) continue;
         const Asker& asker = reading.asker;
         listener_.on_read_served(machine_.id(), asker.op, applied_);
         // An adapter that has waited by itself passes 0, which stands for all that it has applied.
