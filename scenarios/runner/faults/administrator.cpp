@@ -23,7 +23,8 @@ Configuration target_of(const Request& request, const Configuration& current) {
     const NodeSet who = request.who;
     const NodeSet voters = current.new_voters();
     const NodeSet learners = current.learners();
-    if (request.kind == Kind::members) return Configuration(who, learners | request.learners);
+    if (request.kind == Kind::members)
+        return Configuration(who, (learners - request.leaving) | request.learners);
     if (request.kind == Kind::remove) return Configuration(voters - who, learners - who);
     if (request.kind == Kind::add_learner) return Configuration(voters - who, learners | who);
     return Configuration(voters | who, learners);
@@ -148,6 +149,14 @@ void Administrator::work() {
 // Returns true if the job is over.
 bool Administrator::advance(Job& job) {
     const bool has_begun = std::exchange(job.has_begun, true);
+    // `members n1 n2` keeps the learners, but not the voter n3 if a Raft demotes that on its way
+    // out. While other changes are under way, one of those may have made it a learner.
+    if (!has_begun && !cluster_.membership().is_changing())
+        job.leaving = cluster_.configuration().voters() - job.who;
+    if (std::any_of(jobs_.begin(), jobs_.end(), [&](const Job& other) {
+            return &other != &job && other.has_begun && other.kind != Kind::transfer;
+        }))
+        job.leaving = {};
     if (is_fulfilled(job)) {
         if (has_begun || job.kind == Kind::transfer) note_effect(job);
         return end(job, "there was nothing to change");

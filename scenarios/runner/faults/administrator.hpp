@@ -19,6 +19,7 @@ struct Request {
     std::optional<Duration> lasting{};
     const Step* step = nullptr;  // null: chaos has drawn it
     NodeSet learners{};          // `members` only: these become learners
+    NodeSet leaving{};           // `members` only: the voters that it removes
 };
 
 // Calls each server that believes that it leads, as a person at its console would. So a request can
