@@ -30,7 +30,8 @@ class ShortGame {
         script_.wait(script_.trip() / 2);
         script_.add("hold any {}", to_leader(others_));
         script_.wait(round());
-        script_.add("release append_entries_reply {}", to_leader(prompt));
+        if (!draws_["unconfirmed"].one_in(4))
+            script_.add("release append_entries_reply {}", to_leader(prompt));
         script_.wait(script_.trip());
         script_.add("partition {} | rest", names_of(others_));
         replace_leader();
