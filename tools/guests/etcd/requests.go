@@ -42,8 +42,8 @@ func (s *server) proposeBatch() {
 
 // read gives the library a context that is unique in the cluster, as it demands.
 func (s *server) read(id uint64) {
-	// Without a leader, the library would drop it without a word. The latest Ready can't tell: while
-	// that is being saved, a timeout or ForgetLeader may have taken the leader away.
+	// Without a leader, the library would drop it without a word. The latest Ready can't tell:
+	// while that is being saved, a timeout or ForgetLeader may have taken the leader away.
 	if *s.inner.lead == raft.None {
 		s.Refuse(id, 0)
 		return

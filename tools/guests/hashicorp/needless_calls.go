@@ -41,7 +41,8 @@ func (s *server) callNeedlessly() {
 	case choice == 4:
 		refuses(func() raft.Future { return s.raft.RemoveServer(stranger.ID, math.MaxUint64, 0) })
 	case choice == 5:
-		refuses(func() raft.Future { return s.raft.AddVoter(stranger.ID, member.Address, index, 0) })
+		taken := member.Address
+		refuses(func() raft.Future { return s.raft.AddVoter(stranger.ID, taken, index, 0) })
 	case choice == 6 && isOnlyVoter:
 		self := raft.ServerID(nameOf(s.ID))
 		refuses(func() raft.Future { return s.raft.DemoteVoter(self, index, 0) })
