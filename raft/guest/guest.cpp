@@ -231,6 +231,7 @@ std::uint64_t Guest::told_apply_delay_us() const {
 }
 
 void Guest::deliver(const Event& event) {
+    if (event.kind == WW_CHANGE_MEMBERS) reporter_.asked_to_change_members();
     if (event.kind == WW_CHANGE_MEMBERS && adapter_.supports(WW_PLANNED_CHANGES))
         return deliver_next_step(event);
     call_step(event);

@@ -74,6 +74,12 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     // If the message is held, or is ahead of the log that we know, its receiver will be judged.
     if (message.after > durable_ || shown > disk_.log().last().index) return;
     const bool leads = observer_.role() == Role::leader;
+    if (leads && message.term == observer_.term() && shown.value > status.commit_index &&
+        status.commit_index > 0) {
+        ww_status told = status;  // followers believe the message
+        told.commit_index = shown.value;
+        return show_commit(told, shown);
+    }
     if (leads && may_hide_commit(call_, at))
         show_commit(status, std::min(claimed_, disk_.log().last().index));
     else if (leads || shown > observer_.commit())
@@ -217,7 +223,7 @@ void Reporter::show_members(const ww_status& status) {
     // proves that, because a server that joins may have no members for a while.
     const Index in_force{adapter_.supports(WW_APPLIES_MEMBERS) ? status.applied_index
                                                                : status.commit_index};
-    if (status.members == nullptr && status.role == WW_LEADER &&
+    if (status.members == nullptr && status.role == WW_LEADER && was_asked_ &&
         disk_.configured_at(in_force).index > first_entries())
         observer_.missing(Evidence::members);
     const std::optional<EntryId> source = source_of_members(status);

@@ -37,6 +37,7 @@ class Reporter {
     // The machine knows what is committed in fact. Without one, every commit index is true.
     void attach(const StateMachine& machine) { machine_ = &machine; }
 
+    void asked_to_change_members() { was_asked_ = true; }
     void begin_call() { shown_ = 0; }
     void saves(std::size_t at, const Call::Saving& saving);
     void sends(std::size_t at, const Outgoing& message);
@@ -66,8 +67,9 @@ class Reporter {
     Index
         written_alone_;  // the end of the entries that it may have made up itself, as a new server
     bool has_sent_ = false;
-    Index claimed_;          // the commit index of its last status
-    std::size_t shown_ = 0;  // the count of the call's changes that were reported
+    bool was_asked_ = false;  // to change the members
+    Index claimed_;           // the commit index of its last status
+    std::size_t shown_ = 0;   // the count of the call's changes that were reported
     Token durable_;
     Index durable_last_;
     Index settled_;  // the log was durable and committed up to here at the last status

@@ -9,6 +9,9 @@
 //      A `lawful` row describes something that is no failure.
 //   4. A check that lacks its evidence is skipped and named (raft/safety/names.hpp).
 //
+// Two neighbors forgive nothing by themselves. follows.hpp establishes the fact that a finding
+// follows from a known one. liveness_phase.hpp says which servers must recover, and by when.
+//
 // The table lies in this layer because a SafetyChecker works alone, too. scenarios/judge applies
 // it to whole runs. A new family of Rafts gets a row here, and a trait only if no general rule
 // describes it.
@@ -216,8 +219,7 @@ constexpr JudgeRow all[] = {
      "as long as it hasn't restored that snapshot",
      "Designs.ASnapshotBringsItsMembersOnlyWhenItIsRestored"},
 
-    // -- The user's own choices -----
-    // --------------------------------------------------------------
+    // -- The user's own choices -------------------------------------------------------------------
 
     // `--known persisted_before_sent` names an early acknowledgement of n2.
     {"", known, exempt, "it is known", "KnownFindings.DoNotHideOthers", "known."},
@@ -309,6 +311,13 @@ constexpr JudgeRow all[] = {
      "only a server that is no voter could win, and in this Raft those never stand",
      "OnlyVotersStand.SoAStepThatAwaitsAnotherLeaderIsNotApplicable", "step.failed",
      &Traits::learners_never_stand},
+
+    // The setup has a latency of up to 100 ms, and elections after 150 ms. Each leader of
+    // hashicorp/raft loses its lease before its followers' answers arrive.
+    {"recovery", Facts(round_outlasts_timeout) | leaders_come_and_go, advice,
+     "Raft promises progress only if a round trip and a sync are shorter than an election timeout "
+     "(§3.9)",
+     "Verdicts.EndlessElectionsAreAdviceOnlyInASlowSetup"},
 
     // n1 has a higher priority than n2, so n2 doesn't win while n1 runs.
     {"recovery.cannot_lead", always, exempt, "this Raft prefers some voters to others",

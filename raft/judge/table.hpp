@@ -50,10 +50,12 @@ enum class Fact : std::uint8_t {
     // Recovery
     majority_lost_disks,
     voters_in_use_lost_disks,
-    no_voter_can_win,  // and the best log is at a server that takes itself for no voter
+    no_voter_can_win,        // and the best log is at a server that takes itself for no voter
+    round_outlasts_timeout,  // by the setup, which no repair changes
+    leaders_come_and_go,     // ten or more were elected in the phase
     members_changed,
     leader_changed,
-    needs_vote_of_leader,  // and there is no check-quorum
+    needs_vote_of_leader,  // it has asked for votes, and there is no check-quorum
     // Steps and runs
     quality,  // the step has `ideally`
     lenient,  // the scenario has `lenient on`

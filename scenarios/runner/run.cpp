@@ -150,7 +150,7 @@ class Run {
         if (!result_.figures.recovery || cluster_.first_property()) return;
         // Only a recovery shows that nothing but a later write was missing.
         if (open_write->failure) return judge_.admit(*open_write->failure, result_);
-        if (is_thorough && !passes(*check_each_member(setup, cluster_, judge_.patience()))) return;
+        if (is_thorough && !passes(*check_each_member(setup, cluster_))) return;
         if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
     }
 
@@ -309,7 +309,13 @@ class Run {
         for (const Finding& each : steps_.missed_qualities())
             add_of_step(each, raft::Fact::quality);
         const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
-        if (result_.findings.empty() && !options_.until) {
+        if (result_.findings.empty() && !safety.findings().has({raft::Evidence::members}))
+            add_of_step(make_finding(Verdict::expectation, "members.unknown",
+                                     "no votes or copies were counted after the first change"));
+        // After a stall that doesn't count, requests are still open through no fault of the
+        // scenario.
+        const bool has_stalled = phase_ && !result_.figures.recovery;
+        if (result_.findings.empty() && !options_.until && !has_stalled) {
             if (!scenario_.setup.is_lenient)
                 for (const Finding& each : vacuity.vacuous()) add_of_step(each);
             if (cluster_.world().steps() == 0)

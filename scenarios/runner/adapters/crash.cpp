@@ -51,10 +51,14 @@ std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
 
 // Names only the file of "src/log.rs:10:5", so the ID survives a new line above that place.
 CrashReport crash_in_file(std::string reason, Text place) {
+    const Text folder = place.substr(0, place.rfind('/'));
     place.remove_prefix(place.rfind('/') + 1);
     const std::string file(before(place, ":"));
+    // Each folder of a Rust crate may have a mod.rs.
+    const std::string name =
+        file == "mod.rs" ? fmt::format("{}/{}", folder.substr(folder.rfind('/') + 1), file) : file;
     return {
-        std::move(reason), {file}, {fmt::format("{}:{}", file, before(after(place, ":"), ":"))}};
+        std::move(reason), {name}, {fmt::format("{}:{}", file, before(after(place, ":"), ":"))}};
 }
 
 // Returns the functions of the goroutine whose heading is the first line.
@@ -84,7 +88,7 @@ std::optional<CrashReport> go_panic(Lines lines) {
     std::size_t i = 0;
     while (i < lines.size() && !lines[i].starts_with("goroutine ")) ++i;
     const std::vector<std::string> frames = go_frames(lines.subspan(i));
-    CrashReport crash{std::string(lines[0]), {first_own_function(frames)}, {old_go_place(frames)}};
+    CrashReport crash{std::string(lines[0]), first_own_function(frames), {old_go_place(frames)}};
     for (; i < lines.size(); crash.length = ++i) {
         const bool is_function = i + 1 < lines.size() && lines[i + 1].starts_with('\t');
         if (!is_function && !lines[i].empty() &&
@@ -154,7 +158,7 @@ std::optional<CrashReport> thrown_error(Lines lines) {
         if (crash.old_place.name.empty()) crash.old_place.name = call.substr(call.rfind('.') + 1);
         if (has(lines[i], "(")) frames.emplace_back(call);  // "at /raft.js:7:1" names no function
     }
-    crash.place.name = first_own_function(frames);
+    crash.place = first_own_function(frames);
     return crash;
 }
 
@@ -231,6 +235,8 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     const std::vector<Text> lines = lines_of(text);
     Lines rest = lines;
     const std::optional<CrashReport> crash = take_last_crash(rest);
+    // Nobody has handled this one, so what follows is from a shutdown hook.
+    if (has(text, "Exception in thread \"main\"")) return crash;
     return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
 }
 

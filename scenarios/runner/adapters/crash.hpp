@@ -12,8 +12,9 @@
 namespace whitewater::scenarios {
 
 struct CrashPlace {
-    std::string name{};  // of a function, or else of a file; may be empty
-    std::string code{};  // what else tells two bugs apart, such as the line that raised an error
+    std::string name{};   // of a function, or else of a file; may be empty
+    std::string code{};   // what else tells two bugs apart, such as the line that raised an error
+    std::string owner{};  // the class, receiver, or package of the function
 };
 
 struct CrashReport {
@@ -42,8 +43,8 @@ std::string function_in(std::string_view signature);
 // Returns true if the function belongs to a runtime, a logger, or a helper for assertions. Many
 // bugs end in the same one, such as "demo.Preconditions.checkState".
 bool is_helper(std::string_view frame);
-// Returns the bare name of the first function that isn't a helper, or "".
-std::string first_own_function(const std::vector<std::string>& frames);
+// Returns the first function that isn't a helper. It has no name if there is none.
+CrashPlace first_own_function(const std::vector<std::string>& frames);
 // Returns "panic: no entry", with the first line of the message. Either part may be empty.
 std::string crash_reason(std::string_view kind, std::string_view message);
 

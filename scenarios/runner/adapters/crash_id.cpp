@@ -120,7 +120,13 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
     const std::string whole = fmt::format("{}", fmt::join(words, "_"));
     std::string variant = joined_words(words, longest_reason);
     const bool is_whole = variant == whole && place.name.size() <= longest_place;
-    std::string name = place.name;
+    // A NullPointerException in VoteHandler.handle isn't the one in AppendHandler.handle. A message
+    // that the library wrote itself tells such bugs apart, and survives a move to another class.
+    const bool is_generic =
+        words.size() <= 1 || has_any(reason, {"runtime error", "NullPointer", "OutOfBounds",
+                                              "unwrap()", "out of bounds"});
+    std::string name =
+        is_generic && !place.owner.empty() ? place.owner + " " + place.name : place.name;
     std::replace_if(
         name.begin(), name.end(), [](char c) { return !is_in_word(c); }, ' ');
     if (!name.empty())
@@ -168,9 +174,13 @@ bool is_helper(std::string_view frame) {
                                    "sun.", "kotlin.", "std::", "core::", "alloc::"});
 }
 
-std::string first_own_function(const std::vector<std::string>& frames) {
+CrashPlace first_own_function(const std::vector<std::string>& frames) {
     const auto own = std::find_if_not(frames.begin(), frames.end(), is_helper);
-    return own == frames.end() ? "" : bare_name(*own);
+    if (own == frames.end()) return {};
+    const std::string name = bare_name(*own);
+    std::vector<std::string> outer = words_of(own->substr(0, own->rfind(name)));
+    std::erase(outer, "lambda");
+    return {name, "", outer.empty() ? "" : outer.back()};
 }
 
 std::string crash_reason(std::string_view kind, std::string_view message) {

@@ -13,9 +13,9 @@ namespace {
 // request until the limit, because the setup's network may lose some.
 class EachMember final : public ServiceCheck {
   public:
-    EachMember(const Setup& setup, kv::Cluster& cluster, Patience patience)
+    EachMember(const Setup& setup, kv::Cluster& cluster)
         : cluster_(cluster),
-          limit_(setup, cluster, patience),
+          limit_(setup, cluster, Patience::usual),
           waiting_(cluster.converging_members() - cluster.world().lost_disks().all()) {
         waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));  // it has just served
     }
@@ -74,7 +74,7 @@ class EachMember final : public ServiceCheck {
     }
 
     kv::Cluster& cluster_;
-    RecoveryLimit limit_;  // for the present request
+    RecoveryLimit limit_;  // for the present request; nothing is left to back off from
     NodeSet waiting_;      // the lowest one is being asked
     std::uint64_t elections_ = cluster_.elections();
     std::uint64_t operations_ = 0;
@@ -85,9 +85,8 @@ class EachMember final : public ServiceCheck {
 
 }  // namespace
 
-std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster,
-                                                Patience patience) {
-    return std::make_unique<EachMember>(setup, cluster, patience);
+std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster) {
+    return std::make_unique<EachMember>(setup, cluster);
 }
 
 }  // namespace whitewater::scenarios

@@ -9,6 +9,7 @@
 #include "raft/configuration.hpp"
 #include "raft/judge/table.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -102,11 +103,9 @@ NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
 
 raft::Facts facts_of_stall(const kv::Cluster& cluster) {
     const bool has_no_leader = cluster.leader_count() == 0;
-    return {
-        {raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
-        {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
-        {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)},
-        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
+    return {{raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
+            {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
+            {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)}};
 }
 
 // NOLINTNEXTLINE(readability-function-size): programs call it with the first four
@@ -115,6 +114,7 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
+      is_slow_(longest_latency(setup) * 2 + setup.disk.sync.max >= setup.raft.election.min),
       core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
       limit_(setup, cluster, patience),
@@ -255,7 +255,8 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
                 by + " the cluster had not elected a leader, although a majority of the old voters "
                      "and of the new ones was running"};
     if (cluster_.leader_count() == 0)
-        return {"no_leader", by + " the cluster had not elected a leader"};
+        return {"no_leader", by + " the cluster had not elected a leader" +
+                                 (cluster_.elections() > elections_before_ ? " that stayed" : "")};
     if (!clients_.lack_only_reads())
         return {"no_service", by + " the cluster had not served every client"};
     if (!clients_.are_done())
@@ -272,7 +273,15 @@ Finding LivenessPhase::failure() const {
                                    fmt::format("all faults were healed at {}, but {}: {}",
                                                to_text(began_), problem, describe(cluster_)));
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
-    if (missing_members().is_empty()) finding.facts = facts_of_stall(cluster_);
+    // A cluster must serve, whoever its members are. Only what comes after that needs them.
+    const bool needs_members =
+        clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
+    if (missing_members().is_empty())
+        finding.facts = facts_of_stall(cluster_) |
+                        raft::Facts{{raft::Fact::members_unknown, needs_members},
+                                    {raft::Fact::round_outlasts_timeout, is_slow_},
+                                    {raft::Fact::leaders_come_and_go,
+                                     cluster_.elections() >= elections_before_ + 10}};
     return found_now(std::move(finding), cluster_.world());
 }
 

@@ -75,6 +75,8 @@ class LivenessPhase {
     kv::Cluster& cluster_;
     Administrator& administrator_;
     bool has_pre_vote_;
+    bool is_slow_;  // a round trip and a sync can outlast an election timeout
+    std::uint64_t elections_before_ = cluster_.elections();
     Key core_key_;
     bool has_core_ = false;  // only a majority runs
     Time began_;

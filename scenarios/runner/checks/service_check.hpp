@@ -51,8 +51,7 @@ std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& 
                                                Patience patience);
 
 // Each member must answer or refuse a read and a write. The arguments must outlive the check.
-std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster,
-                                                Patience patience);
+std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster);
 
 // The last write that the leader took in its term must commit by the deadline. Unlike the others,
 // this check comes right after the repairs, because the next write would hide its failure.

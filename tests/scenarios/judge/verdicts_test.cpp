@@ -104,6 +104,23 @@ TEST(Verdicts, NobodyNeedsToLeadOnceAMajorityHasLostItsDisks) {
     }
 }
 
+TEST(Verdicts, EndlessElectionsAreAdviceOnlyInASlowSetup) {
+    for (const std::string latency : {"1ms", "1ms..80ms"}) {
+        const scenarios::Setup setup =
+            scenario_of("network latency " + latency + "\nwait 1s\n").setup;
+        kv::Cluster cluster(cluster_settings(setup, 1));
+        Administrator administrator(cluster);
+        const LivenessPhase phase(setup, cluster, administrator, 1);
+        EXPECT_FALSE(phase.is_excused());
+        for (; cluster.elections() < 10; cluster.step())
+            if (const auto leader = cluster.leader(cluster.servers())) {
+                cluster.world().inject(sim::OnMachines{NodeSet::of(*leader), Crash{}});
+                cluster.world().inject(sim::OnMachines{NodeSet::of(*leader), Restart{}});
+            }
+        EXPECT_EQ(phase.is_excused(), latency != "1ms");
+    }
+}
+
 TEST(Verdicts, WasteIsAdvice) {
     for (const char* id : {"audit_flow_control.window", "budget.traffic"}) {
         RunResult result;
@@ -118,7 +135,7 @@ RunResult probed(const std::function<void(kv::Cluster&, NodeId)>& meanwhile) {
     kv::Cluster cluster(cluster_settings(setup, 1));
     while (!cluster.is_converged()) cluster.step();
     const NodeId silent = (cluster.servers() - NodeSet::of(*cluster.lasting_leader())).lowest();
-    const auto check = check_each_member(setup, cluster, Patience::usual);
+    const auto check = check_each_member(setup, cluster);
     cluster.world().inject(sim::OnMachines{NodeSet::of(silent), Pause{}});
     meanwhile(cluster, silent);
     while (!check->advance()) cluster.step();

@@ -1,6 +1,7 @@
 // Tests the IDs that follow from the last words of programs in several languages.
 #include <gtest/gtest.h>
 
+#include <fmt/format.h>
 #include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios::crash_id_test {
@@ -85,14 +86,24 @@ TEST(CrashId, IgnoresAReportThatOtherWordsFollow) {
     }
 }
 
+TEST(CrashId, TellsEqualNamesApartIfTheMessageDoesNot) {
+    for (const std::string_view form :
+         {"java.lang.NullPointerException\n\tat a.{}.handle(A.java:4)\n",
+          "panic: runtime error: nil\n\ngoroutine 1:\nx/raft.(*{}).restore(0x1)\n\t/a.go:1\n",
+          "thread 'a' panicked at src/{}/mod.rs:1:5:\ngap\n",
+          "Exception in thread \"main\" a.Gap\n\tat a.B.{}(B.java:1)\nINFO bye\n"})
+        EXPECT_NE(exit_after(fmt::format(fmt::runtime(form), "log")).id,
+                  exit_after(fmt::format(fmt::runtime(form), "vote")).id);
+}
+
 TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
     struct Case {
         std::string text, id, old_id;
     };
     const std::string java = "java.lang.Error\n\tat a.Preconditions.checkState(P.java:5)\n\tat a.";
     const Case cases[] = {
-        {java + "Log.truncate(Log.java:40)", "error_in_truncate", "error_in_checkstate"},
-        {java + "Election.vote(Election.java:12)", "error_in_vote", "error_in_checkstate"},
+        {java + "Log.truncate(Log.java:40)", "error_in_log_truncate", "error_in_checkstate"},
+        {java + "Election.vote(Election.java:12)", "error_in_election_vote", "error_in_checkstate"},
         {"thread 'a' panicked at log.rs:10:5:\ngap", "panic_gap_in_log_rs",
          "panic_gap_in_log_rs_10"},
         {"thread 'a' panicked at log.rs:11:5:\ngap", "panic_gap_in_log_rs",

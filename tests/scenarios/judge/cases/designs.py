@@ -141,11 +141,11 @@ class Hopeful(Server):
         return (role, leader, term, len(self.log), *rest)
 
 
-class Boastful(Hopeful):
-    """BROKEN. Its messages say so, too."""
+class Boastful(Server):
+    """BROKEN. Its messages call the whole log committed."""
 
     def send_entries(self, peer):
-        with mock.patch.object(self, "commit_index", len(self.log)):
+        with mock.patch.object(self, "commit_index", self.commit_index and len(self.log)):
             super().send_entries(peer)
 
 
@@ -193,6 +193,13 @@ class Secretive(Server):
 
     def append(self, kind, data):
         super().append(2 if kind == NOOP else kind, data)
+
+
+class Shy(Server):
+    """BROKEN. n2 never stands."""
+
+    def tick(self):
+        return self.become(FOLLOWER) if self.id == 2 else super().tick()
 
 
 class Silent(Server):
