@@ -183,6 +183,22 @@ TEST(Mixtures, CompleteAChangeThatWasFirstSeenUnderTheWrongEntry) {
     exemptions_of("nodes 1\nspares 1\nmembers n2\nwait 1s\n");
 }
 
+TEST(Mixtures, CommitAnOldChangeWithANoOpThatWasSavedBeforeTheRoleShowed) {
+    speak({blocking_saves, retires_at_once, switches_when_saved, resumes_term, applies_late,
+           receipts});
+    exemptions_of(
+        "nodes 3\nseed 4\nlenient on\nwait 1s\npartition n3 | n1 n2\nmembers n3\nwait "
+        "200ms\npartition n2 n3 | n1\nelect n2\n");
+}
+
+TEST(Mixtures, AreNotAskedToRemoveAVoterThatIsBecomingALearner) {
+    speak({blocking_saves, switches_when_applied, always_check_quorum, demotes_first, two_terms,
+           two_events, reports, declares_nothing});
+    exemptions_of(
+        "nodes 3\nseed 13\nwait 1080ms\nmembers n2 n3 learners n1\nwait 60ms\nremove n3\nwait "
+        "1s\n");
+}
+
 TEST(Mixtures, PassTheSwarm) {
     shown = {};
     DutySums duties;

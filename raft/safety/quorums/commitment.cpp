@@ -35,8 +35,9 @@ std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId en
     if (had_quorum_in_its_term(entry)) return entry.term;
     for (const Election& later : elections_) {
         const bool builds_on_it = later.term > entry.term && later.log.holds(entry);
-        if (builds_on_it && had_quorum_in_its_term({later.term, next(later.log.last().index)}))
-            return later.term;
+        // A guest may save its no-op before its status shows that it leads.
+        const EntryId first{later.term, next(later.log.last_before(later.term))};
+        if (builds_on_it && had_quorum_in_its_term(first)) return later.term;
     }
     if (is_with_all_voters(s, entry)) return std::max(s.term, entry.term);
     return std::nullopt;
@@ -91,7 +92,7 @@ NodeSet Checkers::holders_of(EntryId entry) const {
 bool Checkers::is_committed(const ObservedServer& s, EntryId entry) const {
     if (!has(committed_log) || committed_.holds(entry)) return true;
     if (!has({Evidence::members})) return false;
-const bool has_majority =
+    const bool has_majority =
         s.leads_in(entry.term) && is_majority(confirmed_copies(s, entry), counted_by(s));
     return has_majority || term_of_commit(s, entry).has_value();
 }

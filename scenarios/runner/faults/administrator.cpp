@@ -82,6 +82,7 @@ Administrator::~Administrator() {
 void Administrator::submit(const Request& request) {
     Job job{request};
     job.event = announce(request, cluster_);
+    demoted_ = demoted_ | request.learners;
     if (request.lasting) job.ends = cluster_.world().now() + *request.lasting;
     jobs_.push_back(job);
     work();
@@ -189,7 +190,12 @@ void Administrator::ask_leaders(Job& job) {
             continue;
         }
         const Configuration current = cluster_.membership().used_by(id);
-        const Configuration target = target_of(job, current);
+        // During `members n2 n3 learners n1`, a guest lists n1 only as an old voter. The target of
+        // the
+        // next request must not remove it.
+        const NodeSet future_learners = (current.old_voters() - current.new_voters()) & demoted_;
+        const Configuration target = target_of(
+            job, Configuration(current.new_voters(), current.learners() | future_learners));
         if (!((target.members() - current.members()) & lost).is_empty()) continue;  // see replace()
         if (!target.is_met_by(cluster_.servers() - lost)) continue;
         if (target.voters().is_empty() || lacking_for(current, target)) continue;

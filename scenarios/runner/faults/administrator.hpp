@@ -88,6 +88,7 @@ class Administrator : public sim::Actor {
     std::set<Feature> avoided_;
     std::string refusal_of_a_step_;
     Time next_restart_;
+    NodeSet demoted_;  // some `members` request has named them as learners
     NodeSet removed_;  // some leader was asked to remove them
 };
 
