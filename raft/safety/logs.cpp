@@ -69,8 +69,11 @@ void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_
         .term = entry.term, .parent = s.log.last().term, .prefix = prefix, .first_server = s.self};
     const KnownEntry* known = entries_.find(entry);
     if (known == nullptr) return entries_.add(reported, entry.index);
-    const bool is_made_again = differ(reported, *known) && !s.is_recovering &&
-                               (known->first_server == s.self || s.leads_in(entry.term)) &&
+    // A server's role may show only after its first save as the leader.
+    const bool may_be_its_own =
+        s.leads_in(entry.term) || (known->first_server == s.self &&
+                                   (entry.term == s.term || entry.index > committed_.last().index));
+    const bool is_made_again = differ(reported, *known) && !s.is_recovering && may_be_its_own &&
                                !committed_.holds(entry) &&
                                (holders_of(entry) - NodeSet::of(s.self)).is_empty();
     if (!is_made_again) return log_matching(entry, reported, *known, {});

@@ -234,7 +234,7 @@ std::optional<CrashReport> crash_in(std::string_view text) {
 std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     const std::vector<Text> lines = lines_of(text);
     Lines rest = lines;
-    const std::optional<CrashReport> crash = take_last_crash(rest);
+    std::optional<CrashReport> crash = take_last_crash(rest);
     // Nobody has handled this one, so what follows is from a shutdown hook.
     if (has(text, "Exception in thread \"main\"")) return crash;
     return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
