@@ -5,15 +5,18 @@
 
 namespace whitewater::dialects {
 
+namespace {
+
+constexpr std::string_view replaced = "the adapter replaces raft/server.cpp, where it is planted";
+constexpr std::string_view only_committed = "it uses only committed configurations";
+constexpr std::string_view one_candidate = "a term has only one candidate";
+constexpr std::string_view needs_pushing =
+    "its scenario needs a leader that is known to go on without answers";
+constexpr std::string_view leader_saves_first = "no follower has an entry before its leader's disk";
+
+}  // namespace
+
 std::span<const Exception> exceptions() {
-    constexpr std::string_view replaced =
-        "the adapter replaces raft/server.cpp, where it is planted";
-    constexpr std::string_view only_committed = "it uses only committed configurations";
-    constexpr std::string_view one_candidate = "a term has only one candidate";
-    constexpr std::string_view needs_pushing =
-        "its scenario needs a leader that is known to go on without answers";
-    constexpr std::string_view leader_saves_first =
-        "no follower has an entry before its leader's disk";
     static const std::vector<Exception> all = {
         {"apply_before_commit", {}, replaced},
         {"failed_sync_ignored", {}, replaced},
@@ -63,6 +66,8 @@ std::span<const Exception> exceptions() {
         {"commit_needs_own_disk", {blocking_saves}, "a leader whose save blocks is replaced"},
         {"commit_needs_own_disk", {}, "Raft promises no service with a stalled disk", Seen::advice},
         {"pre_candidate_never_stands", {never_pre_vote}, "it has no pre-candidates"},
+        {"prevote_reply_as_vote", {never_pre_vote}, "it has no pre-votes"},
+        {"prevote_resets_vote", {never_pre_vote}, "it has no pre-votes"},
         {"ack_of_earlier_life", {leaves}, "no ID is used twice"},
         {"read_without_demoted_voters",
          {retires_at_once},
