@@ -144,13 +144,6 @@ std::vector<Option> Adapter::options() const {
     return options_of(raft_);
 }
 
-Traits Adapter::traits() const {
-    return {.resumes_term = supports(WW_RESUMES_TERM),
-            .has_paired_terms = supports(WW_PAIRED_TERMS),
-            .has_priorities = supports(WW_PRIORITIES),
-            .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND)};
-}
-
 void* Adapter::start(ww_harness& harness, const ww_start& from) const {
     return guarded([&] { return raft_.start(&harness, &from); });
 }

@@ -51,7 +51,12 @@ class Adapter {
     bool supports(std::uint64_t feature) const { return (raft_.supports & feature) != 0; }
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
     std::vector<Option> options() const;
-    Traits traits() const;
+    Traits traits() const {
+        return {.resumes_term = supports(WW_RESUMES_TERM),
+                .has_paired_terms = supports(WW_PAIRED_TERMS),
+                .has_priorities = supports(WW_PRIORITIES),
+                .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND)};
+    }
 
     // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.
     void* start(ww_harness& harness, const ww_start& from) const;

@@ -150,7 +150,8 @@ void Reporter::show_changes(const ww_status& status, Call::Part changes) {
     // An entry of the current term may be a leader's, its own or another server's.
     const bool may_have_leader =
         status.role == WW_LEADER || status.leader != 0 || last->peer == observer_.self();
-    for (Observation change : std::span(first, last)) {
+    for (Observation change :
+         std::span(call_.changes).subspan(changes.begin, changes.end - changes.begin)) {
         const bool is_first = !has_sent_ && change.kind == ObservationKind::appended &&
                               EntryKind{change.detail} != EntryKind::command &&
                               (change.entry.term < term || !may_have_leader) &&

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <array>
 
-#include <span>
 #include "raft/judge/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
@@ -102,8 +101,8 @@ void put_in_order(std::vector<Finding>& findings) {
     const bool has_wrong_answer = std::any_of(findings.begin(), early, [](const Finding& each) {
         return each.verdict == Verdict::not_linearizable;
     });
-    for (Finding& each : std::span(early, findings.end()))
-        if (has_wrong_answer) each.verdict = Verdict::not_linearizable;
+    for (auto each = early; has_wrong_answer && each != findings.end(); ++each)
+        each->verdict = Verdict::not_linearizable;
     rank(findings);
 }
 
