@@ -14,7 +14,7 @@ namespace whitewater::scenarios {
 struct CrashPlace {
     std::string name{};   // of a function, or else of a file; may be empty
     std::string code{};   // what else tells two bugs apart, such as the line that raised an error
-    std::string owner{};  // the class, receiver, or package of the function
+    std::string owner{};  // the class or receiver of the function
 };
 
 struct CrashReport {

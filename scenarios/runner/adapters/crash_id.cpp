@@ -180,7 +180,10 @@ CrashPlace first_own_function(const std::vector<std::string>& frames) {
     const std::string name = bare_name(*own);
     std::vector<std::string> outer = words_of(own->substr(0, own->rfind(name)));
     std::erase(outer, "lambda");
-    return {name, "", outer.empty() ? "" : outer.back()};
+    // A package, such as "main", is in lowercase. So may be a receiver of Go: "(*raftLog)".
+    const bool is_class =
+        !outer.empty() && (outer.back()[0] != lower(outer.back()[0]) || has_any(*own, {"(*"}));
+    return {name, "", is_class ? outer.back() : ""};
 }
 
 std::string crash_reason(std::string_view kind, std::string_view message) {
