@@ -262,7 +262,7 @@ test('a recorded run can be edited if the simulator repeats it', async () => {
   const start = { trace, file: 'recorded.scenario' };
   const session = await begin(header.scenario, String(header.seed), start);
   const { run } = session;
-  const lines = session.text.split('\n');
+  const lines = session.text.replace(/^ideally +/gm, '').split('\n');
   for (const seq of live.startedSteps(run))
     assert.equal(lines[run.trace.events.a[seq] - 1].replace(/ +/g, ' '), run.text(seq));
   const { problem } = await session.act('crash n1', 100_000);
