@@ -92,8 +92,8 @@ TEST(CrashId, TellsEqualNamesApartIfTheMessageDoesNot) {
           "panic: runtime error: nil\n\ngoroutine 1:\nx/raft.(*{}).restore(0x1)\n\t/a.go:1\n",
           "thread 'a' panicked at src/{}/mod.rs:1:5:\ngap\n",
           "Exception in thread \"main\" a.Gap\n\tat a.B.{}(B.java:1)\nINFO bye\n"})
-        EXPECT_NE(exit_after(fmt::format(fmt::runtime(form), "log")).id,
-                  exit_after(fmt::format(fmt::runtime(form), "vote")).id);
+        EXPECT_NE(exit_after(fmt::format(fmt::runtime(form), "Log")).id,
+                  exit_after(fmt::format(fmt::runtime(form), "Vote")).id);
 }
 
 TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
