@@ -46,7 +46,8 @@ list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, and the audit, which few runs use.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
-  /tools/whitewater/ /raft/audit/ /raft/judge/ /sim/trace/upgrade/)
+  /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/old_signatures /kv/trace_schema
+  /sim/trace/upgrade/ /sim/trace/header /sim/trace/names)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})
