@@ -191,8 +191,7 @@ void Administrator::ask_leaders(Job& job) {
         }
         const Configuration current = cluster_.membership().used_by(id);
         // During `members n2 n3 learners n1`, a guest lists n1 only as an old voter. The target of
-        // the
-        // next request must not remove it.
+        // the next request must not remove it.
         const NodeSet future_learners = (current.old_voters() - current.new_voters()) & demoted_;
         const Configuration target = target_of(
             job, Configuration(current.new_voters(), current.learners() | future_learners));
