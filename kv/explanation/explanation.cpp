@@ -54,6 +54,9 @@ void find_cause(const std::vector<Step>& steps, Explanation& explanation) {
         return has(step, is_wrong_decision) || has(step, is_lease);
     });
     explanation.is_decision = cause != steps.end() && has(*cause, is_wrong_decision);
+    if (explanation.is_decision)
+        explanation.decision =
+            explanation.sentences[static_cast<std::size_t>(cause - steps.begin())].text;
     if (cause == steps.end())
         cause = std::find_if(steps.begin(), steps.end(),
                              [&](const Step& step) { return has(step, shows_the_failure); });
@@ -77,10 +80,10 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
         if (!std::holds_alternative<RefusedStartClaim>(step.claims.front()))
             explanation.sentences.back().log = log.take_lines_of(seq_of(step));
     }
-    find_cause(confirmed, explanation);
     const raft::Traits traits = traits_in(trace);
     for (Sentence& each : explanation.sentences)
         each.text = in_terms_of(traits, std::move(each.text));
+    find_cause(confirmed, explanation);
     return explanation;
 }
 

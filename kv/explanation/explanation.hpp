@@ -29,6 +29,10 @@ struct Explanation {
     // debugger stops here, and the page opens here. 0: there are no sentences.
     sim::Seq cause = 0;
     bool is_decision = false;  // the trace shows that a server decided wrongly at `cause`
+    // That decision in a few sentences that stand alone: which server did or omitted what, on which
+    // input, and what a correct Raft does. One of `sentences` has the same text. Empty unless
+    // `is_decision`.
+    std::string decision{};
 };
 
 // Returns the words that mark the sentence about the cause.
