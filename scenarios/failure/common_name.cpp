@@ -1,0 +1,101 @@
+// The table of common names.
+#include "scenarios/failure/common_name.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr CommonName common_name_rows[] = {
+    // Harm
+    {"lost write", "durability", "a write was acknowledged to a client, and is gone"},
+    {"stale read", "", "a read missed a write that had taken effect before the read began"},
+    {"wrong answer", "linearizability.no_order",
+     "a client got an answer that no order of the operations explains"},
+    {"duplicate write", "exactly_once", "a command that a client sent again took effect again"},
+    {"two leaders", "election_safety.two_leaders", "two servers were leader in the same term"},
+    {"reused term", "election_safety.elected_twice", "a server became leader of one term twice"},
+    {"lost commit", "leader_completeness", "a leader lacks an entry that was committed"},
+    {"rewritten log", "leader_append_only", "a leader removed entries from its own log"},
+    {"diverged logs", "log_matching", "logs differ up to an entry with the same index and term"},
+    {"diverged state",
+     "state_machine_safety.different_states state_machine_safety.snapshot_differs",
+     "servers have different data at the same index"},
+    {"conflicting commits", "state_machine_safety.committed_other_entry",
+     "different entries were committed at the same index"},
+    {"wrong apply", "state_machine_safety impossible_state",
+     "a state machine got something other than the next committed entry"},
+    {"wrong snapshot", "impossible_snapshot state_machine_safety.snapshot_not_committed",
+     "a snapshot doesn't hold the committed state at its index"},
+    {"no leader", "recovery.no_leader recovery.no_leader_in_change",
+     "all faults were healed, but the cluster had no leader in time"},
+    {"failed start", "recovery.refused_files start", "a server could not start"},
+    {"stall", "recovery", "the cluster or a server made no progress, although it could have"},
+    {"timeout", "await elect limit", "the scenario waited for something that didn't come in time"},
+    {"crash", "crash exit assertion failure exception invariant",
+     "the code under test panicked, failed an assertion, exited, or reported a fatal error"},
+    {"hang", "hang", "a call into the code under test didn't return"},
+    // Hazards
+    {"unsaved vote", "persisted_before_sent.vote", "a server sent a vote that wasn't on its disk"},
+    {"false acknowledgement", "persisted_before_sent.other_entries",
+     "a follower confirmed the leader's entries, but has other ones"},
+    {"unsaved promise", "persisted_before_sent acknowledged_before_durable",
+     "a server promised something that a crash can still take back"},
+    {"missing quorum", "quorum_recount", "a server led or committed without enough support"},
+    {"miscount", "counts_votes_sent match_is_acknowledged",
+     "a server counted a vote or a copy that nobody gave it"},
+    {"early commit", "commits_own_term_only leader_commits_first",
+     "a server committed an entry that a later leader can still overwrite"},
+    {"malformed log", "contiguous_log impossible_log", "a log has a form that Raft rules out"},
+    {"unsafe truncation", "removes_only_conflicts keeps_committed",
+     "a server removed entries that others may count on"},
+    {"forgotten state", "durable_state_recovered monotonic_term keeps_saved_vote",
+     "a server no longer has a term, a vote, or entries that it had"},
+    {"double vote", "vote_once_per_term", "a server voted for two candidates in one term"},
+    {"unsafe membership",
+     "overlapping_quorums one_change_at_a_time latest_configuration members_as_requested",
+     "a server broke a rule for changing the members"},
+    {"unsafe lease", "exclusive_lease", "a server led while another one had a lease"},
+    {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
+    // Others
+    {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
+    {"adapter error", "adapter", "the adapter broke a rule of whitewater.h"},
+    {"failed expectation", "expect always never outcome must property",
+     "something that the scenario or the test demands wasn't so"},
+};
+
+const CommonName* common_name_for(const std::string& word) {
+    for (const CommonName& row : common_name_rows)
+        if (!word.empty() &&
+            (" " + std::string(row.findings) + " ").find(" " + word + " ") != std::string::npos)
+            return &row;
+    return nullptr;
+}
+
+// The checker uses these words only if it has proven that the value was outdated when the get
+// began. A value that nobody wrote, or a cas that failed, is a wrong answer of another kind.
+bool is_stale_read(const Finding& finding) {
+    return finding.verdict == Verdict::not_linearizable &&
+           finding.sentence.find(", before the get was called at ") != std::string::npos;
+}
+
+}  // namespace
+
+std::span<const CommonName> common_names() {
+    return common_name_rows;
+}
+
+std::string common_name(const Finding& finding) {
+    if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
+    if (is_stale_read(finding)) return "stale read";
+    const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
+    const CommonName* row = common_name_for(finding.id);
+    if (row == nullptr) row = common_name_for(check);
+    // The only voter may lead one term twice. That is advice, and must not sound like the harm.
+    const std::optional<raft::Check> known = raft::check_named(check);
+    const bool is_lighter = known && finding.gravity > check_row(*known).gravity;
+    if (row != nullptr && !is_lighter) return std::string(row->name);
+    if (finding.gravity != raft::Gravity::harm) return std::string(name_of(finding.gravity));
+    return name_of(finding.verdict);
+}
+
+}  // namespace whitewater::scenarios
