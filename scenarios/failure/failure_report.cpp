@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "scenarios/failure/markdown.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
@@ -17,41 +18,11 @@ namespace whitewater::scenarios {
 namespace {
 
 // In bytes. Together with the diagram, they leave more than 10,000 for the calls.
-constexpr std::size_t longest_prose = 1'200;
 constexpr std::size_t largest_scenario = 6'000;
 constexpr std::size_t largest_story = 13'000;
 constexpr std::size_t largest_block = 2'000;
 constexpr std::size_t largest_call_list = 32'000;  // more would hide the rest
 constexpr std::size_t most_other_findings = 3;
-
-// Returns the text on one line, such that Markdown finds no markup in it, and GitHub no mention.
-std::string prose(std::string_view text) {
-    const std::string plain = printable(text);
-    const auto is_letter = [&plain](std::size_t i) {
-        return i < plain.size() && std::isalnum(static_cast<unsigned char>(plain[i])) != 0;
-    };
-    std::string result;
-    for (std::size_t i = 0; i < plain.size(); ++i) {
-        const char c = plain[i];
-        const bool is_in_word = c == '_' && is_letter(i - 1) && is_letter(i + 1);
-        if (!is_in_word && std::string_view("\\`*_[]<>#|&~$").find(c) != std::string_view::npos)
-            result += '\\';
-        result += c;
-        if ((c == '@' || c == '#') && is_letter(i + 1)) result += "&#8203;";
-    }
-    return cut_to(result, longest_prose);
-}
-
-// Returns a block of code. Indenting keeps a line of the text from ending it.
-std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes) {
-    std::string lines;
-    for (const char c : printable_lines(text)) {
-        if (c == '`' && lines.find_last_not_of(' ') == lines.rfind('\n')) lines += "    ";
-        lines += c;
-    }
-    lines = cut_to(lines, most_bytes);
-    return fmt::format("```{}\n{}{}```\n", language, lines, lines.ends_with('\n') ? "" : "\n");
-}
 
 std::string mark_of(const RecordedRun& run) {
     if (has_stopped_itself(run)) return "the server fails here";

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 
+#include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
@@ -171,17 +172,17 @@ struct Explorer {
         const FailureFolder failure = folder.failure(id);
         line.clear();
         page.forget(failure.path());
-        if (std::exchange(last_named, id) != id) print_err("shrinking {}\n", id);
+        if (std::exchange(last_named, id) != id && options.verbose) print_err("shrinking {}\n", id);
         WorkerFolderWriter writer(options, line);
         const auto shrunk = writer.shrink(failure, scenario);
         line.clear();
         if (!shrunk) return;
         // The report states the finding.
-        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
-        if (shrunk->cutoff != scenarios::Cutoff::none) print_err("{}\n\n", cutoff_note(*shrunk));
+        if (options.verbose) print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+        if (shrunk->cutoff != scenarios::Cutoff::none)
+            print_err("{}: {}\n", id, cutoff_note(*shrunk));
         if (scenarios::may_lead_to_harm(id)) writer.add_with_harm(failure, scenario, *shrunk);
         line.clear();
-        if (const std::string note = failure.harm_note(); !note.empty()) print_err("{}\n\n", note);
     }
 
     void write_page() {
@@ -229,13 +230,17 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                         "go on with --resume");
         next = next_step("go on", explorer.command_to_resume());
     }
-    const std::string report = summary.report(next, explorer.coverage());
-    write_file(folder.report_file(), report);
+    Digest digest = summary.digest();
+    if (!next.empty()) digest.next = next;
+    const std::string coverage = explorer.coverage();
+    for (const std::string_view each : scenarios::lines_of(coverage))
+        digest.notes.emplace_back(each);
+    write_file(folder.report_file(), to_text(digest, Length::complete));
     folder.write_times(summary.times());
     explorer.page.write(summary.page(Summary::Stage::ended));
     explorer.page.announce();
     const int code = summary.finish(options.junit_file);
-    print_summary(report);
+    publish(digest, options);
     return code;
 }
 

@@ -41,6 +41,12 @@ std::string command_to_repeat(const Plan& plan, const RunId& run) {
                        option_words(plan.options), words_of_raft(plan));
 }
 
+std::string without_comment(const Plan& plan, std::string command) {
+    const std::string comment = "   # " + printable(plan.raft);
+    if (command.ends_with(comment)) command.resize(command.size() - comment.size());
+    return command;
+}
+
 std::string next_step(std::string_view purpose, const std::string& command) {
     return fmt::format("next, {}\n  {}\n", purpose, printable(command));
 }

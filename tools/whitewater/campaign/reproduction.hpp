@@ -17,6 +17,9 @@ std::string command_to_repeat(const Plan& plan, const RunId& run);
 // Returns the command that repeats the run in a trace, which holds its scenario and its settings.
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace);
 
+// Returns one of these commands without the comment that names the plan's Raft.
+std::string without_comment(const Plan& plan, std::string command);
+
 // Returns the lines that suggest a command. `purpose` is an imperative.
 std::string next_step(std::string_view purpose, const std::string& command);
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "scenarios/failure/common_name.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/trace/json.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -107,11 +108,27 @@ kv::Explanation explanation_of(const sim::Trace& trace) {
     return std::move(judged.value().explanation);
 }
 
+RunResult without_bookkeeping(RunResult result) {
+    result.exemptions.clear();
+    if (!result.stacks.empty()) result.stacks = "--verbose lists them";
+    for (scenarios::Finding& each : result.findings) each.signature = each.id;
+    return result;
+}
+
 void print_failure(const Scenario& scenario, const RunResult& result, const std::string& command,
                    const sim::Trace* trace) {
     const kv::Explanation explanation =
         trace != nullptr ? explanation_of(*trace) : kv::Explanation();
-    print_wrapped(failure_lines(scenario, result, explanation));
+    std::string lines = failure_lines(scenario, result, explanation);
+    // The runner, which also runs in the page, doesn't have the table of common names.
+    const scenarios::Finding& first = result.findings.front();
+    const std::string heading = fmt::format("\n  {}: {}", name_of(result.verdict), first.name);
+    const std::string name = common_name(first);
+    if (const std::size_t at = lines.find(heading);
+        at != std::string::npos && heading.find(name) == std::string::npos &&
+        first.verdict != scenarios::Verdict::expectation)
+        lines.insert(at + heading.size(), " (" + name + ")");
+    print_wrapped(lines);
     if (trace != nullptr) print_lines(to_text(explanation, *trace, title_of_explanation(true)));
     print_wrapped("reproduce with\n  " + command + "\n");
 }

@@ -55,6 +55,10 @@ std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);
 
+// Leaves out what only --verbose prints of a run: its signature, the stacks of its threads, and
+// the exemptions, which the summary counts.
+scenarios::RunResult without_bookkeeping(scenarios::RunResult result);
+
 // Prints the failure, how it happened, and the command that repeats it. Each finding appears once.
 // If `trace` is null, there is no explanation.
 void print_failure(const scenarios::Scenario& scenario, const scenarios::RunResult& result,

@@ -41,19 +41,30 @@ class Runner {
         if (const std::string names = files_.unwritten(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
-        // A single run has listed its own exemptions.
-        const bool has_listed = summary_.total().runs == 1 &&
-                                summary_.total().ended + summary_.total().inapplicable == 0 &&
-                                !options_.quiet && !options_.json && !has_expected_;
-        const std::string exemptions = has_listed ? "" : summary_.exemptions();
-        if (options_.json)
-            print_err_wrapped(exemptions + summary_.conclusion());
-        else
-            print_summary(exemptions + summary_.conclusion({true, next_}));
+        Digest digest = summary_.digest();
+        write_markdown(digest, options_);
+        if (prints_runs()) digest = summary_.digest_after_runs();
+        digest.next = options_.json ? "" : next_;
+        print_digest(digest, options_);
         return code;
     }
 
   private:
+    // A line for each of many scenarios would bury the result, so then the summary says it all.
+    bool is_crowded() const {
+        constexpr std::size_t few = 10;
+        return options_.scenarios.size() > few && !options_.verbose && !options_.explain &&
+               !options_.quiet;
+    }
+    bool prints_runs() const { return !options_.json && !is_crowded(); }
+    bool prints_details() const {
+        return !options_.quiet && (options_.verbose || options_.scenarios.size() == 1);
+    }
+    RunResult to_print(const RunResult& result) const {
+        if (!options_.verbose) return without_bookkeeping(result);
+        return is_many() ? without_skipped(result) : result;
+    }
+
     Campaign campaign() {
         std::vector<SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
@@ -97,7 +108,7 @@ class Runner {
 
     // On a terminal, the line of progress does this.
     void announce() const {
-        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet &&
+        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet && !is_crowded() &&
             !ProgressLine::is_visible())
             print_err("{}: {}\n", name(), to_text(seeds()));
     }
@@ -138,6 +149,7 @@ class Runner {
     void count(const RunResult& result) {
         RunResult counted = result;
         if (expects_violation()) excuse_expected(scenario(), counted);
+        const std::size_t ways = summary_.total().failures.size();
         const bool is_new = summary_.add(current_, counted, {reproduction(result)});
         if (!first_expected_ && tally().exemptions.contains(scenarios::expected_violation)) {
             first_expected_ = result;
@@ -146,11 +158,14 @@ class Runner {
         if (!is_new) return;
         write_files(result, RunFiles::Rank::failed);
         if (!options_.out_folder.empty()) leave_folder(result);
-        if (options_.json) return;
-        progress_.clear();
-        const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
-        print_failure(scenario(), result, reproduction(result), trace ? &*trace : nullptr);
         if (next_.empty()) next_ = next_after(result);
+        progress_.clear();
+        if (is_crowded() && summary_.total().failures.size() > ways)
+            print_err("seed {} of {} fails: {}\n", result.seed, name(), result.findings[0].id);
+        if (!prints_runs()) return;
+        const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
+        print_failure(scenario(), to_print(result), reproduction(result),
+                      trace ? &*trace : nullptr);
         flush_output();  // before the next messages on standard error
     }
 
@@ -224,7 +239,7 @@ class Runner {
         if (expects_violation() && tally().failed == 0) {
             if (first_expected_) return conclude_expected(*first_expected_);
             if (!is_interrupted) conclude_unmet();
-        } else if (options_.json) {
+        } else if (!prints_runs()) {
             return;
         } else if (tally().runs > 1 || is_interrupted) {
             const char* verdict = is_interrupted        ? "interrupted"
@@ -241,7 +256,10 @@ class Runner {
                       last.findings.front().sentence);
         } else if (tally().failed == 0) {
             print_out("{}\n", headline(scenario(), last));
-            if (!options_.quiet) print_wrapped(details(is_many() ? without_skipped(last) : last));
+            if (prints_details())
+                print_wrapped(details(to_print(last)));
+            else if (!options_.quiet)
+                for (const std::string& each : last.warnings) print_out("  warning: {}\n", each);
             explain(last.seed);
         }
     }
@@ -252,19 +270,18 @@ class Runner {
         summary_.add({scenarios::make_finding(Verdict::expectation, "must.not_violated", sentence),
                       current_,
                       {command_to_run(options_, name(), seeds())}});
-        if (!options_.json) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
+        if (prints_runs()) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 
     void conclude_expected(const RunResult& first) {
-        has_expected_ = true;
-        if (options_.json) return;
+        if (!prints_runs()) return;
         print_out("passed  {}  violated {} as expected, first with seed {} ({} of {} runs)\n",
                   name(), scenario().setup.must->property, first.seed,
                   tally().exemptions.at(scenarios::expected_violation).runs, tally().runs);
-        if (!options_.quiet && !options_.explain)
+        if (prints_details() && !options_.explain)
             print_out("  {}\n", first.findings.front().sentence);
         explain(first.seed);
-        if (!options_.quiet) print_out("reproduce with\n  {}\n", reproduction(first));
+        if (prints_details()) print_out("reproduce with\n  {}\n", reproduction(first));
     }
 
     std::string reproduction(const RunResult& result) const {
@@ -279,7 +296,6 @@ class Runner {
     std::set<std::string> folders_;  // of failures
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
-    bool has_expected_ = false;                // in any scenario
     std::string next_;                         // the suggestion after the first failure
     Stopwatch watch_;
     ProgressLine progress_;

@@ -20,7 +20,6 @@ struct RunCommandOptions : SimulationOptions {
     std::string junit_file;  // the results for a CI server
     std::string out_folder;  // for the folders of failures; empty: there are none
     bool explain = false;    // explain failures step by step
-    bool json = false;
     bool quiet = false;
 };
 

@@ -142,6 +142,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     if (given.count("raft-option") != 0)
         read_raft_options(given["raft-option"].as<Words>(), options, errors);
     read_counts(parsed, options, errors);
+    static_cast<DigestOptions&>(options) = digest_options_in(parsed);
     if (given.count("known") != 0) {
         const Words known = given["known"].as<Words>();
         options.known = {known.begin(), known.end()};

@@ -14,6 +14,7 @@
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/campaign/workers/crew.hpp"
 #include "tools/whitewater/guest/guest.hpp"
+#include "tools/whitewater/report/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -32,7 +33,7 @@ struct VerdictOptions : scenarios::SavedOptions {
 
 using scenarios::raft_option_in;
 
-struct SimulationOptions : VerdictOptions {
+struct SimulationOptions : VerdictOptions, DigestOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
     std::shared_ptr<Crew> crew;                  // keeps its program alive; null if it is none
     Guest::Terms terms;                          // on which choose_raft() opens it

@@ -34,6 +34,7 @@ void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
                  folder.failure(result.findings[0].id).path()};
     add(record.run.scenario, result, leads);
     for (const std::string& fault : record.faults) ++faults_[fault];
+    is_search_ = true;
     if (record.is_watched) ++watched_;
     add_costs(record);
 }

@@ -4,18 +4,14 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "scenarios/judge/judge.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
+#include "tools/whitewater/report/digest.hpp"
 #include "tools/whitewater/report/junit.hpp"
 
 namespace whitewater::tools {
-
-// The lowest one is the failure to look at first: one that a client has seen, or else the gravest.
-using Urgency = std::tuple<bool, scenarios::Verdict, raft::Gravity>;
-Urgency urgency_of(const scenarios::Finding& finding);
 
 struct CampaignPage;
 
@@ -26,12 +22,6 @@ struct Problem {
     Words leads{};           // the command that repeats it, and its folder if it has one
     std::uint64_t runs = 0;  // 0: only all runs together show it
     std::uint64_t seed = 0;  // of the first run
-};
-
-// How the text of a summary ends.
-struct Ending {
-    bool has_printed_failures = false;  // those of runs; then their sentences aren't repeated
-    std::string next{};                 // the lines that suggest a command
 };
 
 class Summary {
@@ -60,13 +50,10 @@ class Summary {
 
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
-    // Returns the report of a search: what its runs have tested, and then the next two parts.
-    // Without `next`, it suggests to explain the worst failure.
-    std::string report(std::string next = "", const std::string& coverage = "") const;
-    std::string exemptions() const;
-    // Returns the checks that ran, advice, what was left out, the list of failures, and a last line
-    // with the verdict.
-    std::string conclusion(const Ending& ending = {}) const;
+    // Returns the result, which suggests to explain the worst failure that has a folder.
+    Digest digest() const;
+    // Returns what is left to say if the runs have been printed.
+    Digest digest_after_runs() const;
     // While a search is running, nobody knows what its runs will lack, so the page doesn't say.
     enum class Stage : std::uint8_t { running, ended };
     // REQUIRES: all runs were added with their folder.
@@ -91,10 +78,18 @@ class Summary {
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
     std::string run_name(const RunId& run) const;
-    std::string line_of(const Problem& problem, const Ending& ending = {}) const;
-    std::string lines_of(const std::vector<Problem>& alike, const Ending& ending) const;
-    void add_findings_of_runs(CampaignPage& page) const;
-    void add_findings_of_campaign(CampaignPage& page) const;
+    ListedFailure listed(const Problem& problem) const;
+    // Decides which problems are one failure, for the terminal, Markdown, JSON, and the page.
+    std::vector<ListedFailure> grouped(const std::vector<Problem>& problems) const;
+    // Returns these groups with their advice, and the known findings, the worst first.
+    std::vector<ListedFailure> failures(Stage stage) const;
+    void add_remarks(Digest& digest) const;
+    void add_notes(Digest& digest) const;
+    Words warnings() const;
+    std::string details_of_search() const;
+    std::string details() const;
+    std::string line_of(const Problem& problem) const;
+    void add_findings(CampaignPage& page, Stage stage) const;
     void add_budgets(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
     JunitCase case_of_scenario(std::size_t index, const std::vector<Problem>& all) const;
@@ -110,14 +105,12 @@ class Summary {
     std::optional<Problem> gap_;
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
     std::vector<OfBudget> budgets_{scenarios::all_budgets().size()};
+    bool is_search_ = false;                       // the runs came with their faults and costs
     bool has_ended_early_ = false;                 // a shard has, because of a budget
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
     std::uint64_t watched_ = 0;                    // runs of our own Raft whose features are known
     std::uint64_t simulated_us_ = 0;
 };
-
-// Prints a report or a conclusion. With colors, a rule and an empty line set it off.
-void print_summary(const std::string& text);
 
 // Returns ", 3 ended by a known finding", or an empty string if no run did.
 std::string ended_runs(const scenarios::Tally& tally);

@@ -1,22 +1,14 @@
-// Describes the summary of a campaign for people and for CI servers.
+// Describes a campaign in full, for --verbose and for CI servers.
 #include <fmt/ranges.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <tuple>
 
 #include "scenarios/judge/substance.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
-#include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::all_budgets;
-using scenarios::Verdict;
 
 namespace {
 
@@ -38,13 +30,6 @@ std::string indented(const Words& lines) {
     std::string text;
     for (const std::string& line : lines) text += "  " + printable(line) + "\n";
     return text;
-}
-
-// In a campaign with a folder, the second lead of a failed run is the folder of its failure.
-std::string harm_line(const Problem& problem) {
-    const std::string note =
-        problem.leads.size() < 2 ? "" : FailureFolder(problem.leads.back()).harm_note();
-    return note.empty() ? "" : indented({note});
 }
 
 std::string seed_of(RunId run) {
@@ -71,9 +56,7 @@ std::string left_out_lines(const Plan& plan) {
     std::string text;
     for (const auto& [reason, names] : by_reason)
         text += printable(fmt::format("not applicable to {}: {}: {}", plan.raft_title,
-                                      names.size() <= 3 ? fmt::format("{}", fmt::join(names, ", "))
-                                                        : counted(names.size(), "scenario"),
-                                      reason)) +
+                                      fmt::join(names, ", "), reason)) +
                 "\n";
     return text;
 }
@@ -85,58 +68,48 @@ std::string Summary::run_name(const RunId& run) const {
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
 
-std::string Summary::line_of(const Problem& problem, const Ending& ending) const {
+std::string Summary::line_of(const Problem& problem) const {
     std::string what = scenarios::name_of(problem.finding.verdict);
     if (problem.runs > 0)
         what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
                             run_name({problem.seed, *problem.scenario}));
     else if (problem.scenario)
         what += " in " + plan_.name_of_scenario(*problem.scenario);
-    const bool is_said = ending.has_printed_failures && problem.runs > 0;
-    return indented({is_said ? what : what + ": " + problem.finding.sentence});
+    return indented({what + ": " + problem.finding.sentence});
 }
 
-Urgency urgency_of(const scenarios::Finding& finding) {
-    const std::optional<raft::Check> check = raft::check_named(raft::check_in(finding.id));
-    const bool is_seen = check == raft::Check::durability || check == raft::Check::linearizability;
-    return {!is_seen, finding.verdict, finding.gravity};
-}
-
-std::string Summary::report(std::string next, const std::string& coverage) const {
-    Words faults;
-    for (const auto& [kind, runs] : faults_) faults.push_back(kind);
-    std::string text =
-        faults.empty() ? "no fault took effect\n" : list_line("faults that took effect", faults);
-    text += fmt::format("operations that were answered: {}\n", total_.answered);
-    Words unjudged;
-    for (std::size_t i = 0; i < budgets_.size(); ++i)
-        if (!is_judged(i)) unjudged.emplace_back(all_budgets()[i].name);
-    if (constexpr std::size_t most = 9; unjudged.size() > most + 1) {
-        unjudged[most] = fmt::format("and {} more on the campaign's page", unjudged.size() - most);
-        unjudged.resize(most + 1);
-    }
-    if (total_.failed == 0) text += list_line("budgets with too few cases to judge", unjudged);
+Words Summary::warnings() const {
+    Words all;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)
-            text += fmt::format("{}: warning, in every run: {}\n",
-                                printable(plan_.scenarios[i].name), printable(warning));
-    const auto order = [](const auto& each) {
-        const auto& [example, first, runs] = each.second;
-        return std::pair(urgency_of(example), first);
-    };
-    const auto worst =
-        std::min_element(total_.failures.begin(), total_.failures.end(),
-                         [&](const auto& a, const auto& b) { return order(a) < order(b); });
-    if (next.empty() && worst != total_.failures.end())
-        next = next_step_to_explain("whitewater replay " +
-                                    shell_word(leads_.at(worst->second.first).back()));
-    return text + exemptions() + coverage + conclusion({.next = next});
+            all.push_back(
+                fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
+    return all;
 }
 
-std::string Summary::exemptions() const {
-    std::string text = exemption_counts(total_, [this](RunId run) { return run_name(run); });
-    for (const scenarios::Exemption& each : judge_together().exemptions) text += line_for(each);
-    return text;
+std::string Summary::details_of_search() const {
+    Words faults;
+    for (const auto& [kind, runs] : faults_) faults.push_back(kind);
+    Words unjudged;
+    for (std::size_t i = 0; i < budgets_.size(); ++i)
+        if (!is_judged(i) && total_.failed == 0) unjudged.emplace_back(all_budgets()[i].name);
+    return list_line("faults that took effect", faults) +
+           fmt::format("operations that were answered: {}\n", total_.answered) +
+           list_line("budgets with too few cases to judge", unjudged);
+}
+
+std::string Summary::details() const {
+    const auto name = [this](RunId run) { return run_name(run); };
+    const scenarios::RunResult together = judge_together();
+    std::string text = is_search_ ? details_of_search() : "";
+    for (const std::string& warning : warnings()) text += printable(warning) + "\n";
+    text += exemption_counts(total_, name);
+    for (const scenarios::Exemption& each : together.exemptions) text += line_for(each);
+    text += coverage_and_advice(total_, name);
+    for (const scenarios::Finding& each : together.advice) text += line_for(each);
+    if (!together.advice.empty() || !total_.advice.empty())
+        text += "  advice breaks no promise of Raft, and fails only with --fail-on advice\n";
+    return text + left_out_lines(plan_);
 }
 
 std::string Summary::figures() const {
@@ -144,50 +117,6 @@ std::string Summary::figures() const {
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
                        ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));
-}
-
-// Returns a line for each of the first scenarios with one ID, and only the names of the others.
-std::string Summary::lines_of(const std::vector<Problem>& alike, const Ending& ending) const {
-    constexpr std::size_t most = 3;
-    std::string text;
-    std::size_t count = 0;
-    Words others;
-    for (const Problem& problem : alike) {
-        if (++count <= most || !problem.scenario)
-            text += line_of(problem, ending);
-        else
-            others.push_back(plan_.name_of_scenario(*problem.scenario));
-    }
-    if (others.empty()) return text;
-    return text + indented({fmt::format("also in {}", fmt::join(others, ", "))});
-}
-
-// Each ID has its scenarios, and then the leads of its first run.
-std::string Summary::conclusion(const Ending& ending) const {
-    std::string text = coverage_and_advice(total_, [this](RunId run) { return run_name(run); });
-    const std::vector<scenarios::Finding> advice = judge_together().advice;
-    for (const scenarios::Finding& each : advice) text += line_for(each);
-    if (!advice.empty() || !total_.advice.empty())
-        text += "  advice breaks no promise of Raft, and fails only with --fail-on advice\n";
-    text += left_out_lines(plan_);
-    std::vector<std::vector<Problem>> groups;
-    std::map<std::string, std::size_t> positions;  // in `groups`, by ID
-    for (const Problem& problem : problems()) {
-        // After a single run, the list would only repeat what stands right above it.
-        if (ending.has_printed_failures && total_.runs == 1 && problem.runs > 0) continue;
-        const auto [position, is_new] = positions.emplace(problem.finding.id, groups.size());
-        (is_new ? groups.emplace_back() : groups[position->second]).push_back(problem);
-    }
-    for (const std::vector<Problem>& alike : groups)
-        text += printable(alike.front().finding.id) + "\n" + lines_of(alike, ending) +
-                harm_line(alike.front()) + indented(alike.front().leads);
-    text += ending.next;
-    const Verdict worst = verdict();
-    const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;
-    text +=
-        fmt::format("{}{}: {}", has_failed ? "FAILED  " : "", scenarios::name_of(worst), figures());
-    if (plan_.left_out.empty()) return text + "\n";
-    return text + fmt::format("; {} not applicable\n", counted(plan_.left_out.size(), "scenario"));
 }
 
 std::string Summary::notes_on(std::size_t scenario) const {
@@ -259,22 +188,9 @@ std::string Summary::junit() const {
     return junit_text(plan_.raft_name.empty() ? "whitewater" : plan_.raft_name, cases);
 }
 
-void print_summary(const std::string& text) {
-    if (!has_colors(STDOUT_FILENO)) return print_wrapped(text);
-    print_bytes("\n" + painted("────────────", Style::faint) + "\n");
-    const std::size_t total = text.rfind('\n', text.size() - 2) + 1;
-    print_wrapped(text.substr(0, total) + (total == 0 ? "" : "\n") + text.substr(total));
-}
-
 std::string ended_runs(const scenarios::Tally& tally) {
     return (tally.ended == 0 ? "" : fmt::format(", {} ended by a known finding", tally.ended)) +
            (tally.inapplicable == 0 ? "" : fmt::format(", {} not applicable", tally.inapplicable));
-}
-
-int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {
-    const Plan plan = plan_of(options, {});
-    print_wrapped(Summary(plan).conclusion());
-    return Summary(plan).finish(junit_file);
 }
 
 }  // namespace whitewater::tools

@@ -37,6 +37,7 @@ po::options_description explore_options() {
     add("no-shrink", "save failures without shrinking them");
     add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
     add("print", "only print the scenario of the first run");
+    add_digest_options(options);
     add_simulation_options(options);
     return options;
 }
@@ -83,13 +84,17 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     return errors;
 }
 
-// Returns the mistakes in the name of the JUnit file, which must not replace `inputs` or a
-// scenario.
-std::vector<Diagnostic> junit_errors(const Parsed& parsed, Words inputs) {
-    if (!is_given(parsed, "junit")) return {};
+// Returns the mistakes in the names of the JUnit and Markdown files, which must not replace
+// `inputs` or a scenario.
+std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
+    std::vector<OutputFile> outputs;
+    for (const char* name : {"junit", "markdown"})
+        if (is_given(parsed, name))
+            outputs.push_back({std::string("--") + name, text_of(parsed, name)});
+    if (outputs.empty()) return {};
     const Words files = paths_of(find_scenarios(parsed.files).value());
     inputs.insert(inputs.end(), files.begin(), files.end());
-    return output_errors(inputs, {{"--junit", text_of(parsed, "junit")}});
+    return output_errors(inputs, outputs);
 }
 
 // Adds the scenarios and the Raft to the plan. Returns the exit code if there is nothing to run.
@@ -101,7 +106,7 @@ std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options,
     if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
     plan = plan_of(options, loaded.value(), plan);
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
-        if (const auto errors = junit_errors(parsed, {}); !errors.empty())
+        if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
             return report_errors(errors);
         return report_nothing_applicable(options, options.junit_file);
     }
@@ -170,7 +175,7 @@ int explore_command(const Words& words) {
     catch_interrupts();
     CampaignFolder folder(folder_for(parsed));
     if (const auto error = folder.lock()) return report_errors({*error});
-    if (const auto errors = junit_errors(parsed, folder.own_files()); !errors.empty())
+    if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
         return report_errors(errors);
     return run_search(plan, runs.value(), folder, options);
 }

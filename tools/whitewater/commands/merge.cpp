@@ -71,8 +71,7 @@ Result<Words> shards_in(const Words& paths) {
 
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
-int merge_shards(const Words& folders, const std::string& junit_file,
-                 const std::string& html_file) {
+int merge_shards(const Words& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
     Summary summary(first.value());
@@ -99,13 +98,14 @@ int merge_shards(const Words& folders, const std::string& junit_file,
     if (!missing.empty())
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
+    const std::string html_file = text_of(parsed, "html");
     PageFile page = html_file.empty()
                         ? PageFile("whitewater-out/index.html", PageFile::Name::by_default)
                         : PageFile(html_file, PageFile::Name::given);
     page.write(summary.page(Summary::Stage::ended));
     page.announce();
-    const int code = summary.finish(junit_file);
-    print_summary(summary.report());
+    const int code = summary.finish(text_of(parsed, "junit"));
+    publish(summary.digest(), digest_options_in(parsed));
     return code;
 }
 
@@ -117,6 +117,7 @@ int merge_command(const Words& words) {
                           "write the results for a CI server, as JUnit XML")(
         "html", po::value<std::string>()->value_name("FILE"),
         "write the campaign's page to this file (default: whitewater-out/index.html)");
+    add_digest_options(options);
     Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
                     "Prints one report for the folders that 'whitewater explore --shard' wrote. "
@@ -124,7 +125,7 @@ int merge_command(const Words& words) {
                     "The campaign doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     std::vector<OutputFile> outputs;
-    for (const char* name : {"junit", "html"})
+    for (const char* name : {"junit", "html", "markdown"})
         if (parsed.options.count(name) != 0)
             outputs.push_back({std::string("--") + name, text_of(parsed, name)});
     const Result<Words> shards = shards_in(parsed.files);
@@ -133,7 +134,7 @@ int merge_command(const Words& words) {
         if (const auto errors = output_errors(CampaignFolder(path).own_files(), outputs);
             !errors.empty())
             return report_errors(errors);
-    return merge_shards(shards.value(), text_of(parsed, "junit"), text_of(parsed, "html"));
+    return merge_shards(shards.value(), parsed);
 }
 
 }  // namespace whitewater::tools

@@ -23,6 +23,7 @@ po::options_description replay_options() {
         "wrong decision: gdb --args whitewater replay FOLDER --debug")(
         "stop-at", po::value<std::string>()->value_name("EVENT"),
         "do the same before the call in which this event happens");
+    add_verbose_option(options);
     add_simulation_options(options);
     return options;
 }

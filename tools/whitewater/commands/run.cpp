@@ -31,8 +31,8 @@ po::options_description run_options() {
         "explain",
         "explain step by step how a failure happened or, if the run passed, what happened to the "
         "unconfirmed writes; with --json, add this to the run's line")(
-        "json", "print one line of JSON per run on standard output")(
-        "quiet,q", "print only one line for each scenario that passes");
+        "quiet,q", "print exactly one line for each scenario that passes");
+    add_digest_options(options, "print one line of JSON per run on standard output");
     add_simulation_options(options);
     return options;
 }
@@ -48,7 +48,6 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
     options.out_folder = text_of(parsed, "out");
     if (given.count("out") != 0 && options.out_folder.empty())
         errors.push_back(about("--out", "the name of the folder is empty"));
-    options.json = given.count("json") != 0;
     options.explain = given.count("explain") != 0;
     options.twice = given.count("twice") != 0;
     options.quiet = given.count("quiet") != 0;
@@ -59,7 +58,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
 std::vector<Diagnostic> clashes(const po::variables_map& given,
                                 const std::vector<ScenarioFile>& files) {
     std::vector<OutputFile> outputs;
-    for (const char* name : {"trace", "html", "junit"})
+    for (const char* name : {"trace", "html", "junit", "markdown"})
         if (given.count(name) != 0)
             outputs.push_back({std::string("--") + name, given[name].as<std::string>()});
     return output_errors(paths_of(files), outputs);

@@ -24,6 +24,7 @@ constexpr std::size_t share_of_kind = 60'000;  // for the findings of one kind, 
 constexpr std::size_t share_of_list = 10'000;
 constexpr std::size_t share_of_steps = 20'000;
 constexpr std::size_t longest_name = 300;
+constexpr std::size_t longest_fact = 600;
 constexpr std::size_t longest_sentence = 2'000;
 constexpr std::size_t longest_scenario = 8'000;
 
@@ -142,13 +143,19 @@ class FindingList {
     std::size_t size_without_stories() const { return list_.size() - size_of_stories_; }
 
     void add(const CampaignPage::Finding& finding) {
+        const bool has_title = !finding.title.empty() && finding.title != finding.id;
+        std::string facts;
+        for (const std::string& fact : finding.facts)
+            facts += "<span class=\"fact\">" + html_of(fact, longest_fact) + "</span>";
         list_ += fmt::format(
-            "<details class=\"{0}\"{1}><summary><span class=\"kind\">{0}</span> <code>{2}</code> "
-            "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span></summary>\n"
+            "<details class=\"{0}\"{1}><summary><span class=\"kind\">{0}</span> {5}"
+            "<code>{2}</code> "
+            "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span>{6}</summary>\n"
             "<div class=\"story\">",
             kind_names[static_cast<std::size_t>(finding.kind)], list_.empty() ? " open" : "",
             html_of(finding.id, longest_name), rate_of(finding, page_.runs),
-            html_of(finding.sentence));
+            html_of(finding.sentence),
+            has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts);
         if (!finding.folder.empty()) add_story(finding.folder);
         list_ += finding.command.empty()
                      ? "<p class=\"quiet\">No single run shows this.</p>"
@@ -198,13 +205,15 @@ std::string section_of(const CampaignPage::Coverage& coverage) {
     if (coverage.never.empty() && coverage.exercised.empty())
         return fmt::format("<section><h2>{}</h2><p class=\"quiet\">{}</p></section>\n",
                            html_of(coverage.title), html_of(coverage.note));
+    std::string panel =
+        fmt::format("<div class=\"panel\">{}{}</div>", group_of("never", "Never", coverage.never),
+                    group_of("exercised", "Exercised", coverage.exercised));
+    if (coverage.is_folded)
+        panel = "<details><summary>Show each of them</summary>" + panel + "</details>";
     return fmt::format(
-        "<section><h2>{}: {} of {} exercised</h2>\n"
-        "<div class=\"panel\">{}{}</div><p class=\"quiet\">{}</p></section>\n",
+        "<section><h2>{}: {} of {} exercised</h2>\n{}<p class=\"quiet\">{}</p></section>\n",
         html_of(coverage.title), coverage.exercised.size(),
-        coverage.exercised.size() + coverage.never.size(),
-        group_of("never", "Never", coverage.never),
-        group_of("exercised", "Exercised", coverage.exercised), html_of(coverage.note));
+        coverage.exercised.size() + coverage.never.size(), panel, html_of(coverage.note));
 }
 
 }  // namespace

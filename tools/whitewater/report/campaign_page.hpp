@@ -24,6 +24,8 @@ struct CampaignPage {
         std::string first_run{};  // "seed 2"
         std::string command{};    // that repeats the first run
         std::string folder{};
+        std::string title{};  // its common name
+        Words facts{};        // about its cause
     };
 
     // A check, a fault, or a feature.
@@ -36,6 +38,7 @@ struct CampaignPage {
         std::string note;
         std::vector<Item> never{};
         std::vector<Item> exercised{};
+        bool is_folded = false;  // until somebody clicks on it
     };
 
     enum class State : std::uint8_t { passed, failed, unfinished };

@@ -25,7 +25,7 @@ pre { margin: 0; padding: 10px 12px; border-radius: 6px; background: var(--lane)
   white-space: pre-wrap; }
 .command { user-select: all; }
 .figures { font-size: 16px; }
-.quiet, .rate, dd { color: var(--quiet); }
+.quiet, .rate, .fact, dd { color: var(--quiet); }
 .failed, .harm { --tone: var(--bad); }
 .unfinished, .hazard, .never { --tone: var(--warning); }
 .passed, .exercised { --tone: var(--good); }
@@ -47,10 +47,11 @@ summary { position: relative; display: flex; flex-wrap: wrap; gap: 2px 10px; ali
 summary::before { content: ""; position: absolute; left: 13px; top: 17px; width: 6px; height: 6px;
   border: solid var(--quiet); border-width: 0 2px 2px 0; rotate: -45deg; }
 [open] > summary::before { rotate: 45deg; }
-summary code { flex: 1 1 16em; font-weight: bold; }
+summary code { flex: 1 1 16em; }
+details .panel { margin: 0; border: 0; }
 .kind { width: 66px; border: 1px solid; border-radius: 10px; color: var(--tone); font-size: 12px;
   text-align: center; }
-.sentence { flex-basis: 100%; }
+.sentence, .fact { flex-basis: 100%; }
 .story, .panel { padding: 4px 14px 14px; }
 .story { border-top: 1px solid var(--line); }
 .links { margin-top: 10px; }

@@ -57,7 +57,9 @@ class Replay {
             show(shown, result, command);
             summary.add(0, result, {command});
         }
-        print_summary(summary.conclusion({true, next_}));
+        Digest digest = summary.digest_after_runs();
+        digest.next = next_;
+        print_digest(digest, options_);
         return summary.finish("");
     }
 
@@ -143,10 +145,14 @@ class Replay {
         const Bytes binary = needs_trace ? trace_alone(scenario, options_) : Bytes();
         const bool explains = options_.explain && !binary.empty();
         const sim::Trace trace = explains ? trace_in(binary) : sim::Trace();
+        RunResult printed = options_.verbose ? result : without_bookkeeping(result);
+        // A folder of version 1 has no ID, so scripts for it look for the signature.
+        if (has_failed && result.findings.front().signature == failure_.saved.id)
+            printed.findings.front().signature = failure_.saved.id;
         if (has_failed)
-            print_failure(scenario, result, command, explains ? &trace : nullptr);
+            print_failure(scenario, printed, command, explains ? &trace : nullptr);
         else
-            print_wrapped(headline(scenario, result) + "\n" + exemption_lines(result.exemptions));
+            print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain) next_ = next_step_to_explain(command);

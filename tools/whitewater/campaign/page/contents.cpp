@@ -1,8 +1,6 @@
 // Collects what the page of a campaign says from its summary.
 #include <fmt/ranges.h>
 
-#include <algorithm>
-
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
@@ -20,22 +18,6 @@ CampaignPage::Kind kind_on_page(const scenarios::Finding& finding) {
     if (gravity_of(finding).empty()) return other;
     if (finding.gravity == raft::Gravity::advice) return advice;
     return finding.gravity == raft::Gravity::harm ? harm : hazard;
-}
-
-bool is_known_finding(const scenarios::Exemption& exemption) {
-    return exemption.id.starts_with("known.");
-}
-
-std::string known_sentence(const scenarios::Tally& tally, const std::string& id) {
-    std::string sentence = "It doesn't fail the campaign, because --known names it.";
-    const auto found = tally.consequences.find(id);
-    if (found == tally.consequences.end()) return sentence;
-    for (const auto& [other, group] : found->second)
-        sentence += other == scenarios::rest_of_run
-                        ? fmt::format(" It ended {}.", counted(group.runs, "run"))
-                        : fmt::format(" It led to {} in {}.", group.example.what,
-                                      counted(group.runs, "run"));
-    return sentence;
 }
 
 Words facts_of(const Plan& plan) {
@@ -113,49 +95,28 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
 
 }  // namespace
 
-void Summary::add_findings_of_runs(CampaignPage& page) const {
-    const auto add = [&](CampaignPage::Finding finding, const auto& group) {
-        finding.runs = group.runs;
-        finding.first_run = run_name(group.first);
-        finding.command = command_to_repeat(plan_, group.first);
-        page.findings.push_back(std::move(finding));
-    };
-    for (const auto& [id, group] : total_.failures) {
-        add({kind_on_page(group.example), id, group.example.sentence}, group);
-        page.findings.back().folder = leads_.at(group.first).back();
+void Summary::add_findings(CampaignPage& page, Stage stage) const {
+    using enum CampaignPage::Kind;
+    for (ListedFailure& each : failures(stage)) {
+        each.harm.clear();  // the story has it
+        Words facts = facts_about(each, Length::complete);
+        for (const std::string& fact : {each.reason, each.link})
+            if (!fact.empty()) facts.push_back(fact);
+        page.findings.push_back({each.fails() ? kind_on_page(each.finding) : known, each.finding.id,
+                                 each.finding.sentence, each.runs, each.first_run, each.command,
+                                 each.folder, title_of(each), facts});
     }
     for (const auto& [id, group] : total_.advice)
-        add({CampaignPage::Kind::advice, id, group.example.sentence}, group);
-    for (const auto& [id, group] : total_.exemptions) {
-        const scenarios::Exemption& first = group.example;
-        if (is_known_finding(first))
-            add({CampaignPage::Kind::known, id.substr(id.find('.') + 1),
-                 known_sentence(total_, id)},
-                group);
-        else if (!id.starts_with("not_checked."))
+        page.findings.push_back({advice, id, group.example.sentence, group.runs,
+                                 run_name(group.first), command_to_repeat(plan_, group.first)});
+    if (stage == Stage::ended)
+        for (const scenarios::Finding& each : judge_together().advice)
+            page.findings.push_back({advice, each.id, each.sentence});
+    for (const auto& [id, group] : total_.exemptions)
+        if (!id.starts_with("known.") && !id.starts_with("not_checked."))
             page.exemptions.push_back(
                 {id, fmt::format("{}, first with {}: {}, because {}", counted(group.runs, "run"),
-                                 run_name(group.first), first.what, first.reason)});
-    }
-    std::stable_sort(page.findings.begin(), page.findings.end(),
-                     [](const auto& a, const auto& b) { return a.runs > b.runs; });
-}
-
-void Summary::add_findings_of_campaign(CampaignPage& page) const {
-    for (const Problem& problem : problems()) {
-        if (problem.runs > 0) continue;
-        const std::string place =
-            problem.scenario ? plan_.name_of_scenario(*problem.scenario) + ": " : "";
-        page.findings.push_back(
-            {kind_on_page(problem.finding), problem.finding.id, place + problem.finding.sentence});
-        if (!problem.leads.empty()) page.findings.back().command = problem.leads.front();
-    }
-    const scenarios::RunResult together = judge_together();
-    for (const scenarios::Finding& each : together.advice)
-        page.findings.push_back({CampaignPage::Kind::advice, each.id, each.sentence});
-    for (const std::string& word : together.known)
-        page.findings.push_back(
-            {CampaignPage::Kind::known, word, known_sentence(total_, "known." + word)});
+                                 run_name(group.first), group.example.what, group.example.reason)});
 }
 
 void Summary::add_budgets(CampaignPage& page) const {
@@ -174,6 +135,7 @@ void Summary::add_budgets(CampaignPage& page) const {
                 {name, to_text(budgets_[i].total, budget) +
                            (is_judged(i) ? "" : ", but these are too few to judge")});
     }
+    coverage.is_folded = true;
     page.coverage.push_back(std::move(coverage));
 }
 
@@ -183,7 +145,7 @@ CampaignPage Summary::page(Stage stage) const {
     page.figures = figures();
     page.facts = facts_of(plan_);
     page.runs = total_.runs;
-    add_findings_of_runs(page);
+    add_findings(page, stage);
     page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
                      coverage_of_features(total_, plan_, watched_)};
     add_budgets(page);
@@ -195,7 +157,6 @@ CampaignPage Summary::page(Stage stage) const {
         page.facts.emplace_back("The campaign was running when it wrote this page. Reload it.");
         return page;
     }
-    add_findings_of_campaign(page);
     const scenarios::Verdict worst = verdict();
     page.state = worst == scenarios::Verdict::passed        ? passed
                  : worst == scenarios::Verdict::interrupted ? unfinished

@@ -13,7 +13,7 @@ namespace whitewater::tools {
 namespace {
 
 // The part of a line that gets the style.
-enum class Reach : std::uint8_t { words, second_colon, line, heading };
+enum class Reach : std::uint8_t { words, second_colon, parenthesis, line, heading };
 
 struct Opening {
     std::size_t indent = 0;
@@ -24,6 +24,10 @@ struct Opening {
 
 constexpr std::array openings = {
     Opening{0, "FAILED ", Style::bad},
+    Opening{0, "FAIL ", Style::bad, Reach::parenthesis},
+    Opening{0, "NEW ", Style::bad, Reach::parenthesis},
+    Opening{0, "known ", Style::warning},
+    Opening{0, "gone ", Style::good},
     Opening{0, "NOT LINEARIZABLE ", Style::bad},
     Opening{0, "passed", Style::good},
     Opening{0, "linearizable ", Style::good},
@@ -58,6 +62,7 @@ constexpr std::array openings = {
     Opening{2, "checked", Style::faint, Reach::line},
     Opening{2, "exempt: ", Style::faint, Reach::line},
     Opening{2, "whitewater ", Style::command, Reach::line},
+    Opening{7, "whitewater ", Style::command, Reach::line},
 };
 
 std::string_view variable(const char* name) {
@@ -76,6 +81,7 @@ std::string with_opening(std::string_view line, const Opening& opening) {
     const std::size_t behind = opening.indent + opening.words.find_last_not_of(' ') + 1;
     const std::size_t end = opening.reach == Reach::words          ? behind
                             : opening.reach == Reach::second_colon ? line.find(':', behind)
+                            : opening.reach == Reach::parenthesis  ? line.find(" (")
                                                                    : line.size();
     return (opening.reach == Reach::heading ? "\n" : "") +
            with_part(line, opening.indent, end, opening.style);
@@ -85,12 +91,6 @@ std::string with_opening(std::string_view line, const Opening& opening) {
 bool is_numbered(std::string_view words) {
     const std::size_t digits = words.find_first_not_of("0123456789");
     return digits != 0 && digits < words.size() && words.substr(digits).starts_with("  at ");
-}
-
-bool is_finding_id(std::string_view line) {
-    return line.find('.') != std::string_view::npos &&
-           line.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") ==
-               std::string_view::npos;
 }
 
 }  // namespace
@@ -118,7 +118,6 @@ std::string highlighted(std::string_view line) {
     if (is_numbered(words))
         return with_part(line, indent, std::string_view::npos,
                          words.find("<-") == std::string_view::npos ? Style::faint : Style::bad);
-    if (is_finding_id(line)) return "\n" + painted(line, Style::bad);
     if (words.find_first_not_of('^') == std::string_view::npos)
         return with_part(line, indent, std::string_view::npos, Style::bad);
     if (const std::size_t fails = line.rfind(" fails:");

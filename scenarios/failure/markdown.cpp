@@ -1,0 +1,42 @@
+// Escapes text for Markdown.
+#include "scenarios/failure/markdown.hpp"
+
+#include <fmt/format.h>
+
+#include <cctype>
+
+#include "scenarios/failure/words.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+std::string prose(std::string_view text) {
+    constexpr std::size_t longest_prose = 1'200;
+    const std::string plain = printable(text);
+    const auto is_letter = [&plain](std::size_t i) {
+        return i < plain.size() && std::isalnum(static_cast<unsigned char>(plain[i])) != 0;
+    };
+    std::string result;
+    for (std::size_t i = 0; i < plain.size(); ++i) {
+        const char c = plain[i];
+        const bool is_in_word = c == '_' && is_letter(i - 1) && is_letter(i + 1);
+        if (!is_in_word && std::string_view("\\`*_[]<>#|&~$").find(c) != std::string_view::npos)
+            result += '\\';
+        result += c;
+        if ((c == '@' || c == '#') && is_letter(i + 1)) result += "&#8203;";
+    }
+    return cut_to(result, longest_prose);
+}
+
+// Indenting keeps a line of the text from ending it.
+std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes) {
+    std::string lines;
+    for (const char c : printable_lines(text)) {
+        if (c == '`' && lines.find_last_not_of(' ') == lines.rfind('\n')) lines += "    ";
+        lines += c;
+    }
+    lines = cut_to(lines, most_bytes);
+    return fmt::format("```{}\n{}{}```\n", language, lines, lines.ends_with('\n') ? "" : "\n");
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,194 @@
+// Lists the failures of a campaign, and shortens its bookkeeping to a few lines.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "raft/safety/findings.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr std::string_view known_prefix = "known.";
+
+// An early commit is advice where no later leader could lack the entry, and fails where one could.
+// That is one mistake. But the variants of "recovery" or "budget" have nothing in common.
+bool is_same_rule(const std::string& id, const std::string& other) {
+    return id == other ||
+           (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
+}
+
+ListedFailure known_word(const scenarios::Tally& tally, const std::string& word) {
+    ListedFailure known{ListedFailure::Status::known};
+    known.finding.id = word;
+    std::string& sentence = known.finding.sentence;
+    sentence = "It doesn't fail the campaign, because --known names it.";
+    const auto found = tally.consequences.find(std::string(known_prefix) + word);
+    if (found == tally.consequences.end()) return known;
+    for (const auto& [id, group] : found->second) {
+        const std::string runs = counted(group.runs, "run");
+        sentence += id == scenarios::rest_of_run
+                        ? fmt::format(" It ended {}.", runs)
+                        : fmt::format(" It led to {} in {}.", group.example.what, runs);
+    }
+    return known;
+}
+
+// Adds a line such as "advice of 3 kinds: a, and 2 more", the most frequent first.
+void add_note(std::string_view title, std::vector<ListedRemark> remarks, Words& notes) {
+    constexpr std::size_t one_line = 80;
+    if (remarks.empty()) return;
+    std::stable_sort(remarks.begin(), remarks.end(),
+                     [](const auto& a, const auto& b) { return a.runs > b.runs; });
+    Words ids;
+    for (const ListedRemark& each : remarks) ids.push_back(each.id);
+    const std::string opening = fmt::format("{} ({}): ", title, counted(ids.size(), "kind"));
+    notes.push_back(opening + first_few(ids, one_line - opening.size()));
+}
+
+std::string title_of_plan(const Plan& plan) {
+    const bool has_files = !plan.scenarios.empty() && !plan.scenarios.front().text.empty();
+    return fmt::format("{}: {}{}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft,
+                       plan.scenarios.size() == 1 ? plan.scenarios.front().name
+                                                  : counted(plan.scenarios.size(), "scenario"),
+                       plan.is_swarm && has_files ? " and the swarm" : "",
+                       plan.seeds ? ", " + to_text(*plan.seeds) : "");
+}
+
+}  // namespace
+
+ListedFailure Summary::listed(const Problem& problem) const {
+    ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
+    if (problem.runs > 0)
+        failure.first_run = run_name({problem.seed, *problem.scenario});
+    else if (problem.scenario)
+        failure.finding.sentence.insert(0, plan_.name_of_scenario(*problem.scenario) + ": ");
+    if (!problem.leads.empty()) failure.command = problem.leads.front();
+    if (problem.leads.size() > 1) {
+        failure.folder = problem.leads.back();
+        failure.harm = FailureFolder(failure.folder).harm_note();
+    }
+    return failure;
+}
+
+std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems) const {
+    std::vector<ListedFailure> groups;
+    std::map<std::string, std::size_t> positions;  // in `groups`, by ID
+    for (const Problem& problem : problems) {
+        const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
+        if (is_first || !problem.scenario) {
+            groups.push_back(listed(problem));
+            continue;
+        }
+        ListedFailure& group = groups[position->second];
+        group.runs += problem.runs;
+        group.other_scenarios.push_back(plan_.name_of_scenario(*problem.scenario));
+    }
+    return groups;
+}
+
+std::vector<ListedFailure> Summary::failures(Stage stage) const {
+    std::vector<Problem> all = problems();
+    if (stage == Stage::running)
+        std::erase_if(all, [](const Problem& problem) { return problem.runs == 0; });
+    std::vector<ListedFailure> list = grouped(all);
+    for (ListedFailure& failure : list)
+        for (const auto& advice : total_.advice) {
+            const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
+            if (is_same(failure.finding.id) ||
+                std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
+                failure.advice.push_back(advice.first);
+        }
+    for (const auto& [id, group] : total_.exemptions) {
+        if (!id.starts_with(known_prefix)) continue;
+        list.push_back(known_word(total_, id.substr(known_prefix.size())));
+        list.back().runs = group.runs;
+        list.back().first_run = run_name(group.first);
+        list.back().command = command_to_repeat(plan_, group.first);
+    }
+    if (stage == Stage::ended)
+        for (const std::string& word : judge_together().known)
+            list.push_back(known_word(total_, word));
+    return worst_first(std::move(list));
+}
+
+void Summary::add_remarks(Digest& digest) const {
+    const auto add_exemption = [&digest](const scenarios::Exemption& each, std::uint64_t runs,
+                                         const std::string& first_run) {
+        if (each.id.starts_with(known_prefix)) return;  // it is among the failures
+        const std::string remedy = each.remedy.empty() ? "" : "; to check that, " + each.remedy;
+        digest.exemptions.push_back(
+            {each.id, each.what + ", because " + each.reason + remedy, runs, first_run});
+    };
+    for (const auto& [id, group] : total_.advice)
+        digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
+    for (const auto& [id, group] : total_.exemptions)
+        add_exemption(group.example, group.runs, run_name(group.first));
+    const scenarios::RunResult together = judge_together();
+    for (const scenarios::Finding& each : together.advice)
+        digest.advice.push_back({each.id, each.sentence});
+    for (const scenarios::Exemption& each : together.exemptions) add_exemption(each, 0, "");
+    for (const scenarios::Exemption& each : plan_.left_out)
+        digest.not_applicable.push_back({each.what, each.reason});
+}
+
+void Summary::add_notes(Digest& digest) const {
+    if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
+    // If nothing can run, the reason is the result.
+    if (plan_.scenarios.empty() && !plan_.left_out.empty())
+        digest.notes.push_back(fmt::format("not applicable to {}: {}: {}", plan_.raft_title,
+                                           plan_.left_out[0].what, plan_.left_out[0].reason));
+    const Words warned = warnings();
+    if (warned.size() == 1) digest.notes.push_back(warned.front());
+    if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
+    add_note("advice", digest.advice, digest.notes);
+    add_note("exempt", digest.exemptions, digest.notes);
+    if (total_.checked)
+        digest.notes.push_back(
+            fmt::format("checked {} of {}", total_.checked->count(), raft::check_count));
+}
+
+Digest Summary::digest() const {
+    Digest digest{.title = title_of_plan(plan_),
+                  .failures = failures(Stage::ended),
+                  .details = details(),
+                  .verdict = verdict(),
+                  .totals = figures(),
+                  .runs = total_.runs,
+                  .failed = total_.failed};
+    if (!plan_.left_out.empty())
+        digest.totals += "; " + counted(plan_.left_out.size(), "scenario") + " not applicable";
+    for (std::size_t i = 0; i < raft::check_count; ++i)
+        if (total_.checked && total_.checked->test(i))
+            digest.checked.emplace_back(raft::check_names()[i]);
+    add_remarks(digest);
+    add_notes(digest);
+    for (ListedFailure& each : digest.failures) {
+        each.command = without_comment(plan_, each.command);  // the title names the Raft
+        if (digest.next.empty() && each.fails() && !each.folder.empty())
+            digest.next = next_step_to_explain("whitewater replay " + shell_word(each.folder));
+    }
+    return digest;
+}
+
+Digest Summary::digest_after_runs() const {
+    Digest rest = digest();
+    rest.title.clear();
+    for (const std::string& printed : warnings()) std::erase(rest.notes, printed);
+    const auto is_printed = [](const ListedFailure& each) { return each.fails() && each.runs > 0; };
+    // After a single run, the list would only repeat what stands right above it.
+    if (total_.runs == 1) std::erase_if(rest.failures, is_printed);
+    for (ListedFailure& each : rest.failures) each.is_told = is_printed(each);
+    return rest;
+}
+
+int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {
+    const Plan plan = plan_of(options, {});
+    publish(Summary(plan).digest(), options);
+    return Summary(plan).finish(junit_file);
+}
+
+}  // namespace whitewater::tools

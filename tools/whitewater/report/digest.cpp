@@ -1,0 +1,155 @@
+// The order and the words that all forms of a digest share, and its JSON.
+#include "tools/whitewater/report/digest.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "raft/safety/findings.hpp"
+#include "scenarios/failure/common_name.hpp"
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Verdict;
+
+namespace {
+
+// Shortens "It leads to ID: sentence" to the ID and its common name.
+std::string point_of_harm(const std::string& note) {
+    constexpr std::string_view opening = "It leads to ";
+    const std::size_t colon = note.find(": ");
+    if (!note.starts_with(opening) || colon == std::string::npos) return note;
+    const std::string id = note.substr(opening.size(), colon - opening.size());
+    const Verdict verdict =
+        id.starts_with("linearizability.") ? Verdict::not_linearizable : Verdict::safety;
+    return fmt::format("{}{} ({}).", opening, id,
+                       common_name(scenarios::make_finding(verdict, id, note)));
+}
+
+nlohmann::ordered_json text_or_null(std::string_view text) {
+    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
+}
+
+nlohmann::ordered_json failure_json(const ListedFailure& failure) {
+    constexpr std::array statuses = {"found", "new", "known", "gone"};
+    const scenarios::Finding& finding = failure.finding;
+    return {{"status", statuses[static_cast<std::size_t>(failure.status)]},
+            {"id", finding.id},
+            {"title", title_of(failure)},
+            {"verdict",
+             text_or_null(finding.verdict == Verdict::passed ? "" : name_of(finding.verdict))},
+            {"gravity", text_or_null(gravity_of(finding))},
+            {"sentence", finding.sentence},
+            {"signature", text_or_null(finding.signature)},
+            {"runs", failure.runs},
+            {"first_run", text_or_null(failure.first_run)},
+            {"command", text_or_null(failure.command)},
+            {"folder", text_or_null(failure.folder)},
+            {"harm", text_or_null(failure.harm)},
+            {"reason", text_or_null(failure.reason)},
+            {"link", text_or_null(failure.link)},
+            {"needs", failure.needs},
+            {"other_ids", failure.other_ids},
+            {"other_scenarios", failure.other_scenarios},
+            {"advice", failure.advice},
+            {"notes", failure.notes}};
+}
+
+nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
+    auto list = nlohmann::ordered_json::array();
+    for (const ListedRemark& each : remarks)
+        list.push_back({{"id", each.id},
+                        {"sentence", each.sentence},
+                        {"runs", each.runs},
+                        {"first_run", text_or_null(each.first_run)}});
+    return list;
+}
+
+}  // namespace
+
+Urgency urgency_of(const scenarios::Finding& finding) {
+    const std::optional<raft::Check> check = raft::check_named(raft::check_in(finding.id));
+    const bool is_seen =
+        check == raft::Check::durability || finding.verdict == Verdict::not_linearizable;
+    return {!is_seen, finding.gravity == raft::Gravity::advice, finding.verdict, finding.gravity};
+}
+
+std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
+    const auto rank = [](const ListedFailure& each) {
+        return std::pair(std::max(each.status, ListedFailure::Status::is_new),
+                         urgency_of(each.finding));
+    };
+    std::stable_sort(failures.begin(), failures.end(),
+                     [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+    return failures;
+}
+
+std::string label_of(const ListedFailure& failure) {
+    constexpr std::array labels = {"FAIL", "NEW", "known", "gone"};
+    return labels[static_cast<std::size_t>(failure.status)];
+}
+
+std::string title_of(const ListedFailure& failure) {
+    const scenarios::Finding& finding = failure.finding;
+    return finding.verdict == Verdict::passed ? finding.id : common_name(finding);
+}
+
+std::string verdict_line(const Digest& digest) {
+    const Verdict worst = digest.verdict;
+    const bool has_failed = worst != Verdict::passed && worst != Verdict::interrupted;
+    return fmt::format("{}{}: {}", has_failed ? "FAILED  " : "", name_of(worst), digest.totals);
+}
+
+std::string first_few(const Words& items, std::size_t room) {
+    const auto rest_after = [&items](std::size_t count) {
+        return count == items.size() ? "" : fmt::format(", and {} more", items.size() - count);
+    };
+    std::string text;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (i > 0 && text.size() + 2 + items[i].size() + rest_after(i + 1).size() > room)
+            return text + rest_after(i);
+        text += (i == 0 ? "" : ", ") + items[i];
+    }
+    return text;
+}
+
+Words facts_about(const ListedFailure& failure, Length length) {
+    constexpr std::size_t one_line = 73;
+    Words facts;
+    const auto add = [&](const std::string& opening, const Words& items, Length of_list) {
+        const std::size_t room = of_list == Length::brief ? one_line - opening.size() : SIZE_MAX;
+        if (!items.empty()) facts.push_back(opening + first_few(items, room));
+    };
+    add("It needs: ", failure.needs, Length::complete);
+    if (!failure.harm.empty())
+        facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);
+    add("Also as: ", failure.other_ids, length);
+    add("Also in: ", failure.other_scenarios, length);
+    add("Advice on the same rule: ", failure.advice, length);
+    return facts;
+}
+
+nlohmann::ordered_json to_json(const Digest& digest) {
+    auto failures = nlohmann::ordered_json::array();
+    for (const ListedFailure& each : worst_first(digest.failures))
+        failures.push_back(failure_json(each));
+    return {{"version", WHITEWATER_VERSION},
+            {"title", digest.title},
+            {"verdict", name_of(digest.verdict)},
+            {"exit", exit_code(digest.verdict)},
+            {"totals", digest.totals},
+            {"runs", digest.runs},
+            {"failed", digest.failed},
+            {"failures", std::move(failures)},
+            {"advice", remarks_json(digest.advice)},
+            {"exemptions", remarks_json(digest.exemptions)},
+            {"not_applicable", remarks_json(digest.not_applicable)},
+            {"checked", digest.checked},
+            {"notes", digest.notes},
+            {"details", digest.details}};
+}
+
+}  // namespace whitewater::tools

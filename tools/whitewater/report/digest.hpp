@@ -1,0 +1,92 @@
+// The result of many runs as plain data, and its forms for a terminal, a pull request, and a
+// program. Any string may come from a guest or a damaged file, so each form escapes it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "scenarios/runner/verdict.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+// The failures with one cause. Several entries may have the same ID.
+struct ListedFailure {
+    // `found` is for commands that have no memory of earlier failures.
+    enum class Status : std::uint8_t { found, is_new, known, gone };
+    Status status{};
+    scenarios::Finding finding{};  // for a word of --known: only the ID, and Verdict::passed
+    Words other_ids{};             // of findings that follow from the same cause
+    Words advice{};                // the IDs of advice about the rules that failed here
+    Words needs{};                 // "a snapshot"
+    std::uint64_t runs = 0;        // 0: none, or only all runs together show it
+    std::string first_run{};       // "seed 3 of X"
+    std::string command{};         // that repeats the first run
+    std::string folder{};
+    std::string harm{};    // what a broken rule leads to; see FailureFolder::harm_note()
+    std::string reason{};  // why it is known
+    std::string link{};
+    Words notes{};            // more lines, which are never cut, such as a command
+    Words other_scenarios{};  // in which it happened, too
+    bool is_told = false;     // the terminal already shows its sentence
+
+    bool fails() const { return status == Status::found || status == Status::is_new; }
+};
+
+// Advice, an exemption, or a scenario that doesn't apply.
+struct ListedRemark {
+    std::string id;
+    std::string sentence;
+    std::uint64_t runs = 0;  // 0: it is about all runs together
+    std::string first_run{};
+};
+
+struct Digest {
+    std::string title{};
+    std::vector<ListedFailure> failures{};  // in any order
+    Words notes{};                          // bookkeeping, one line each
+    std::string details{};                  // the complete bookkeeping, as lines
+    std::string next{};                     // the lines that suggest a command
+    scenarios::Verdict verdict{};
+    std::string totals{};  // follows the verdict
+
+    // Only JSON has these. People get them as notes, details, and totals.
+    std::uint64_t runs = 0;
+    std::uint64_t failed = 0;
+    Words checked{};
+    std::vector<ListedRemark> advice{};
+    std::vector<ListedRemark> exemptions{};
+    std::vector<ListedRemark> not_applicable{};
+};
+
+// The lowest one is the failure to look at first: one that a client has seen, or else the gravest.
+using Urgency = std::tuple<bool, bool, scenarios::Verdict, raft::Gravity>;
+Urgency urgency_of(const scenarios::Finding& finding);
+
+// Returns those that fail, the known ones, and those that are gone, each by their urgency.
+std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
+
+// Returns "FAIL", "NEW", "known", or "gone".
+std::string label_of(const ListedFailure& failure);
+// Returns the common name, or the word of --known.
+std::string title_of(const ListedFailure& failure);
+// Returns "FAILED  safety: " or "passed: ", and the totals.
+std::string verdict_line(const Digest& digest);
+
+enum class Length : std::uint8_t { brief, complete };
+// Returns what is known about the cause, as sentences: what it needs, and what it leads to.
+Words facts_about(const ListedFailure& failure, Length length);
+// Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
+std::string first_few(const Words& items, std::size_t room);
+
+// Returns the text for a terminal with this many columns. With 0, nothing is wrapped.
+std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);
+// Returns GitHub's Markdown, in fewer than the 65,536 bytes that a comment may have.
+std::string to_markdown(const Digest& digest);
+nlohmann::ordered_json to_json(const Digest& digest);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,81 @@
+// Prints and writes a digest.
+#include "tools/whitewater/report/digest_output.hpp"
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "scenarios/runner/report.hpp"
+#include "tools/whitewater/report/digest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// GitHub shows nothing at all of a step's summary that exceeds 1 MiB.
+void append_to_step_summary(const std::string& file, const std::string& markdown) {
+    constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
+    std::error_code missing;
+    const std::uintmax_t size = std::filesystem::file_size(file, missing);
+    const bool has_text = !missing && size > 0;
+    const std::string text = has_text ? "\n\n" + markdown : markdown;
+    if (has_text && size + text.size() >= limit)
+        return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");
+    std::ofstream out(file, std::ios::app | std::ios::binary);
+    if (!(out << text << std::flush)) print_unwritten("cannot add to " + file);
+}
+
+}  // namespace
+
+void add_verbose_option(po::options_description& options) {
+    options.add_options()("verbose,v", "print everything: exemptions, checks, advice, and more");
+}
+
+void add_digest_options(po::options_description& options, const char* json) {
+    add_verbose_option(options);
+    options.add_options()("json", json)(
+        "markdown", po::value<std::string>()->value_name("FILE"),
+        "write the summary for a pull request, or add it to $GITHUB_STEP_SUMMARY");
+}
+
+DigestOptions digest_options_in(const Parsed& parsed) {
+    return {.verbose = parsed.options.count("verbose") != 0,
+            .json = parsed.options.count("json") != 0,
+            .markdown_file = text_of(parsed, "markdown")};
+}
+
+void write_markdown(const Digest& digest, const DigestOptions& options) {
+    const std::string& file = options.markdown_file;
+    if (file.empty()) return;
+    const char* const of_step = std::getenv("GITHUB_STEP_SUMMARY");
+    if (of_step != nullptr && *of_step != 0 && is_one_file(file, of_step))
+        append_to_step_summary(file, to_markdown(digest));
+    else
+        write_file(file, to_markdown(digest));
+}
+
+void print_digest(const Digest& digest, const DigestOptions& options) {
+    const int descriptor = options.json ? STDERR_FILENO : STDOUT_FILENO;
+    const Length length = options.verbose ? Length::complete : Length::brief;
+    const std::string text =
+        (has_colors(descriptor) ? "\n" : "") + to_text(digest, length, terminal_width(descriptor));
+    (options.json ? print_err_wrapped : print_wrapped)(text);
+}
+
+void publish(const Digest& digest, const DigestOptions& options) {
+    write_markdown(digest, options);
+    print_digest(digest, options);
+    if (options.json) print_json_lines(scenarios::json_line(to_json(digest)));
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,33 @@
+// The options --verbose, --json, and --markdown, which choose the forms of a digest.
+#pragma once
+
+#include <string>
+
+#include "tools/whitewater/support/options.hpp"
+
+namespace whitewater::tools {
+
+struct Digest;
+
+struct DigestOptions {
+    bool verbose = false;
+    bool json = false;
+    std::string markdown_file;
+};
+
+void add_verbose_option(boost::program_options::options_description& options);
+// Adds all three. `json` is the help for --json.
+void add_digest_options(boost::program_options::options_description& options,
+                        const char* json = "print the summary as JSON on standard output");
+// Reads those that the command has.
+DigestOptions digest_options_in(const Parsed& parsed);
+
+// Writes the Markdown file, if there is one. The file that GITHUB_STEP_SUMMARY names keeps what it
+// has, because other commands of the step may have written to it.
+void write_markdown(const Digest& digest, const DigestOptions& options);
+// Prints the text for people; with --json, on standard error.
+void print_digest(const Digest& digest, const DigestOptions& options);
+// Does both, and prints the JSON if that is wanted.
+void publish(const Digest& digest, const DigestOptions& options);
+
+}  // namespace whitewater::tools

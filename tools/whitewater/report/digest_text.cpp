@@ -1,0 +1,127 @@
+// Lays out a digest for a terminal: the failures, the bookkeeping, and the verdict.
+#include <fmt/format.h>
+
+#include "scenarios/failure/files.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/report/digest.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr std::size_t label_width = 7;
+constexpr std::size_t text_width = 80 - label_width;
+
+// Returns at most `room` bytes, and ends after a word if there is one near the end.
+std::string cut_at_word(const std::string& text, std::size_t room) {
+    if (text.size() <= room) return text;
+    const std::size_t space = text.rfind(' ', room - 3);
+    return scenarios::cut_to(text, space < room && space > room / 2 ? space : room - 3);
+}
+
+// Returns the start of the finding's sentence: two lines if it has a break there, or else three.
+std::string point_of(const scenarios::Finding& finding) {
+    constexpr std::size_t line = text_width - 4;  // wrapping wastes a few columns
+    std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
+    // A stall ends with the state of each server: "had not elected a leader: n1 down; n2 ...".
+    if (finding.verdict == scenarios::Verdict::liveness) text = text.substr(0, text.rfind(": n1 "));
+    for (const std::size_t room : {2 * line, 3 * line}) {
+        if (text.size() <= room) return text;
+        for (const char* joint : {". ", "; ", ", and nothing "})
+            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line)
+                return text.substr(0, end) + ".";
+    }
+    return cut_at_word(text, 3 * line);
+}
+
+class DigestText {
+  public:
+    DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
+
+    std::string of(const Digest& digest) {
+        if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
+        const std::vector<ListedFailure> failures = worst_first(digest.failures);
+        for (const ListedFailure& each : failures) {
+            if (each.fails() || !is_brief())
+                add_paragraph(each);
+            else
+                add_one_line(each);
+        }
+        if (is_brief() && !failures.empty() && !failures.back().fails()) text_ += "\n";
+        add_bookkeeping(digest);
+        return text_ + printable_lines(digest.next) + printable(verdict_line(digest)) + "\n";
+    }
+
+  private:
+    bool is_brief() const { return length_ == Length::brief; }
+
+    // A command is wrapped when it is printed, so that it can still be pasted.
+    void add(const std::string& words, const std::string& label = "") {
+        if (words.empty()) return;
+        const std::string line = fmt::format("{:<{}}{}", label, label_width, printable(words));
+        const bool stays = columns_ <= label_width || words.starts_with("whitewater ");
+        text_ += (stays ? line : wrapped(line, columns_, label_width)) + "\n";
+    }
+
+    static std::string in_runs(const ListedFailure& failure) {
+        return failure.runs == 0 ? "" : "in " + counted(failure.runs, "run");
+    }
+
+    void add_one_line(const ListedFailure& failure) {
+        const std::string runs = failure.runs == 0 ? "" : "   " + in_runs(failure);
+        const std::string title = title_of(failure);
+        const std::string& why = failure.reason.empty() ? failure.finding.id : failure.reason;
+        const std::string words = printable(why == title ? title : title + ": " + why);
+        add(cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
+        for (const std::string& note : failure.notes) add(note);
+    }
+
+    void add_paragraph(const ListedFailure& failure) {
+        const scenarios::Finding& finding = failure.finding;
+        std::string head = title_of(failure);
+        if (head != finding.id) head += " (" + finding.id + ")";
+        if (failure.runs > 0) head += ", " + in_runs(failure);
+        // The command names the first run, too.
+        if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
+            head += ", first with " + failure.first_run;
+        add(head, label_of(failure));
+        add(failure.reason);
+        add(failure.link);
+        // A problem of the whole campaign ends with what to do, and has no report with the rest.
+        const bool has_more = failure.runs > 0 || !failure.folder.empty();
+        if (!failure.is_told) add(is_brief() && has_more ? point_of(finding) : finding.sentence);
+        for (const std::string& fact : facts_about(failure, length_)) add(fact);
+        add(failure.command);
+        if (const scenarios::FailureFolder folder(failure.folder); !failure.folder.empty()) {
+            const char* report = scenarios::failure_files::report;
+            add(folder.has(report) ? folder.file(report) : folder.path());
+        }
+        for (const std::string& note : failure.notes) add(note);
+        text_ += "\n";
+    }
+
+    void add_bookkeeping(const Digest& digest) {
+        constexpr std::string_view hint = "--verbose has the details\n";
+        if (!is_brief()) text_ += printable_lines(digest.details);
+        for (const std::string& note : digest.notes)
+            if (is_brief() || digest.details.find(note) == std::string::npos)
+                text_ += printable(note) + "\n";
+        if (!is_brief() || digest.details.empty()) return;
+        if (!digest.notes.empty() && digest.notes.back().starts_with("checked "))
+            text_.replace(text_.size() - 1, 1, "; ");
+        text_ += hint;
+    }
+
+    Length length_;
+    std::size_t columns_;
+    std::string text_;
+};
+
+}  // namespace
+
+std::string to_text(const Digest& digest, Length length, std::size_t columns) {
+    return DigestText(length, columns).of(digest);
+}
+
+}  // namespace whitewater::tools
