@@ -29,6 +29,8 @@ function(whitewater_embed file function)
 endfunction()
 whitewater_embed(replay/page.html replay_template_parts)
 whitewater_embed(live/whitewater.wasm.gz simulator_module_parts)
+# `whitewater explain` reads the tables of exit codes and exemptions.
+whitewater_embed(docs/checks.md page_of_checks_parts)
 
 # The hash that guards a campaign. It covers every source of the program, so it changes whenever
 # runs do.

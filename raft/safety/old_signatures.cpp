@@ -274,6 +274,16 @@ std::string old_relation(std::string_view rule, std::string_view variant, std::s
     return text.empty() ? "" : fmt::format("a server {}", text);
 }
 
+std::vector<std::pair<std::string, std::string>> described_ids() {
+    std::vector<std::pair<std::string, std::string>> all;
+    all.reserve(std::size(violations) + std::size(audit_rules));
+    for (const Row& row : violations)
+        all.emplace_back(row.key, fmt::format(fmt::runtime(row.text), "server"));
+    for (const Row& row : audit_rules)
+        all.emplace_back(row.key, fmt::format("a server {}", row.text));
+    return all;
+}
+
 std::string old_path(const std::string& file) {
     const std::string_view moved = text_for(file, paths);
     return moved.empty() ? file : std::string(moved);

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace whitewater::raft {
@@ -17,5 +18,9 @@ std::string old_signature(std::string_view id, const std::vector<std::string>& p
 std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what);
 std::string old_path(const std::string& file);
 std::string old_circumstances(std::string_view call);
+
+// Returns the IDs of violations and of the audit that had a signature, each with a clause that
+// says what happened.
+std::vector<std::pair<std::string, std::string>> described_ids();
 
 }  // namespace whitewater::raft

@@ -5,12 +5,14 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// If two rows have the same finding, the first is its name unless common_name() knows better.
 constexpr CommonName common_name_rows[] = {
     // Harm
     {"lost write", "durability", "a write was acknowledged to a client, and is gone"},
-    {"stale read", "", "a read missed a write that had taken effect before the read began"},
     {"wrong answer", "linearizability.no_order",
      "a client got an answer that no order of the operations explains"},
+    {"stale read", "linearizability.no_order",
+     "a read missed a write that had taken effect before the read began"},
     {"duplicate write", "exactly_once", "a command that a client sent again took effect again"},
     {"two leaders", "election_safety.two_leaders", "two servers were leader in the same term"},
     {"reused term", "election_safety.elected_twice", "a server became leader of one term twice"},

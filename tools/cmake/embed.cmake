@@ -1,4 +1,4 @@
-# Writes the contents of INPUT into OUTPUT, a C++ source for the replay page.
+# Writes the contents of INPUT into OUTPUT, a C++ source.
 # It defines FUNCTION, which returns the contents in parts, because compilers limit the length of a
 # string literal. NAME is the file's name in the comment.
 file(READ "${INPUT}" digits HEX)

@@ -45,6 +45,8 @@ constexpr std::array subcommands = {
                WithoutReader::goes_on},
     Subcommand{"shrink", "find the shortest scenario that fails in the same way", shrink_command,
                WithoutReader::goes_on},
+    Subcommand{"explain", "say what an ID, a check, an exemption, or an exit code means",
+               explain_command},
     Subcommand{"show", "print a trace as text: one event per line, one column per node",
                show_command},
     Subcommand{"trace", "convert a trace for ShiViz, Perfetto, Mermaid, jq, or other checkers",
@@ -65,12 +67,17 @@ constexpr std::array subcommands = {
 };
 
 std::string usage() {
-    std::string text =
-        "Whitewater, a deterministic simulator and test harness for Raft.\n\n"
-        "usage: whitewater COMMAND [OPTION]... FILE...\n\n";
+    std::string of_simulator;
+    std::string of_server;
     for (const Subcommand& command : subcommands)
-        text += fmt::format("  {:<8} {}\n", command.name, command.purpose);
-    return text +
+        (command.run == nullptr ? of_server : of_simulator) +=
+            fmt::format("  {:<8} {}\n", command.name, command.purpose);
+    return "Whitewater, a deterministic simulator and test harness for Raft.\n\n"
+           "    whitewater init    # once, in the folder of your Raft\n"
+           "    whitewater test    # lists its failures: new, known, and gone\n\n"
+           "usage: whitewater COMMAND [OPTION]... FILE...\n\n" +
+           of_simulator + "\nFor Whitewater's real server, which no test of your Raft needs:\n" +
+           of_server +
            "\n'whitewater COMMAND --help' lists a command's options; 'whitewater --version'\n"
            "prints the version.\n"
            "Exit codes: 0 passed, 1 safety, 2 bad input, 3 not linearizable, 4 liveness,\n"

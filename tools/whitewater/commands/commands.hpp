@@ -10,6 +10,7 @@ int explore_command(const Words& words);
 int merge_command(const Words& words);
 int replay_command(const Words& words);
 int shrink_command(const Words& words);
+int explain_command(const Words& words);
 int show_command(const Words& words);
 int list_command(const Words& words);
 int format_command(const Words& words);

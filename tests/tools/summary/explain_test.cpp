@@ -1,0 +1,94 @@
+// `whitewater explain` knows every word that the other commands print.
+#include <filesystem>
+#include <fstream>
+#include <regex>
+
+#include "raft/judge/table.hpp"
+#include "scenarios/failure/common_name.hpp"
+#include "tests/tools/support.hpp"
+#include "tools/whitewater/glossary/glossary.hpp"
+
+namespace whitewater::tools::explain_test {
+namespace {
+
+bool is_explained(std::string_view word, std::string_view kind = "") {
+    const std::vector<GlossaryEntry> entries = entries_for(std::string(word));
+    return std::any_of(entries.begin(), entries.end(), [&](const GlossaryEntry& each) {
+        return each.kind.ends_with(kind) && !each.meaning.empty() && !each.importance.empty() &&
+               !each.remedy.empty();
+    });
+}
+
+TEST(Explain, KnowsEveryIdCheckAndCommonName) {
+    std::ifstream ids(WHITEWATER_SOURCE_DIR "/tests/stored/ids.txt");
+    int count = 0;
+    for (std::string id; std::getline(ids, id); ++count)
+        EXPECT_TRUE(id.starts_with('#') || is_explained(id)) << id;
+    EXPECT_GT(count, 250);
+    for (const std::string_view check : raft::check_names())
+        EXPECT_TRUE(is_explained(check)) << check;
+    for (const scenarios::CommonName& each : scenarios::common_names())
+        EXPECT_TRUE(is_explained(each.name, "kind of failure")) << each.name;
+    for (const char* word : {"await.step_5c0e1f7a", "exit.panic_in_main", "audit:flow_control",
+                             "late_commits", "Stale-Read"})
+        EXPECT_TRUE(is_explained(word)) << word;
+}
+
+// Exemptions have no table in the code, so this reads each "check.variant" in the runner.
+TEST(Explain, KnowsEveryExemption) {
+    for (const raft::JudgeRow& row : raft::judge_table())
+        EXPECT_TRUE(row.exemption.empty() || is_explained(row.exemption, "exemption"))
+            << row.exemption;
+    const std::regex whole(R"re("([a-z_]+\.[a-z_-]*)["{])re");
+    const std::regex of_recovery(R"re((?:add|allow|extend|extension)\(\s*"([a-z_]+)",)re");
+    std::set<std::string> ids;
+    for (const char* folder : {"/scenarios/runner", "/scenarios/judge"})
+        for (const auto& file : std::filesystem::recursive_directory_iterator(
+                 WHITEWATER_SOURCE_DIR + std::string(folder))) {
+            // That code names packages of Go and Java.
+            if (file.is_directory() || file.path().stem().string().starts_with("crash")) continue;
+            std::ifstream source(file.path());
+            for (std::string line; std::getline(source, line);) {
+                if (line.find('"') == std::string::npos || line.find("ww_") != std::string::npos)
+                    continue;
+                if (std::smatch found; std::regex_search(line, found, whole)) ids.insert(found[1]);
+                if (std::smatch found; std::regex_search(line, found, of_recovery))
+                    ids.insert("recovery." + found.str(1));
+            }
+        }
+    ids.erase("recovery.");
+    for (const char* id : {"void.lost_disks", "just_with.", "recovery.backoff", "recovery.turns",
+                           "recovery.lost_disk"})
+        EXPECT_TRUE(ids.contains(id)) << id;
+    for (const std::string& id : ids) EXPECT_TRUE(is_explained(id)) << id;
+}
+
+TEST(Explain, KnowsEveryVerdictAndExitCode) {
+    for (const int code : {0, 1, 2, 3, 4, 5, 6, 7, 8, 70, 130}) {
+        const std::string name = name_of(static_cast<scenarios::Verdict>(code));
+        EXPECT_NE(result_of(explain_command, {std::to_string(code)}).out.find(name),
+                  std::string::npos)
+            << code;
+        EXPECT_NE(result_of(explain_command, {name}).out.find(fmt::format("exit code {}\n", code)),
+                  std::string::npos)
+            << name;
+    }
+}
+
+TEST(Explain, SuggestsWordsForATypo) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"durability.at_electon", "mean 'durability.at_election'"},
+        {"stale raed", "mean 'stale read'"},
+        {"backoff", "mean 'recovery.backoff'"},
+        {"out/failures/x", "replay FOLDER --explain"},
+        {"9", "lists all words"},
+        {"", "lists all words"}};
+    for (const auto& [word, hint] : cases) {
+        const CommandResult result = result_of(explain_command, {word});
+        EXPECT_EQ(result.code, 2) << word;
+        EXPECT_NE(result.err.find(hint), std::string::npos) << result.err;
+    }
+}
+
+}  // namespace
+}  // namespace whitewater::tools::explain_test

@@ -1,0 +1,85 @@
+// whitewater explain: says what a word of the output means, why it matters, and what to do.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/glossary/glossary.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Returns the command that shows a planted bug violate the check; empty if the library has none.
+std::string example_of(const std::string& check) {
+    if (check.empty()) return {};
+    const Result<std::vector<ScenarioFile>> files = find_scenarios({"@bugs"});
+    if (!files) return {};
+    for (const ScenarioFile& file : files.value()) {
+        const Result<scenarios::Scenario> scenario = load_scenario(file);
+        if (scenario && scenario.value().setup.must &&
+            scenario.value().setup.must->property == check)
+            return "whitewater run " + shell_word(file.name) + " --explain";
+    }
+    return {};
+}
+
+std::string paragraphs_of(const GlossaryEntry& entry) {
+    std::string text = fmt::format("{}: {}\n", entry.word, entry.kind);
+    const auto add = [&text](const std::string& title, const std::string& paragraph) {
+        if (!paragraph.empty()) text += fmt::format("\n{}\n  {}\n", title, paragraph);
+    };
+    add("What it means", entry.meaning);
+    add("Why it matters", entry.importance);
+    add("What to do", entry.remedy);
+    add("A planted bug that breaks " + entry.check, example_of(entry.check));
+    add("See also", fmt::format("{}", fmt::join(entry.related, ", ")));
+    return text;
+}
+
+int list_words() {
+    std::set<std::string> words;
+    for (const GlossaryEntry& each : glossary()) words.insert(each.word);
+    print_lines(fmt::format("{}\n", fmt::join(words, "\n")));
+    return 0;
+}
+
+}  // namespace
+
+int explain_command(const Words& words) {
+    Parsed parsed;
+    const Help help{
+        "usage: whitewater explain [WORD]",
+        "Says what a word of the output means, why it matters, and what to do. WORD is "
+        "a name such as 'lost write', an ID such as recovery.no_leader, a check, an "
+        "exemption, a budget, a verdict, or an exit code. Without it, lists them all.\n",
+        false};
+    if (const auto code = parse_words(words, {"options"}, help, parsed)) return *code;
+    if (parsed.files.empty()) return list_words();
+
+    const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
+    Words texts;
+    for (const GlossaryEntry& each : entries_for(word)) texts.push_back(paragraphs_of(each));
+    if (texts.empty()) {
+        const Words similar = similar_words(word);
+        std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
+        if (similar.empty()) hint = "'whitewater explain' lists all words";
+        if (word.find('/') != std::string::npos)
+            hint = "for a failure's folder, use 'whitewater replay FOLDER --explain'";
+        return report_errors(
+            {about("whitewater explain", fmt::format("unknown word '{}'; {}", word, hint))});
+    }
+    const std::size_t columns =
+        terminal_width() == 0 ? 80 : std::min<std::size_t>(terminal_width(), 80);
+    print_lines(wrapped_lines(fmt::format("{}", fmt::join(texts, "\n")), columns, 0));
+    return 0;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,34 @@
+// What `whitewater explain` knows about each word of the output.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace whitewater::tools {
+
+// Any of the paragraphs may be empty.
+struct GlossaryEntry {
+    std::string word;  // a final * stands for any ending
+    std::string kind;  // "a rule (§3.8)"
+    std::string meaning{};
+    std::string importance{};
+    std::string remedy{};
+    std::vector<std::string> related{};  // other words
+    std::string check{};                 // that a planted bug may show
+};
+
+// Returns all entries. A word may have several, as "crash" is a common name and a check.
+std::vector<GlossaryEntry> glossary();
+
+// Returns the entries for a word. Capitals don't matter, nor whether a space, a hyphen, or an
+// underscore joins its parts.
+std::vector<GlossaryEntry> entries_for(const std::string& word);
+
+// Returns a few words that are spelled almost like this one, or that contain it.
+std::vector<std::string> similar_words(const std::string& word);
+
+// Returns the manual's page checks.md, in parts. The build generates this function.
+std::vector<std::string_view> page_of_checks_parts();
+
+}  // namespace whitewater::tools
