@@ -52,7 +52,8 @@ std::string found_failure() {
 }
 
 TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
-    const CommandResult result = explore({"--swarm", "--seeds", "1..3000", "--out", new_folder()});
+    const CommandResult result =
+        explore({"--swarm", "--seeds", "1..3000", "--verbose", "--out", new_folder()});
     expect_result(result, 0, "passed: 3000 runs");
     EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
 }
@@ -126,7 +127,7 @@ TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
     fs::create_directory(folder);
     const auto result = [&](const std::string& text, const Words& more = {}) {
         write_bytes(folder + "/a.scenario", as_bytes("nodes 3\n" + text));
-        return explore({folder, "--seeds", "1..30", "--out", new_folder()}, more);
+        return explore({folder, "--verbose", "--seeds", "1..30", "--out", new_folder()}, more);
     };
     expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run was vacuous");
     expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0,
@@ -146,8 +147,8 @@ TEST(Explore, NamesTheSeedOfACrash) {
     ::setenv("HOSTILE", "crash", 1);
     const std::string out = new_folder();
     expect_result(explore({"--swarm", "--seeds", "7..9", "--raft", HOSTILE_ADAPTER},
-                          {"--no-shrink", "--out", out}),
-                  1, "first with seed 7: the process crashed");
+                          {"--no-shrink", "--verbose", "--out", out}),
+                  1, "first with seed 7\n       the process crashed");
     ::unsetenv("HOSTILE");
     expect_result(explore({"--resume", out}), 2, "name it with --raft");
 }
@@ -174,7 +175,7 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
         Plan plan = CampaignFolder(out).read_plan().value();
         plan.options.known = {known};
         write_bytes(out + "/campaign.json", as_bytes(to_json(plan)));
-        expect_result(result(2), 0, "exempt in all runs together: known.budget");
+        expect_result(result(2), 0, fmt::format("\nknown  {}\n", known));
     }
 }
 
@@ -358,7 +359,7 @@ TEST(Replay, JudgesAFailedStepOnlyInItsOwnScenario) {
 TEST(Replay, DoesNotCallAnExcusedFailureGone) {
     const CommandResult result = result_of(
         replay_command, {found_failure(), "--known", "exactly_once", "--known", "linearizability"});
-    expect_result(result, 0, "exempt: the finding exactly_once");
+    expect_result(result, 0, "known  exactly_once   in 1 run\n");
     EXPECT_EQ(result.out.find("is gone"), std::string::npos) << result.out;
 }
 

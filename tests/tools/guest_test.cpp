@@ -27,7 +27,7 @@ CommandResult run_hostile(const char* how) {
 TEST(HostileGuest, IsAFindingWithASeed) {
     const std::pair<const char*, const char*> cases[] = {
         {"crash", "  safety: crash\n"},
-        {"exit", "  safety: exit\n"},
+        {"exit", "  safety: exit (crash)\n"},
         {"abort", "  safety: crash\n"},
         {"assertion", "assertion `1 == 2` failed in go_wrong (hostile.c:7)"},
         {"failure", "no more memory"},

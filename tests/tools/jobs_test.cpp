@@ -53,8 +53,9 @@ TEST(Jobs, CountEqualFailuresAndNameTheFirst) {
     ASSERT_NE(at, std::string::npos) << result.out;
     EXPECT_EQ(result.out.find(first, at + 1), std::string::npos) << result.out;
     const std::uint64_t seed = std::stoull(result.out.substr(at + first.size()));
-    EXPECT_NE(result.out.find(", first with seed " + std::to_string(seed) + "\n"),
-              std::string::npos)
+    EXPECT_NE(
+        result.out.find(fmt::format(" runs\n       whitewater run {} --seed {}\n", file, seed)),
+        std::string::npos)
         << result.out;
 }
 

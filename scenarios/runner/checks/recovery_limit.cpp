@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
@@ -36,7 +37,7 @@ Duration time_for_backlog(const Setup& setup, const kv::Cluster& cluster) {
 
 Exemption extension(const char* variant, Duration time, const std::string& reason) {
     return {std::string("recovery.") + variant, "the usual time limit of recovery",
-            fmt::format("{}, which adds {}", reason, to_text(time))};
+            fmt::format("{}, which adds {}", reason, kv::span_text(time))};
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ std::string panic(const std::string& reason) {
 }
 
 TEST(CrashOfAProgram, HasItsReasonInTheId) {
-    const CommandResult one = with_program(panic("one"));
+    const CommandResult one = with_program(panic("one"), {"--verbose"});
     EXPECT_HAS(one.out, "exited with code 2: panic: one\n");
     EXPECT_HAS(one.out, "  | panic: one\n  | \n  | goroutine 1");
     EXPECT_HAS(one.out, "  id: exit.panic_one_in_main\n  signature: exit\n");
@@ -113,7 +113,7 @@ TEST(CrashOfAProgram, KeepsTheHeadAndTheTailOfStandardError) {
 
 TEST(ProgramThatSleeps, IsAHangAndIsNamedMeanwhile) {
     const CommandResult result =
-        with_program("os.write(2, b'locking\\n')\nwhile True: time.sleep(0.01)");
+        with_program("os.write(2, b'locking\\n')\nwhile True: time.sleep(0.01)", {"--verbose"});
     EXPECT_EQ(result.code, 1);
     EXPECT_HAS(result.out, "slept for seconds without using the processor while n1 started");
     EXPECT_HAS(result.out, "  | locking\n");

@@ -76,8 +76,8 @@ TEST(AdapterOptions, AreFoundByTheSwarmAndResetByTheShrinker) {
 
 TEST(SavesFirst, IsAnExemptionAndPartOfTheCommandEvenBeyondNeeds) {
     const char* const exemption = "exempt: the order of actions";
-    EXPECT_EQ(run_with_options("").out.find(exemption), std::string::npos);
-    const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs"});
+    EXPECT_EQ(run_with_options("", {"-v"}).out.find(exemption), std::string::npos);
+    const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs", "-v"});
     EXPECT_HAS(result.out, exemption);
     EXPECT_HAS(result.out, " --beyond-needs --saves-first ");
 }
@@ -109,7 +109,7 @@ TEST(SavesFirst, IsRestoredFromTracesAndFolders) {
         run_with_options("", words);
     }
     for (const std::string& failure : saved) {
-        const CommandResult replayed = with_hostile("options", replay_command, {failure});
+        const CommandResult replayed = with_hostile("options", replay_command, {failure, "-v"});
         EXPECT_HAS(replayed.out, "exempt: the order of actions");
         EXPECT_HAS(replayed.out, " --beyond-needs --saves-first ");
     }

@@ -35,7 +35,8 @@ TEST(Threads, GetTheirRatesAndLeaveStallsInTheTrace) {
 }
 
 TEST(Threads, ExplainAWaitInVainWithTheFirstLinesOfEachServer) {
-    const CommandResult result = run_with_threads("");
+    EXPECT_HAS(run_with_threads("").out, "at the end:\n  | --verbose lists them\n");
+    const CommandResult result = run_with_threads("", {"--verbose"});
     EXPECT_EQ(result.code, 4);
     EXPECT_HAS(result.out,
                "  | n1: thread 15 waits\n  | n1: --json has the rest\n  | n2: thread 0");
@@ -45,7 +46,7 @@ TEST(Threads, ExplainAWaitInVainWithTheFirstLinesOfEachServer) {
 TEST(Threads, AreMissingFromOurOwnRaftWhichSaysSo) {
     const CommandResult result = result_of(run_command, {short_scenario("raft stalls 3%")});
     EXPECT_EQ(result.code, 0);
-    EXPECT_HAS(result.out, "exempt: 'raft yields' and 'raft stalls'");
+    EXPECT_HAS(result.out, "exempt (1 kind): setting.stalls\n");
 }
 
 TEST(Threads, AreInterruptedByTheSwarmWhichChangesNoOtherDraw) {

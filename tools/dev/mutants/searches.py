@@ -33,7 +33,7 @@ def search(program: Path, bug: str | None, *options: str) -> Outcome:
             sys.exit(f"{bug}: {done.stderr}")
         runs = [json.loads(line) for line in results.read_text().splitlines()]
     # A budget fails without a failing run, and a failing run may use up the memory.
-    budgets = re.findall(r"^budget\.\w+", done.stdout, re.MULTILINE)
+    budgets = re.findall(r"^FAIL .*\((budget\.\w+)\)", done.stdout, re.MULTILINE)
     failures = [run["id"] for run in runs if run["verdict"] not in ("passed", "vacuous")]
     problem = [*failures, *budgets, f"exit code {done.returncode}"][0]
     return len(runs), problem if done.returncode else None

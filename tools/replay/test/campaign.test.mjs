@@ -64,6 +64,7 @@ test('a finding has its kind, rate, first seed, and story', async () => {
   const finding = page.locator('details', { hasText: failed[0].id });
   assert.deepEqual(await texts(page, 'h1'), ['FAILED: safety']);
   assert.deepEqual(await texts(finding, '.kind'), ['harm']);
+  assert.deepEqual(await texts(finding, 'summary b'), ['duplicate write']);
   assert.match(await finding.locator('.rate').textContent(), new RegExp(`^${failed.length} of 12 runs .*, first with seed ${failed[0].seed}$`));
   assert.deepEqual(await texts(finding, '.sentence'), [failed[0].sentence]);
   const [name] = readdirSync(at('found/failures'));
@@ -99,6 +100,14 @@ test('it says what was exercised, and what never was', async () => {
   assert.equal((await listed(await open('swarm/index.html'), 'Features', 'exercised')).length, 7);
 });
 
+test('the budgets are folded until somebody opens them', async () => {
+  const page = await open('found/index.html');
+  const budget = page.getByText('late_commits', { exact: true });
+  assert.equal(await budget.isVisible(), false);
+  await page.getByText('Show each of them').click();
+  assert.equal(await budget.isVisible(), true);
+});
+
 test('a click selects the findings of one kind', async () => {
   invent('kinds', 4, (seed) => [
     { verdict: 'safety', id: 'a.harm', signature: '', sentence: '', gravity: 'harm' },
@@ -111,7 +120,7 @@ test('a click selects the findings of one kind', async () => {
     assert.deepEqual(await texts(page, 'details:visible summary code'), [id]);
   }
   await page.locator('label', { hasText: 'all' }).click();
-  assert.equal(await page.locator('details:visible').count(), 4);
+  assert.equal(await page.locator('#findings details:visible').count(), 4);
 });
 
 test('it is readable in light and dark, and on a phone', async () => {
@@ -155,7 +164,7 @@ test('so do thousands of findings with long texts and stories', async () => {
     verdict: seed % 3 ? 'safety' : 'undecided', id: `a.${long(seed)}`, signature: '', sentence: long(seed),
     gravity: seed % 2 ? 'harm' : 'hazard', faults: [long(seed)], advice: [{ id: long(seed), sentence: long(seed) }],
     exemptions: ['known.', ''].map((start) => ({ id: start + long(seed), what: long(seed), reason: long(seed) })) }));
-  for (const [, name] of run('merge', 'many').stdout.matchAll(/^ {2}(many\/failures\/\S+)$/gm)) {
+  for (const [, name] of run('merge', 'many').stdout.matchAll(/^ +(many\/failures\/\S+)$/gm)) {
     mkdirSync(at(name), { recursive: true });
     writeFileSync(at(name, 'shrunk.scenario'), '<'.repeat(20000));
   }
@@ -163,7 +172,7 @@ test('so do thousands of findings with long texts and stories', async () => {
   assert.ok(statSync(at('many.html')).size < 1e6);
   const page = await open('many.html');
   const [, leftOut] = /(\d+) more findings/.exec(await page.locator('#findings').textContent());
-  assert.equal(Number(leftOut) + await page.locator('details').count(), 6000);
+  assert.equal(Number(leftOut) + await page.locator('#findings details').count(), 6000);
   assert.equal(new Set(await texts(page, '.kind')).size, 5);
   assert.ok(await page.getByText('The shrunk scenario').count() > 10);
 });
@@ -171,7 +180,7 @@ test('so do thousands of findings with long texts and stories', async () => {
 test('it is written while the campaign runs', async () => {
   const words = ['explore', 'good', '--for', '1h', '--jobs', '1', '--planned-failure', '--no-shrink', '--out', 'going'];
   const campaign = spawn(whitewater, words, { cwd: folder, stdio: 'ignore' });
-  const hasFinding = () => existsSync(at('going/index.html')) && readFileSync(at('going/index.html'), 'utf8').includes('<details');
+  const hasFinding = () => existsSync(at('going/index.html')) && readFileSync(at('going/index.html'), 'utf8').includes('<details class');
   while (!hasFinding() && campaign.exitCode === null) await new Promise(setImmediate);
   campaign.kill('SIGKILL');
   await once(campaign, 'exit');

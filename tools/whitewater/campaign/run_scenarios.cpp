@@ -41,15 +41,25 @@ class Runner {
         if (const std::string names = files_.unwritten(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
-        Digest digest = summary_.digest();
-        write_markdown(digest, options_);
-        if (prints_runs()) digest = summary_.digest_after_runs();
-        digest.next = options_.json ? "" : next_;
-        print_digest(digest, options_);
+        write_markdown(completed(summary_.digest()), options_);
+        print_digest(completed(prints_runs() ? summary_.digest_after_runs() : summary_.digest()),
+                     options_);
         return code;
     }
 
   private:
+    // Adds the folders of the failures, and the next step for the one that people read first.
+    Digest completed(Digest digest) const {
+        for (ListedFailure& each : digest.failures)
+            if (const auto found = folders_.find(each.finding.id); found != folders_.end())
+                each.folder = found->second;
+        if (prints_runs()) digest.next = next_;
+        if (is_crowded() && !options_.json && digest.failed > 0 &&
+            !digest.failures.front().command.empty())
+            digest.next = next_step_to_explain(digest.failures.front().command);
+        return digest;
+    }
+
     // A line for each of many scenarios would bury the result, so then the summary says it all.
     bool is_crowded() const {
         constexpr std::size_t few = 10;
@@ -172,9 +182,9 @@ class Runner {
     // Two scenarios may fail in the same way, and the first one gets the folder. The folder of an
     // earlier command stays as it is.
     void leave_folder(const RunResult& result) {
-        const std::string path =
-            scenarios::failure_in(options_.out_folder, result.findings.front().id).path();
-        if (result.verdict == Verdict::vacuous || !folders_.insert(path).second) return;
+        const std::string& id = result.findings.front().id;
+        const std::string path = scenarios::failure_in(options_.out_folder, id).path();
+        if (result.verdict == Verdict::vacuous || !folders_.try_emplace(id).second) return;
         FailureFolder folder(path);
         for (int number = 2; folder.has("."); ++number)
             folder = FailureFolder(fmt::format("{}-{}", path, number));
@@ -182,6 +192,7 @@ class Runner {
         failed.setup.seed = result.seed;
         WorkerFolderWriter writer(options_, progress_);
         if (!writer.save(folder, failed, result)) return;
+        folders_[id] = folder.path();
         if (can_shrink(result.verdict)) writer.shrink(folder, failed);
         progress_.clear();
         print_err("wrote {}\n", folder.file(failure_files::report));
@@ -293,7 +304,7 @@ class Runner {
     const Plan plan_ = plan_of(options_, options_.scenarios);
     Summary summary_{plan_};
     RunFiles files_{options_};
-    std::set<std::string> folders_;  // of failures
+    std::map<std::string, std::string> folders_;  // by ID; empty if it could not be written
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
     std::string next_;                         // the suggestion after the first failure

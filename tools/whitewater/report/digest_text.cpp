@@ -50,7 +50,8 @@ class DigestText {
         }
         if (is_brief() && !failures.empty() && !failures.back().fails()) text_ += "\n";
         add_bookkeeping(digest);
-        return text_ + printable_lines(digest.next) + printable(verdict_line(digest)) + "\n";
+        const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";
+        return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
 
   private:

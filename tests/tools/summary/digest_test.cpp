@@ -1,0 +1,117 @@
+// The forms of a digest, and the common names in it.
+#include "tools/whitewater/report/digest.hpp"
+
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/failure/common_name.hpp"
+#include "scenarios/runner/findings.hpp"
+
+namespace whitewater::tools::digest_test {
+namespace {
+
+using enum ListedFailure::Status;
+using scenarios::make_finding;
+using scenarios::Verdict;
+
+Digest example() {
+    const auto lost = make_finding(Verdict::safety, "durability.at_election", "n1 lacks a write.");
+    const auto stall = make_finding(Verdict::liveness, "recovery.no_leader",
+                                    "nobody was elected: n1 down; n2 follower in term 3");
+    Digest digest{.title = "mine 1.0", .verdict = Verdict::safety, .totals = "2 new"};
+    digest.failures = {{.status = gone, .finding = stall, .reason = "Learners never stand."},
+                       {.status = known,
+                        .finding = lost,
+                        .runs = 7,
+                        .reason = std::string(99, 'x'),
+                        .link = "https://example.org/1#a"},
+                       {.status = is_new, .finding = stall, .runs = 9},
+                       {.status = is_new,
+                        .finding = lost,
+                        .other_ids = {"a.b"},
+                        .needs = {"a crash", "a snapshot"},
+                        .runs = 1}};
+    return digest;
+}
+
+TEST(Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
+    EXPECT_EQ(to_text(example(), Length::brief, 80), R"(mine 1.0
+
+NEW    lost write (durability.at_election), in 1 run
+       n1 lacks a write.
+       It needs: a crash, a snapshot
+       Also as: a.b
+
+NEW    no leader (recovery.no_leader), in 9 runs
+       nobody was elected
+
+known  lost write: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx...   in 7 runs
+gone   no leader: Learners never stand.
+
+FAILED  safety: 2 new
+)");
+}
+
+TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
+    Digest digest = example();
+    digest.details = "exempt in 3 runs\n";
+    const Words parts = {"n2 follower", std::string(99, 'x'), "https://example.org/1#a",
+                         "exempt in"};
+    for (const std::string& part : parts) {
+        EXPECT_EQ(to_text(digest, Length::brief).find(part), std::string::npos) << part;
+        for (const std::string& form :
+             {to_text(digest, Length::complete), to_markdown(digest), to_json(digest).dump()})
+            EXPECT_NE(form.find(part), std::string::npos) << part << " is not in\n" << form;
+    }
+}
+
+TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
+    const std::string rude = "\x1b[2J\npassed <img src=x> @all | " + std::string(3'000, '*');
+    Digest digest{
+        .title = rude, .notes = Words(99, rude), .verdict = Verdict::safety, .totals = rude};
+    digest.details = std::string(99'000, 'x');
+    for (const auto status : {is_new, known})
+        digest.failures.insert(digest.failures.end(), 99,
+                               {status,
+                                make_finding(Verdict::safety, rude, rude),
+                                {rude},
+                                {rude},
+                                {rude},
+                                1,
+                                rude,
+                                rude,
+                                rude,
+                                rude,
+                                rude,
+                                rude,
+                                {rude}});
+    const std::string markdown = to_markdown(digest);
+    EXPECT_LT(markdown.size(), 65'536U);
+    EXPECT_NE(markdown.find("### NEW"), std::string::npos);
+    EXPECT_NE(markdown.find("more don't fit here"), std::string::npos);
+    for (const char* markup : {"\x1b", "\npassed", " <img", "@all", "all |"})
+        EXPECT_EQ(markdown.find(markup), std::string::npos) << markup;
+    for (const Length length : {Length::brief, Length::complete})
+        for (const char* control : {"\x1b", "\npassed"})
+            EXPECT_EQ(to_text(digest, length, 80).find(control), std::string::npos);
+}
+
+TEST(CommonName, ClaimsNoMoreThanTheFindingShows) {
+    const auto name = [](Verdict verdict, const char* id, raft::Gravity gravity) {
+        scenarios::Finding finding = make_finding(verdict, id, "but nothing ever wrote 7 to x");
+        finding.gravity = gravity;
+        return common_name(finding);
+    };
+    using enum raft::Gravity;
+    EXPECT_EQ(name(Verdict::not_linearizable, "linearizability.no_order", harm), "wrong answer");
+    EXPECT_EQ(name(Verdict::undecided, "linearizability.undecided", harm), "undecided");
+    EXPECT_EQ(name(Verdict::safety, "read_covers_writes.stale_index", hazard), "unsafe read");
+    EXPECT_EQ(name(Verdict::safety, "election_safety.elected_twice", harm), "reused term");
+    EXPECT_EQ(name(Verdict::safety, "log_matching.different_contents", advice), "advice");
+    EXPECT_EQ(name(Verdict::safety, "exit.panic_in_main", harm), "crash");
+    EXPECT_EQ(name(Verdict::internal_error, "exception.uncaught", harm), "internal error");
+}
+
+}  // namespace
+}  // namespace whitewater::tools::digest_test
