@@ -1,0 +1,47 @@
+// Lets each known cause take the runs that are the same, and then those that are similar.
+#include "scenarios/cause/attribution.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr Rise rise_of_same{.factor = 2.5, .chance = 1e-4};
+constexpr Rise rise_of_similar{.factor = 1, .chance = 2e-3};
+
+}  // namespace
+
+std::map<const FailedRun*, std::size_t> attribute(const RunList& runs,
+                                                  const std::vector<Cause>& known,
+                                                  std::uint64_t total) {
+    std::vector<std::size_t> order(known.size());  // the most specific cause chooses first
+    std::iota(order.begin(), order.end(), 0);
+    std::stable_sort(order.begin(), order.end(), [&known](std::size_t a, std::size_t b) {
+        return known[a].needs.size() > known[b].needs.size();
+    });
+    std::map<const FailedRun*, std::size_t> owners;
+    const auto free_runs = [&](const Cause& cause, Likeness likeness) {
+        RunList found;
+        for (const FailedRun* run : runs)
+            if (!owners.contains(run) && likeness_of(run->signs, cause) == likeness)
+                found.push_back(run);
+        return found;
+    };
+    // A rare cause may seem frequent until another one has taken its own runs, hence two rounds.
+    for (int round = 0; round < 2; ++round)
+        for (const std::size_t i : order) {
+            const RunList same = free_runs(known[i], Likeness::same);
+            if (has_risen(known[i].rate, {count_of(same), total}, rise_of_same)) continue;
+            for (const FailedRun* run : same) owners[run] = i;
+        }
+    for (const std::size_t i : order) {
+        const RunList similar = free_runs(known[i], Likeness::similar);
+        if (has_risen({0, known[i].rate.of}, {count_of(similar), total}, rise_of_similar)) continue;
+        for (const FailedRun* run : similar) owners[run] = i;
+    }
+    return owners;
+}
+
+}  // namespace whitewater::scenarios

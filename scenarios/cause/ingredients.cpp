@@ -1,0 +1,130 @@
+// The table of ingredients, and those that a setup has.
+#include "scenarios/cause/ingredients.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "scenarios/runner/guest_raft.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::string_view chosen_prefix = "option ";
+constexpr std::string_view default_prefix = "default ";
+
+struct IngredientRow {
+    std::string_view name;
+    IngredientKind kind;
+    std::string_view words;
+    std::string_view implied_by{};  // then a reader doesn't need this one, too
+};
+
+// The most telling ones come first.
+constexpr auto ingredient_rows = [] {
+    using enum IngredientKind;
+    return std::to_array<IngredientRow>({
+        {"joint", feature, "a joint configuration"},
+        {"members", feature, "a change of members", "joint"},
+        {"learner", feature, "a learner"},
+        {"one_voter", feature, "a single voter"},
+        {"sent_snapshot", feature, "a snapshot from the leader"},
+        {"snapshot", feature, "a snapshot", "sent_snapshot"},
+        {"transfer", feature, "a transfer of leadership"},
+        {"leases", feature, "leases"},
+        {"follower_reads", feature, "reads at followers"},
+        {"expiry", feature, "expiring sessions"},
+        {"lost_disk", feature, "a lost disk"},
+        {"rotten_file", feature, "a rotten file"},
+        {"damaged_message", feature, "a damaged message"},
+        {"crash_during_save", circumstance, "a crash during a save"},
+        {"restart", circumstance, "a restart", "crash_during_save"},
+        {"disk_error", circumstance, "an error of a disk"},
+        {"duplicate", circumstance, "a duplicated message"},
+        {"late_message", circumstance, "a held or delayed message"},
+        {"conflict", circumstance, "removed entries"},
+        {"second_leader", circumstance, "a second election"},
+        {"lost_message", circumstance, "a lost message"},
+        // The rest only tells causes apart.
+        {"command", circumstance, "a command"},
+        {"reordered_message", circumstance, "a reordered message"},
+        {"old_message", circumstance, "a message of an old term"},
+        {"on_old_message", circumstance, "a decision upon a message of an old term"},
+        {"by_leader", circumstance, "a decision of a leader"},
+        {"by_other", circumstance, "a decision of a server that doesn't lead"},
+        {"by_restarted", circumstance, "a decision of a restarted server"},
+        {"by_receiver_of_snapshot", circumstance, "a decision of a server that got a snapshot"},
+        {"in_old_term", circumstance, "a decision in an old term"},
+        {"in_latest_term", circumstance, "a decision in the latest term"},
+        {"stuck_with_elections", circumstance, "elections during the stall"},
+        {"stuck_without_elections", circumstance, "a stall that has no elections"},
+        {"stuck_in_rising_terms", circumstance, "rising terms during the stall"},
+        {"stuck_in_one_term", circumstance, "a stall in one term"},
+        {"stuck_with_snapshots", circumstance, "snapshots during the stall"},
+        {"stuck_without_snapshots", circumstance, "a stall that has no snapshots"},
+    });
+}();
+constexpr std::string_view first_untold = "command";
+
+const IngredientRow* ingredient_row(std::string_view name) {
+    for (const IngredientRow& row : ingredient_rows)
+        if (row.name == name) return &row;
+    return nullptr;
+}
+
+std::string name_of_switch(std::string_view name, std::string_view value, std::string_view usual) {
+    return fmt::format("{}{} {}", value == usual ? default_prefix : chosen_prefix, name, value);
+}
+
+}  // namespace
+
+Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
+    const RaftSettings& raft = setup.raft;
+    Ingredients all{name_of_switch("pre-vote", raft.pre_vote ? "on" : "off", "on"),
+                    name_of_switch("check-quorum", raft.check_quorum ? "on" : "off", "on")};
+    if (raft.reads == ReadMode::lease) all.insert("leases");
+    if (raft.follower_reads) all.insert("follower_reads");
+    if (raft.session_expiry != 0) all.insert("expiry");
+    if (guest == nullptr) {
+        for (const auto& [name, value] : setup.options) all.insert(name_of_switch(name, value, ""));
+        return all;
+    }
+    for (const auto& option : guest->adapter().options()) {
+        const std::string& usual = option.values.front();
+        const auto chosen = setup.options.find(option.name);
+        const std::string& value = chosen == setup.options.end() ? usual : chosen->second;
+        all.insert(name_of_switch(option.name, value, usual));
+    }
+    return all;
+}
+
+IngredientKind kind_of_ingredient(std::string_view name) {
+    if (name.starts_with(chosen_prefix)) return IngredientKind::option;
+    if (name.starts_with(default_prefix)) return IngredientKind::default_option;
+    const IngredientRow* row = ingredient_row(name);
+    return row == nullptr ? IngredientKind::circumstance : row->kind;
+}
+
+std::string ingredient_words(std::string_view name) {
+    if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
+    if (name.starts_with("on ")) return fmt::format("a decision up{}", name);
+    return fmt::format("'{}'", name.substr(name.find(' ') + 1));
+}
+
+std::vector<std::string> telling_words(const Ingredients& ingredients) {
+    constexpr std::size_t enough = 3;  // then further circumstances are left out
+    std::vector<std::string> words;
+    for (const std::string& name : ingredients)
+        if (name.starts_with(chosen_prefix)) words.push_back(ingredient_words(name));
+    const auto has = [&](std::string_view name) { return ingredients.contains(std::string(name)); };
+    for (const IngredientRow& row : ingredient_rows) {
+        if (row.name == first_untold) break;
+        if (row.kind == IngredientKind::circumstance && words.size() >= enough) break;
+        if (has(row.name) && !has(row.implied_by)) words.emplace_back(row.words);
+    }
+    return words;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,35 @@
+// The signs of a failed run, by which its cause is recognized.
+//
+// A run ends with a lost write. But earlier, n2 sent a vote that wasn't on its disk, which can lead
+// to that. So the unsaved vote is the run's symptom, as in all runs in which it did no harm.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "scenarios/cause/ingredients.hpp"
+
+namespace whitewater::scenarios {
+
+struct Signs {
+    std::string symptom{};
+    std::set<std::string> earlier{};  // the IDs of related advice before the first finding
+    std::set<std::string> later{};    // those of the hazards that followed from it
+    Ingredients ingredients{};
+};
+
+// Returns the earliest finding that can have led to the one that sets the verdict.
+// REQUIRES for this and signs_of(): the run has a finding.
+const Finding& first_finding(const RunResult& result);
+
+// Returns the ID, or one word for all IDs that only say who noticed a stall first.
+std::string symptom_of(const std::string& id);
+// Returns true if the symptom is a broken rule, which names the wrong decision itself.
+bool is_broken_rule(const std::string& symptom);
+
+Signs signs_of(const RunResult& result, Ingredients ingredients);
+// Does the same, with the ingredients of the trace and the setup. `guest` is null for our Raft.
+Signs signs_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
+               const GuestRaft* guest);
+
+}  // namespace whitewater::scenarios
