@@ -72,9 +72,19 @@ whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
 whitewater_add_openings(whitewater_swarm)
 whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
-whitewater_layer(failure FOLDER scenarios/failure
+whitewater_layer(failure FOLDER scenarios/failure scenarios/cause scenarios/project
+  WITHOUT scenarios/project/toml
   LINKS whitewater::shrink whitewater::swarm whitewater::trace)
 target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+# Only its headers are used. Without them, everything works except whitewater.toml.
+find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
+if(TOMLPLUSPLUS_INCLUDE)
+  target_sources(whitewater_failure PRIVATE scenarios/project/toml/project_parser.cpp)
+  set_source_files_properties(scenarios/project/toml/project_parser.cpp
+    PROPERTIES COMPILE_OPTIONS -O1)
+  target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
+  target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)
+endif()
 whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::failure whitewater::swarm)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE

@@ -12,7 +12,8 @@
 //     )");
 //
 // Each scenario becomes several tests, named Scenarios.split_brain_seeds_1_to_25 and so on. So the
-// shards of GoogleTest also share the seeds.
+// shards of GoogleTest also share the seeds. With a whitewater.toml, there is also a test
+// Project.kept_failures.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -46,7 +47,20 @@ class ScenarioTest : public ::testing::Test {
     ScenarioPart part_;
 };
 
+class KeptFailuresTest : public ::testing::Test {
+  public:
+    void TestBody() override {
+        if (const std::string failures = kept_failures(); !failures.empty())
+            ADD_FAILURE() << failures;
+    }
+};
+
 inline bool register_scenario(const char* source, const char* file, int line) {
+    [[maybe_unused]] static const bool has_kept_failures =
+        has_project(file) && ::testing::RegisterTest("Project", "kept_failures", nullptr, nullptr,
+                                                     file, line, []() -> ::testing::Test* {
+                                                         return new KeptFailuresTest;
+                                                     }) != nullptr;
     for (const ScenarioPart& part : parts_of(source, file, line))
         ::testing::RegisterTest("Scenarios", part.name.c_str(), nullptr, nullptr, file, line,
                                 [part]() -> ::testing::Test* { return new ScenarioTest(part); });

@@ -33,6 +33,10 @@ inline bool holds_for_random_scenarios(const Property& property = {},
         std::cout << *replayed;
         return replayed->empty();
     }
+    if (const std::string kept = kept_failures(); !kept.empty()) {
+        std::cout << kept;
+        return false;
+    }
     const bool holds = rc::check(name, [&] {
         // The shrinker simplifies the scenario itself. A smaller seed would not be simpler.
         const auto seed = *rc::gen::noShrink(

@@ -18,6 +18,7 @@
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
+#include "scenarios/testing/test_project.hpp"
 
 namespace whitewater::testing {
 
@@ -112,15 +113,17 @@ std::string obstacle(Scenario& scenario) {
 
 scenarios::Swarm swarm() {
     scenarios::Swarm supported;
+    TestProject::current().apply_settings(supported);
     if (guest() == nullptr) return supported;
-    supported.fixed = guest()->fixed_settings();
+    supported.fixed.merge(guest()->fixed_settings());
     supported.missing = guest()->unsupported_features();
     supported.min_election = guest()->min_election_timeout();
     supported.min_heartbeat = guest()->min_heartbeat();
     supported.has_threads = guest()->has(scenarios::Feature::threads);
     supported.applies_late = adapter()->supports(WW_SUPPORTS_LATE_APPLYING);
     supported.options = scenarios::option_choices(*adapter());
-    supported.base.setup.options = fixed_options();
+    for (const auto& [option, value] : fixed_options())
+        supported.base.setup.options[option] = value;
     return supported;
 }
 
@@ -140,12 +143,15 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_real_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                                const std::string& name, const Property& property) {
+    TestProject& project = TestProject::current();
+    if (!project.mistakes().empty()) return project.mistakes();
     if (const auto replayed = replayed_failure(name, property)) return *replayed;
     if (first == 1 && !scenario.source.is_random)
         for (const Diagnostic& warning : warnings_about(scenario))
             fmt::print(stderr, "{}", to_text(warning));
     PropertyExecutor executor(property);
     Scenario seeded = scenario;
+    for (const auto& [option, value] : project.options()) seeded.setup.options[option] = value;
     for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
     if (const auto mistakes = option_mistakes(adapter(), seeded); !mistakes.empty())
         return to_text(mistakes.front());
@@ -156,6 +162,7 @@ std::string first_real_failure(const Scenario& scenario, std::uint64_t first, st
         excuse_expected(scenario, result);
         // A random scenario need not have an effect.
         if (scenario.source.is_random) excuse_vacuous(result);
+        project.excuse(seeded, result);
         recent_runs().add(result);
         if (tally.add(result)) return describe(seeded, result, name, executor);
         if (tally.exemptions.contains(scenarios::expected_violation)) return {};

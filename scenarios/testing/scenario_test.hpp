@@ -57,6 +57,13 @@ std::string first_real_failure(const scenarios::Scenario& scenario, std::uint64_
 // failure or an empty string. Otherwise returns nullopt. The two functions above begin with this.
 std::optional<std::string> replayed_failure(const std::string& name, const Property& property = {});
 
+// The tests honor the file whitewater.toml that WHITEWATER_PROJECT names, or else the nearest one
+// above the working directory, or else above `source_file`. Returns false if there is none.
+bool has_project(const std::string& source_file);
+// Tries the failures that the project keeps and that aren't known. Returns those that fail and
+// the mistakes in its files, or an empty string.
+std::string kept_failures();
+
 // Returns the argument with which the test program runs only the current test. May be null.
 using TestSelector = std::string (*)();
 TestSelector& selector_of_test();

@@ -36,6 +36,10 @@ struct Subcommand {
 };
 
 constexpr std::array subcommands = {
+    Subcommand{"test", "test the project's Raft, and list what is new, known, or gone",
+               test_command, WithoutReader::goes_on},
+    Subcommand{"keep", "save a failure in the project, perhaps as a known bug", keep_command,
+               WithoutReader::goes_on},
     Subcommand{"run", "run scenarios and check the results", run_command, WithoutReader::goes_on},
     Subcommand{"explore", "search many random runs for failures, and shrink them", explore_command,
                WithoutReader::goes_on},

@@ -94,8 +94,8 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         result.seed = run.seed;
         result.raft = options.raft();
         if (outcome->death)
-            judge_death(campaign.scenario_of(run), run_options(options),
-                        {0, run.seed, options.is_interrupted}, result);
+            answer.ingredients = judge_death(campaign.scenario_of(run), run_options(options),
+                                             {0, run.seed, options.is_interrupted}, result);
         judge.conclude(result);  // also if the worker died
         if (!result.findings.empty() && !is_inconclusive(result)) {
             if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))

@@ -7,6 +7,7 @@
 #include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -97,10 +98,33 @@ struct Explorer {
         return plan.lasting && options.crew != nullptr && !plan.ends_at_failure;
     }
 
+    bool has_time_to_shrink() const {
+        if (options.is_interrupted()) return false;
+        return !searches_first() || at_start.elapsed + watch.elapsed() <= *plan.lasting + overtime;
+    }
+
+    // A second cause with the same ID gets a folder, too.
+    void tell_causes_apart() {
+        const auto folder_of = [this](const scenarios::FailedRun& failed) {
+            FailureFolder example = folder_in_campaign(failed, summary);
+            const bool is_first = example.path() == folder.failure(failed.finding.id).path();
+            if (is_first || example.has(failure_files::shrunk) || !progress.is_complete(plan))
+                return example;
+            const scenarios::Scenario scenario = runs.scenario(failed.run);
+            WorkerFolderWriter writer(options, line);
+            if (writer.repeat_and_save(example, scenario) && options.shrinks &&
+                has_time_to_shrink() && can_shrink(failed.finding.verdict))
+                writer.shrink(example, scenario);
+            line.clear();
+            return example;
+        };
+        const auto causes = find_causes(summary.failed_runs(), summary, folder_of);
+        for (const FoundCause& each : causes) save_cause(each);
+        summary.list_causes(listed_causes(causes, summary));
+    }
+
     void shrink_while_there_is_time() {
-        while (!unshrunk.empty() && !options.is_interrupted()) {
-            if (searches_first() && at_start.elapsed + watch.elapsed() > *plan.lasting + overtime)
-                return;
+        while (!unshrunk.empty() && has_time_to_shrink()) {
             shrink_gravest();
             write_page();
         }
@@ -224,6 +248,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     explorer.progress = earlier.value();
     explorer.complete_earlier_failures();
     if (!explorer.progress.is_complete(plan) && !options.is_interrupted()) explorer.search();
+    explorer.tell_causes_apart();
     std::string next;
     if (!explorer.progress.is_complete(plan)) {
         summary.add_gap(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,

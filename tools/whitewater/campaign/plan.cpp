@@ -49,6 +49,15 @@ Result<Shard> parse_shard(const std::string& text) {
     return Shard{*number, *count};
 }
 
+Result<Duration> parse_real_time(std::string text) {
+    const int factor = text.ends_with('h') ? 3'600 : text.ends_with('m') ? 60 : 1;
+    if (factor > 1) text.back() = 's';
+    const std::optional<Duration> time = scenarios::read_duration(text).value;
+    if (!time || time->us <= 0 || *time * factor > scenarios::longest_duration)
+        return about("--for", "write a time of up to 277h, such as 30s, 10m, or 2h");
+    return *time * factor;
+}
+
 std::uint64_t Plan::size() const {
     const Seeds all = seeds_of(*this);
     const std::uint64_t skipped = shard.number - 1;

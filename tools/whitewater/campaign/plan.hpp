@@ -24,6 +24,9 @@ inline constexpr std::uint64_t max_shards = 100'000;
 // Reads "2/3".
 Result<Shard> parse_shard(const std::string& text);
 
+// Reads the value of --for: a duration of the scenario language, or minutes or hours.
+Result<Duration> parse_real_time(std::string text);
+
 struct ScenarioText {
     std::string name;
     std::string text;  // empty: the swarm draws everything

@@ -34,11 +34,11 @@ std::string command_to_replay(const SimulationOptions& options, const std::strin
 std::string command_to_repeat(const Plan& plan, const RunId& run) {
     const bool is_planned = plan.is_planned_failure(run);
     const ScenarioText& file = plan.scenarios[is_planned ? 0 : run.scenario];
-    return fmt::format("whitewater {}{} --seed {}{}{}{}{}",
-                       plan.is_swarm || is_planned ? "explore" : "run",
-                       file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
-                       plan.is_swarm ? " --swarm" : "", is_planned ? " --planned-failure" : "",
-                       option_words(plan.options), words_of_raft(plan));
+    const bool is_drawn = plan.is_swarm || file.text.empty();
+    return fmt::format(
+        "whitewater {}{} --seed {}{}{}{}{}", is_drawn || is_planned ? "explore" : "run",
+        file.text.empty() ? "" : " " + shell_word(file.name), run.seed, is_drawn ? " --swarm" : "",
+        is_planned ? " --planned-failure" : "", option_words(plan.options), words_of_raft(plan));
 }
 
 std::string without_comment(const Plan& plan, std::string command) {

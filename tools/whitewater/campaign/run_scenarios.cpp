@@ -276,11 +276,8 @@ class Runner {
     }
 
     void conclude_unmet() {
-        const std::string sentence = fmt::format("expected a run to violate {}, but none did",
-                                                 scenario().setup.must->property);
-        summary_.add({scenarios::make_finding(Verdict::expectation, "must.not_violated", sentence),
-                      current_,
-                      {command_to_run(options_, name(), seeds())}});
+        summary_.add_unmet_must(current_, *scenario().setup.must,
+                                command_to_run(options_, name(), seeds()));
         if (prints_runs()) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 

@@ -107,7 +107,7 @@ Task Runs::task() const {
         const RunId run = plan_.at(assignment.seed);
         std::vector<Scenario> only;
         only.push_back(scenario(run));
-        ScenarioTask task{run_options(options_)};
+        ScenarioTask task{.options = run_options(options_), .has_ingredients = true};
         if (!is_measured(run)) return task_of(only, task)({0, run.seed, assignment.should_stop});
         Scenario fitted = only.front();
         if (options_.guest) options_.guest->raft().fit(fitted);
@@ -134,6 +134,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     // The author of a step didn't know the faults and timeouts that the swarm adds.
     if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
         record.result.verdict = Verdict::vacuous;
+    if (record.has_failed()) record.signs = signs_of(result, answer.ingredients);
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
     Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died

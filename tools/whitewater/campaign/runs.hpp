@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/budgets/counts.hpp"
+#include "scenarios/cause/signs.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -24,6 +25,7 @@ struct RunRecord {
         false;                // with this run, a budget was so far exceeded that the search ended
     bool is_watched = false;  // for the features that worked, although the Raft is ours
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
+    scenarios::Signs signs;           // if it has failed
 
     // A vacuous run is no failure, as long as other runs of its scenario test something.
     bool has_failed() const {

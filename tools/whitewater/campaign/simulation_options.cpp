@@ -4,13 +4,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/project/project.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -54,17 +57,27 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
     return errors;
 }
 
-// Returns the guest that the command line names; null if it names none.
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms) {
-    const po::variables_map& given = parsed.options;
-    if (const std::string name = text_of(parsed, "raft"); names_library(name))
-        return Guest::build(name, build_request_of(parsed), terms);
-    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
-    if (given.count("raft-command") != 0)
-        return Guest::start(given["raft-command"].as<std::string>(), terms);
-    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
-    return std::shared_ptr<Guest>();
+// Whoever forgets --raft tests Whitewater's own Raft, and sees it pass.
+void mention_other_raft_of_project(const Guest* guest) {
+    const std::optional<std::string> file = scenarios::find_project();
+    if (!file) return;
+    const Result<scenarios::Project> project = scenarios::read_project(*file);
+    if (!project) return;  // only `test` needs it
+    const scenarios::RaftSource named = raft_of(project.value());
+    const scenarios::RaftSource used = guest == nullptr ? scenarios::RaftSource() : guest->source();
+    const auto is_same = [](const std::string& a, const std::string& b) {
+        std::error_code none;
+        return a == b || std::filesystem::equivalent(a, b, none);
+    };
+    const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
+                             used.version.ends_with(named.version);
+    if (named.is_empty() ||
+        (is_same(named.file, used.file) && is_same(named.command, used.command) &&
+         is_same(named.checkout, used.checkout) && has_version))
+        return;
+    print_err(
+        "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",
+        guest == nullptr ? "Whitewater's own Raft" : guest->title(), *file, raft_words(named));
 }
 
 // Reads the options whose values are counts.
@@ -179,6 +192,18 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
     return std::nullopt;
 }
 
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms) {
+    const po::variables_map& given = parsed.options;
+    if (const std::string name = text_of(parsed, "raft"); names_library(name))
+        return Guest::build(name, build_request_of(parsed), terms);
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
+    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
+    if (given.count("raft-command") != 0)
+        return Guest::start(given["raft-command"].as<std::string>(), terms);
+    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
+    return std::shared_ptr<Guest>();
+}
+
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
     if (options.guest == nullptr) {
@@ -186,6 +211,12 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
         if (!guest) return report_errors(guest.errors());
         options.guest = std::move(guest.value());
     }
+    mention_other_raft_of_project(options.guest.get());
+    return fit_to_raft(options, scenarios);
+}
+
+std::optional<int> fit_to_raft(SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios) {
     for (const scenarios::Scenario& each : scenarios) warn_of_other_raft(each, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);

@@ -64,6 +64,11 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
+// These are its two halves. The guest is null if the command line names none.
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms);
+std::optional<int> fit_to_raft(SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios);
+
 // Returns the error for a file that tested another Raft, if the command line names none. Only a
 // failure's folder decides by itself which code is loaded.
 Diagnostic unnamed_raft(const std::string& file, const std::string& raft);

@@ -26,12 +26,15 @@ bool Summary::add(std::size_t scenario, const RunResult& result, const Words& le
 }
 
 void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
+    if (!record.has_failed()) return add(record, Words());
+    const scenarios::Finding& finding = record.result.findings.front();
+    add(record, Words{command_to_repeat(plan_, record.run), folder.failure(finding.id).path()});
+    failed_runs_.add({record.run, finding, record.signs, folder.path()});
+}
+
+void Summary::add(const RunRecord& record, const Words& leads) {
     RunResult result = record.result;
     excuse_vacuous(result);
-    Words leads;
-    if (record.has_failed())
-        leads = {command_to_repeat(plan_, record.run),
-                 folder.failure(result.findings[0].id).path()};
     add(record.run.scenario, result, leads);
     for (const std::string& fault : record.faults) ++faults_[fault];
     is_search_ = true;
@@ -55,6 +58,14 @@ void Summary::add_costs(const RunRecord& record) {
         budget.worst = count;
         budget.worst_run = record.run;
     }
+}
+
+void Summary::add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
+                             const std::string& command) {
+    const std::string sentence =
+        fmt::format("expected a run to violate {}, but none did", must.property);
+    others_.push_back(
+        {make_finding(Verdict::expectation, "must.not_violated", sentence), scenario, {command}});
 }
 
 void Summary::add_gap(Verdict verdict, const std::string& sentence, std::size_t scenario) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/cause/failed_runs.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/digest.hpp"
@@ -33,21 +34,32 @@ class Summary {
     bool add(std::size_t scenario, const scenarios::RunResult& result, const Words& leads);
     // Counts a run of a campaign with a folder, where a vacuous run is no failure.
     void add(const RunRecord& record, const CampaignFolder& folder);
+    void add(const RunRecord& record, const Words& leads);
     // Counts what the folder has saved. `shard` is the plan in it.
     Result<ShardProgress> add_saved(CampaignFolder& folder, const Plan& shard);
-    void add(Problem problem) { others_.push_back(std::move(problem)); }
+    // Notes that no run of the scenario has broken what its `must` line names.
+    void add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
+                        const std::string& command);
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
     }
     // Notes that runs are missing from this scenario on, so the campaign can't pass.
     void add_gap(scenarios::Verdict verdict, const std::string& sentence, std::size_t scenario = 0);
 
+    // From now on, these stand for the failed runs, which are otherwise listed by their IDs.
+    void list_causes(std::vector<ListedFailure> causes) { causes_ = std::move(causes); }
+
+    const Plan& plan() const { return plan_; }
+    // Returns those that were added with their folder.
+    scenarios::RunList failed_runs() const { return failed_runs_.all(); }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }
     // Returns true if a budget fails the campaign, and more runs would hardly change that.
     bool is_far_over_a_budget() const;
 
+    // Returns "seed 3 of the swarm".
+    std::string run_name(const RunId& run) const;
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
     // Returns the result, which suggests to explain the worst failure that has a folder.
@@ -77,7 +89,6 @@ class Summary {
     // Returns the failures by their first runs, then the other problems.
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
-    std::string run_name(const RunId& run) const;
     ListedFailure listed(const Problem& problem) const;
     // Decides which problems are one failure, for the terminal, Markdown, JSON, and the page.
     std::vector<ListedFailure> grouped(const std::vector<Problem>& problems) const;
@@ -101,6 +112,8 @@ class Summary {
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
     std::map<RunId, Words> leads_;                                          // of the first failures
+    scenarios::FailedRuns failed_runs_;
+    std::optional<std::vector<ListedFailure>> causes_;
     std::vector<Problem> others_;
     std::optional<Problem> gap_;
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap

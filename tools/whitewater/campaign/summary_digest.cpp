@@ -75,9 +75,10 @@ ListedFailure Summary::listed(const Problem& problem) const {
 }
 
 std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems) const {
-    std::vector<ListedFailure> groups;
+    std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
     for (const Problem& problem : problems) {
+        if (causes_ && problem.runs > 0) continue;
         const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
         if (is_first || !problem.scenario) {
             groups.push_back(listed(problem));

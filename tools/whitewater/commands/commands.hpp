@@ -5,6 +5,8 @@
 
 namespace whitewater::tools {
 
+int test_command(const Words& words);
+int keep_command(const Words& words);
 int run_command(const Words& words);
 int explore_command(const Words& words);
 int merge_command(const Words& words);

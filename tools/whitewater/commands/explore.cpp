@@ -1,5 +1,4 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
-#include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -46,15 +45,6 @@ bool is_given(const Parsed& parsed, const char* option) {
     return parsed.options.count(option) != 0;
 }
 
-// Reads a duration of the scenario language, or minutes or hours.
-std::optional<Duration> real_time(std::string text) {
-    const int factor = text.ends_with('h') ? 3'600 : text.ends_with('m') ? 60 : 1;
-    if (factor > 1) text.back() = 's';
-    const std::optional<Duration> time = scenarios::read_duration(text).value;
-    if (!time || time->us <= 0 || *time * factor > scenarios::longest_duration) return std::nullopt;
-    return *time * factor;
-}
-
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
@@ -67,9 +57,9 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     plan.ends_at_failure = is_given(parsed, "fail-fast");
     plan.seeds = seeds_given(parsed.options, errors);
     if (is_given(parsed, "for")) {
-        plan.lasting = real_time(text_of(parsed, "for"));
-        if (!plan.lasting)
-            errors.push_back(about("--for", "write a time of up to 277h, such as 30s, 10m, or 2h"));
+        const Result<Duration> time = parse_real_time(text_of(parsed, "for"));
+        if (time) plan.lasting = time.value();
+        if (!time) errors.push_back(time.errors().front());
     }
     if (is_given(parsed, "shard")) {
         const Result<Shard> shard = parse_shard(text_of(parsed, "shard"));

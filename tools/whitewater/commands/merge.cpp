@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -98,6 +99,9 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     if (!missing.empty())
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
+    const auto folder_of = [&summary](const auto& run) { return folder_in_campaign(run, summary); };
+    summary.list_causes(
+        listed_causes(find_causes(summary.failed_runs(), summary, folder_of), summary));
     const std::string html_file = text_of(parsed, "html");
     PageFile page = html_file.empty()
                         ? PageFile("whitewater-out/index.html", PageFile::Name::by_default)

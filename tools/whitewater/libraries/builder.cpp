@@ -99,10 +99,15 @@ bool is_exact_version(const std::string& version) {
            numbers.find_first_not_of("0123456789.") == std::string_view::npos;
 }
 
+std::string variables_of_builds() {
+    const fs::path guests = installed_folder("guests");
+    const fs::path header = (guests / "../../../include").lexically_normal();
+    return fmt::format("WHITEWATER_INCLUDE={} WHITEWATER_GUESTS={}", shell_word(header),
+                       shell_word(guests));
+}
+
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
-    const fs::path header = (installed_folder("guests") / "../../../include").lexically_normal();
-    std::string command =
-        fmt::format("WHITEWATER_INCLUDE={} {}", shell_word(header), shell_word(manifest.builder));
+    std::string command = variables_of_builds() + " " + shell_word(manifest.builder);
     for (const std::string& argument : arguments) command += " " + shell_word(argument);
     return output_in(manifest.folder, command);
 }

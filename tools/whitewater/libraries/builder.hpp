@@ -28,6 +28,9 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
 // Returns false for a version whose meaning may change, such as "latest", "main", or "v1.7".
 bool is_exact_version(const std::string& version);
 
+// Returns assignments for a shell, which tell a build where whitewater.h and the kits are.
+std::string variables_of_builds();
+
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments);
 

@@ -3,6 +3,7 @@
 
 #include <chrono>
 
+#include "scenarios/cause/same_cause_executor.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -40,12 +41,19 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
 WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
     : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
 
+bool WorkerFolderWriter::repeat_and_save(const FailureFolder& folder, const Scenario& scenario) {
+    const std::optional<RunResult> result = result_of(scenario);
+    return result && !result->findings.empty() && save(folder, scenario, *result);
+}
+
 std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
-                                                 const Scenario& scenario) {
+                                                 const Scenario& scenario,
+                                                 const std::vector<scenarios::Cause>& known) {
     std::string line = "shrinking";
     PoolExecutor executor(
         options_, [&] { progress_.show(line); }, limits_for(options_));
-    scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
+    scenarios::SameCauseExecutor faithful(executor, run_options(options_).guest, known);
+    scenarios::Shrinker shrinker(faithful, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });

@@ -96,6 +96,24 @@ void read_substance(const Json& json, scenarios::RunResult& result) {
     }
 }
 
+Json json_of_signs(const scenarios::Signs& signs) {
+    return {{"symptom", signs.symptom},
+            {"earlier", signs.earlier},
+            {"later", signs.later},
+            {"ingredients", signs.ingredients}};
+}
+
+// An older record has only the ID.
+scenarios::Signs signs_in(const Json& json, const std::string& id) {
+    scenarios::Signs signs{id};
+    if (!json.contains("signs")) return signs;
+    json["signs"].at("symptom").get_to(signs.symptom);
+    json["signs"].at("earlier").get_to(signs.earlier);
+    json["signs"].at("later").get_to(signs.later);
+    json["signs"].at("ingredients").get_to(signs.ingredients);
+    return signs;
+}
+
 // A plan of version 0.2.0 has only a title, such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab".
 std::string name_in_title(const std::string& title) {
     for (std::size_t at = title.find(' '); at != std::string::npos; at = title.find(' ', at + 1)) {
@@ -172,6 +190,7 @@ std::string to_json(const RunRecord& record) {
         json["sentence"] = result.findings.front().sentence;
         json["gravity"] = name_of(result.findings.front().gravity);
     }
+    if (record.has_failed()) json["signs"] = json_of_signs(record.signs);
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
@@ -202,6 +221,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             json.at("sentence").get_to(finding.sentence);
             finding.id = json.value("id", finding.signature);  // version 1 has no IDs
             finding.gravity = gravity_in(json, finding.id);
+            record.signs = signs_in(json, finding.id);
         }
         result.exemptions = exemptions_in(json, "exemptions");
         if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions

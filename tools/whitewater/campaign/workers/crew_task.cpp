@@ -40,6 +40,7 @@ Task crew_task(const scenarios::RunOptions& options, Task search) {
         Bytes answer;
         Writer to(answer);
         write_value(scenarios::RunResult(), to);
+        write_value(scenarios::Ingredients(), to);
         return answer;
     };
 }

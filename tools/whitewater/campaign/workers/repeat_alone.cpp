@@ -31,19 +31,24 @@ std::string outcome_of(const RunResult& result) {
 
 }  // namespace
 
-void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions options,
-                 const Assignment& assignment, RunResult& result) {
+scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
+                                   scenarios::RunOptions options, const Assignment& assignment,
+                                   RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
-    if (result.verdict != Verdict::safety || steps == 0) return;
+    if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
-    const Outcome again = outcome_alone(task_of({scenario}, {std::move(options)}),
-                                        {0, assignment.seed, assignment.should_stop});
-    RunResult whole = answer_of(again).result;
-    if (again.death || whole.figures.steps != steps) return;  // the run doesn't repeat
-    if (whole.excused.empty() && whole.findings.size() <= 1) return;
-    whole.raft = result.raft;
-    whole.standard_error = result.standard_error;
-    result = std::move(whole);
+    const ScenarioTask task{.options = std::move(options), .has_ingredients = true};
+    const Outcome again =
+        outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
+    ScenarioAnswer answer = answer_of(again);
+    RunResult& whole = answer.result;
+    if (again.death || whole.figures.steps != steps) return {};  // the run doesn't repeat
+    if (!whole.excused.empty() || whole.findings.size() > 1) {
+        whole.raft = result.raft;
+        whole.standard_error = result.standard_error;
+        result = std::move(whole);
+    }
+    return answer.ingredients;
 }
 
 void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,

@@ -4,6 +4,8 @@
 #include <exception>
 #include <optional>
 
+#include "scenarios/cause/event_keeper.hpp"
+#include "scenarios/cause/signs.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
@@ -43,7 +45,8 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
         finding = end.finding;
     }
     finding.event = activity().event;
-    if (options.recording != nullptr) scenarios::set_findings(*options.trace, {finding});
+    if (options.recording != nullptr && options.trace != nullptr)
+        scenarios::set_findings(*options.trace, {finding});
     return result_with(finding, options.seed);
 }
 
@@ -61,10 +64,17 @@ Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
         if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
         std::optional<scenarios::CallTap> tap;
         if (task.on_call) tap.emplace(options, task.on_call);
-        const RunResult result = run_scenario(scenarios[assignment.scenario], options, task);
+        scenarios::EventKeeper keeper(options.recording);
+        if (task.has_ingredients) options.recording = &keeper;
+        const Scenario& scenario = scenarios[assignment.scenario];
+        const RunResult result = run_scenario(scenario, options, task);
+        scenarios::Signs signs;
+        if (task.has_ingredients && !result.findings.empty())
+            signs = signs_of(result, keeper.trace(), scenario.setup, options.guest);
         Bytes answer;
         Writer writer(answer);
         write_value(result, writer);
+        write_value(signs.ingredients, writer);
         if (task.is_recorded) {
             trace.version = WHITEWATER_VERSION;
             writer.raw(recording.has_value() ? recording->file(trace) : to_binary(trace));
@@ -78,6 +88,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     if (!outcome.death.has_value()) {
         Reader reader(outcome.answer);
         answer.result = read_value<RunResult>(reader);
+        answer.ingredients = read_value<scenarios::Ingredients>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());

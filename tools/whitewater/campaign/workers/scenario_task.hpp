@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "scenarios/cause/ingredients.hpp"
 #include "scenarios/failure/call_tap.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
@@ -16,11 +17,13 @@ struct ScenarioTask {
     bool is_twice = false;                   // run each seed twice and compare the runs
     bool is_recorded = false;                // return the trace, too
     scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
+    bool has_ingredients = false;  // return those of a failed run; only if it isn't recorded
 };
 
 struct ScenarioAnswer {
     scenarios::RunResult result;
     Bytes trace;  // a binary trace file; empty if the task isn't recorded or the worker died
+    scenarios::Ingredients ingredients{};
 };
 
 // Returns the task for a pool. SeedRange::scenario is an index into `scenarios`, which must outlive
@@ -32,8 +35,10 @@ ScenarioAnswer answer_of(const Outcome& outcome);
 
 // A worker takes the findings of its run with it. But they may be the cause of its death. So this
 // repeats the run up to the death, and replaces `result`, which is that of answer_of().
-void judge_death(const scenarios::Scenario& scenario, scenarios::RunOptions options,
-                 const Assignment& assignment, scenarios::RunResult& result);
+// Returns the ingredients of the run.
+scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
+                                   scenarios::RunOptions options, const Assignment& assignment,
+                                   scenarios::RunResult& result);
 
 // Runs one seed alone in a new process.
 ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,

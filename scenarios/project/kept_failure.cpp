@@ -1,0 +1,140 @@
+// Reads the folders of kept failures.
+#include "scenarios/project/kept_failure.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/failure/files.hpp"
+#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
+
+namespace whitewater::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& example) {
+    const std::string text = folder.text_of(failure_files::verdict);
+    return read_json(text, {folder.file(failure_files::verdict), 1, 1}, [&](const Json& json) {
+        const Json& saved = json.at("findings").at(0);
+        Finding& finding = example.finding;
+        saved.at(saved.contains("id") ? "id" : "signature").get_to(finding.id);
+        saved.at("sentence").get_to(finding.sentence);
+        saved.at("line").get_to(finding.where.line);
+        finding.verdict = verdict_named(saved.value("verdict", "")).value_or(Verdict::safety);
+        finding.gravity = raft::gravity_named(saved.value("gravity", "")).value_or(raft::Gravity{});
+        json.at("options").at("known").get_to(example.known);
+    });
+}
+
+// Returns the sorted folders in `parent`, without hidden ones.
+std::set<std::string> folders_in(const std::string& parent) {
+    std::set<std::string> folders;
+    std::error_code none;
+    for (const fs::directory_entry& each : fs::directory_iterator(parent, none))
+        if (each.is_directory(none) && !each.path().filename().string().starts_with('.'))
+            folders.insert(each.path());
+    return folders;
+}
+
+std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project) {
+    std::set<std::string> folders = folders_in(kept.folder);
+    folders.insert(kept.folder);
+    for (const std::string& folder : folders) {
+        if (folder != kept.folder && !FailureFolder(folder).has(failure_files::verdict)) continue;
+        Result<KeptExample> example = read_example(folder);
+        if (!example) return example.errors();
+        for (Scenario& form : example.value().forms)
+            for (const auto& [name, value] : project.options) form.setup.options[name] = value.text;
+        kept.examples.push_back(std::move(example.value()));
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<KeptExample> read_example(const std::string& folder) {
+    const FailureFolder files(folder);
+    if (!files.is_complete())
+        return Diagnostic{{folder},
+                          fmt::format("this is no failure's folder, which has {} and {}",
+                                      failure_files::verdict, failure_files::scenario),
+                          ""};
+    KeptExample example{folder};
+    if (const auto errors = read_finding(files, example); !errors.empty()) return errors;
+    std::vector<const char*> names{failure_files::scenario};
+    // Without the steps before it, a step may fail with any Raft.
+    if (files.has(failure_files::shrunk) && example.finding.where.line == 0)
+        names.insert(names.begin(), failure_files::shrunk);
+    for (const char* name : names) {
+        Result<Scenario> form = parse(files.text_of(name), files.file(name));
+        if (!form) return form.errors();
+        form.value().setup.must.reset();
+        example.forms.push_back(std::move(form.value()));
+    }
+    if (!files.has(cause_file)) return example;
+    const Result<Cause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
+    if (!cause) return cause.errors();
+    example.cause = cause.value();
+    return example;
+}
+
+Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
+    const std::set<std::string> folders = folders_in(project.path_of(kept_failures_folder));
+    std::vector<KeptFailure> all;
+    all.reserve(folders.size());
+    for (const std::string& folder : folders) all.push_back({folder});
+    for (const Project::Known& entry : project.known) {
+        if (!entry.failure) continue;
+        const std::string folder = project.path_of(entry.failure.text);
+        std::error_code none;
+        if (!fs::is_directory(folder, none)) {
+            const std::string guess = did_you_mean(folder, {folders.begin(), folders.end()});
+            return entry.failure.mistake("there is no such folder" +
+                                         (guess.empty() ? "; 'whitewater keep' makes it" : guess));
+        }
+        auto kept = std::find_if(all.begin(), all.end(), [&](const KeptFailure& each) {
+            return fs::equivalent(each.folder, folder, none);
+        });
+        if (kept == all.end()) kept = all.insert(kept, KeptFailure{folder});
+        if (kept->entry)
+            return entry.failure.mistake(fmt::format("line {} already has this failure; remove one",
+                                                     kept->entry->failure.place.line));
+        kept->entry = entry;
+    }
+    for (KeptFailure& kept : all)
+        if (const auto errors = read_examples(kept, project); !errors.empty()) return errors;
+    return all;
+}
+
+std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<KeptFailure>& kept,
+                                    const GuestRaft* guest) {
+    const raft::guest::Adapter* adapter = guest == nullptr ? nullptr : &guest->adapter();
+    for (const auto& [name, value] : project.options)
+        if (const std::string mistake = option_mistake(adapter, name, value.text); !mistake.empty())
+            return {value.mistake(mistake)};
+    const auto mistakes_of = [&](const Scenario& form) -> std::vector<Diagnostic> {
+        if (auto errors = missing_features(form); !errors.empty()) return errors;
+        const std::string obstacle = guest == nullptr ? "" : guest->obstacle(form);
+        if (obstacle.empty()) return option_mistakes(adapter, form);
+        return {{{form.source.file}, "this can't run, because " + obstacle + "; remove it", ""}};
+    };
+    for (const ProjectValue& each : project.settings) {
+        Scenario probe = parse("wait 1s", "").value();
+        std::vector<Diagnostic> errors = override_setup(probe, {each.text});
+        if (errors.empty()) errors = mistakes_of(probe);
+        if (!errors.empty()) return {each.mistake(errors.front().message)};
+    }
+    for (const KeptFailure& failure : kept)
+        for (const KeptExample& example : failure.examples)
+            for (const Scenario& form : example.forms)
+                if (auto errors = mistakes_of(form); !errors.empty()) return errors;
+    return {};
+}
+
+}  // namespace whitewater::scenarios

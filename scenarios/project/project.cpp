@@ -1,0 +1,56 @@
+// Finds and opens the files of a project.
+#include "scenarios/project/project.hpp"
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+namespace whitewater::scenarios {
+
+namespace fs = std::filesystem;
+
+std::string Project::path_of(const std::string& path) const {
+    return (fs::path(file).parent_path() / path).lexically_normal();
+}
+
+RaftSource raft_of(const Project& project) {
+    const auto seen_from_here = [&project](const ProjectValue& value) {
+        return !value || value.text.starts_with('@') ? value.text : project.path_of(value.text);
+    };
+    return {seen_from_here(project.raft), project.command.text, project.version.text,
+            seen_from_here(project.source)};
+}
+
+std::optional<std::string> find_project(const std::string& folder) {
+    std::error_code none;
+    for (fs::path at = fs::canonical(folder, none);; at = at.parent_path()) {
+        if (fs::exists(at / project_file, none))
+            return (fs::proximate(at, none) / project_file).lexically_normal();
+        if (fs::exists(at / ".git", none) || at == at.parent_path()) return std::nullopt;
+    }
+}
+
+Result<std::string> read_small_file(const std::string& file) {
+    constexpr std::uintmax_t most_bytes = 1U << 20U;
+    std::error_code problem;
+    const std::uintmax_t size = fs::file_size(file, problem);
+    if (problem) return Diagnostic{{file}, "cannot read: " + problem.message(), ""};
+    if (size > most_bytes) return Diagnostic{{file}, "this file is larger than 1 MiB", ""};
+    std::string text(size, '\0');
+    if (std::ifstream(file, std::ios::binary).read(text.data(), std::ssize(text))) return text;
+    return Diagnostic{{file}, fmt::format("cannot read: {}", std::strerror(errno)), ""};
+}
+
+Result<Project> read_project(const std::string& file) {
+    const Result<std::string> text = read_small_file(file);
+    return text ? parse_project(text.value(), file) : text.errors();
+}
+
+#ifndef WHITEWATER_HAS_TOML
+Result<Project> parse_project(std::string_view /*text*/, const std::string& file) {
+    return Diagnostic{{file}, "to read this file, install toml++, and build Whitewater again", ""};
+}
+#endif
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,201 @@
+// Reads whitewater.toml, and refuses each key and type that it doesn't know.
+
+// toml++ 3.3 asserts what some wrong files break, such as "[=", and then reports them properly.
+// With NDEBUG, the compiler could rely on those assertions.
+#undef NDEBUG
+#define TOML_ASSERT(condition) static_assert(true)
+#define TOML_ENABLE_FORMATTERS 0
+#include <fmt/ranges.h>
+#include <toml++/toml.h>
+
+#include <algorithm>
+
+#include "raft/safety/names.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/project/project.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+using Keys = std::vector<std::string_view>;
+
+const Keys top_keys = {"raft",      "command", "source",  "version", "build", "fail-on",
+                       "scenarios", "set",     "options", "profile", "known"};
+const Keys profile_keys = {"seeds", "search", "scenario-seeds"};
+const Keys known_keys = {"failure", "id", "reason", "link"};
+
+// The library recurses for each dot in a key.
+constexpr std::ptrdiff_t most_dots_per_line = 200;
+
+bool is_among(std::string_view key, const Keys& keys) {
+    return std::count(keys.begin(), keys.end(), key) > 0;
+}
+
+// Returns what to do about a key that isn't one of `keys`.
+std::string hint_for(std::string_view key, const Keys& keys) {
+    if (is_among(key, top_keys)) return "; move it above the first line with [brackets]";
+    if (is_among(key, profile_keys)) return "; move it below a line such as [profile.default]";
+    if (is_among(key, known_keys)) return "; move it below a line [[known]]";
+    const std::string guess = did_you_mean(key, keys);
+    return guess.empty() ? fmt::format("; the keys are {}", fmt::join(keys, ", ")) : guess;
+}
+
+class ProjectParser {
+  public:
+    ProjectParser(std::string_view text, const std::string& file)
+        : text_(text), lines_(lines_of(text)) {
+        project_.file = file;
+    }
+
+    Result<Project> parse() {
+        for (toml::source_index i = 0; i < lines_.size(); ++i)
+            if (std::count(lines_[i].begin(), lines_[i].end(), '.') > most_dots_per_line)
+                return at({{i + 1, 1}, {}, {}}).mistake("this line has over 200 dots; split it");
+        try {
+            read_top(toml::parse(text_));
+        } catch (const toml::parse_error& error) {
+            refuse_syntax(error);
+        }
+        if (errors_.empty()) return project_;
+        std::stable_sort(errors_.begin(), errors_.end(),
+                         [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
+        return errors_;
+    }
+
+  private:
+    ProjectValue at(const toml::source_region& region) const {
+        const auto [line, column] = region.begin;
+        const bool has_width = region.end.line == line && region.end.column > column;
+        ProjectValue value{.place = {project_.file, static_cast<int>(line),
+                                     static_cast<int>(column),
+                                     has_width ? static_cast<int>(region.end.column - column) : 1}};
+        if (line >= 1 && line <= lines_.size()) value.line = lines_[line - 1];
+        if (value.line.ends_with('\r')) value.line.pop_back();
+        return value;
+    }
+
+    void refuse(const ProjectValue& value, std::string message) {
+        if (errors_.size() < 20) errors_.push_back(value.mistake(std::move(message)));
+    }
+
+    void refuse_syntax(const toml::parse_error& error) {
+        std::string_view what = error.description();
+        if (what.starts_with("Error while")) what.remove_prefix(what.find(": ") + 2);
+        const char* hint = "a line is key = \"text\", [profile.NAME], or [[known]]";
+        if (what.find("redefine") != std::string_view::npos) hint = "write it only once";
+        if (what.find("utf-8") != std::string_view::npos) hint = "save the file as UTF-8";
+        refuse(at(error.source()), fmt::format("{}; {}", what, hint));
+    }
+
+    void check_keys(const toml::table& table, const Keys& keys) {
+        for (const auto& [key, node] : table)
+            if (!is_among(key, keys))
+                refuse(at(key.source()),
+                       fmt::format("there is no key '{}' here{}", key.str(), hint_for(key, keys)));
+    }
+
+    ProjectValue text_in(const toml::node* node, std::string_view example) {
+        if (node == nullptr) return {};
+        ProjectValue value = at(node->source());
+        value.text = node->value_or("");
+        if (!value)
+            refuse(value, fmt::format("expected a text in quotes, such as \"{}\"", example));
+        return value;
+    }
+
+    // Also takes a single text for a list of one.
+    std::vector<ProjectValue> texts_in(const toml::node* node, std::string_view example) {
+        if (node == nullptr) return {};
+        if (!node->is_array()) return {text_in(node, example)};
+        std::vector<ProjectValue> values;
+        for (const toml::node& each : *node->as_array()) values.push_back(text_in(&each, example));
+        return values;
+    }
+
+    // Returns an empty table if the node is missing, or is none.
+    const toml::table& table_in(const toml::node* node, std::string_view header) {
+        static const toml::table empty;
+        if (node == nullptr) return empty;
+        if (node->is_table()) return *node->as_table();
+        refuse(at(node->source()), fmt::format("write a line {}, and its keys below it", header));
+        return empty;
+    }
+
+    void read_top(const toml::table& top) {
+        check_keys(top, top_keys);
+        read_raft(top);
+        project_.fail_on = text_in(top.get("fail-on"), "advice");
+        if (project_.fail_on && raft::gravity_named(project_.fail_on.text) <= raft::Gravity::harm)
+            refuse(project_.fail_on, R"(write "advice" or "hazard")");
+        project_.scenarios = texts_in(top.get("scenarios"), "@all");
+        project_.settings = texts_in(top.get("set"), "nodes=3");
+        for (const auto& [name, node] : table_in(top.get("options"), "[options]"))
+            project_.options[std::string(name.str())] = text_in(&node, "on");
+        for (const auto& [name, node] : table_in(top.get("profile"), "[profile.default]"))
+            project_.profiles[std::string(name.str())] =
+                read_profile(table_in(&node, "[profile.default]"));
+        const toml::node* known = top.get("known");
+        if (known == nullptr) return;
+        if (!known->is_array())
+            return refuse(at(known->source()), "begin each entry with a line [[known]]");
+        for (const toml::node& each : *known->as_array()) read_known(each);
+    }
+
+    void read_raft(const toml::table& top) {
+        project_.raft = text_in(top.get("raft"), "@hashicorp");
+        project_.command = text_in(top.get("command"), "./adapter");
+        project_.source = text_in(top.get("source"), ".");
+        project_.version = text_in(top.get("version"), "v1.6.0");
+        project_.build = text_in(top.get("build"), "make adapter");
+        if (project_.raft && project_.command)
+            refuse(project_.command, "'raft' already names the Raft; remove one of the two");
+        if (project_.source && project_.version)
+            refuse(project_.version, "'source' already names the code; remove one of the two");
+        for (const ProjectValue& each : {project_.source, project_.version})
+            if (each && !project_.raft && errors_.empty())
+                refuse(each, "this needs a library, such as raft = \"@hashicorp\"");
+        // Otherwise, the project would test Whitewater's own Raft, and pass.
+        if (project_.build && !project_.raft && !project_.command && errors_.empty())
+            refuse(project_.build, "name the adapter that this builds, with 'raft' or 'command'");
+    }
+
+    Project::Profile read_profile(const toml::table& table) {
+        check_keys(table, profile_keys);
+        return {text_in(table.get("seeds"), "1..1000"), text_in(table.get("search"), "2h"),
+                text_in(table.get("scenario-seeds"), "1..10")};
+    }
+
+    void read_known(const toml::node& node) {
+        const std::size_t errors_before = errors_.size();
+        const toml::table& table = table_in(&node, "[[known]]");
+        check_keys(table, known_keys);
+        const Project::Known known{text_in(table.get("failure"), "whitewater/failures/lost-write"),
+                                   text_in(table.get("id"), "budget.traffic"),
+                                   text_in(table.get("reason"), "The vote is two writes."),
+                                   text_in(table.get("link"), "https://example.com/issues/1")};
+        project_.known.push_back(known);
+        if (errors_.size() > errors_before) return;
+        if (bool(known.failure) == bool(known.id))
+            refuse(at(node.source()), "this entry needs either a 'failure' or an 'id'");
+        else if (!known.reason)
+            refuse(at(node.source()), "say why this is known, as in reason = \"See issue 12.\"");
+    }
+
+    std::string_view text_;
+    std::vector<std::string_view> lines_;
+    Project project_;
+    std::vector<Diagnostic> errors_;
+};
+
+}  // namespace
+
+Result<Project> parse_project(std::string_view text, const std::string& file) {
+    if (text.find('\0') != std::string_view::npos)
+        return Diagnostic{{file, 1}, "this file is UTF-16 or binary; save it as UTF-8", ""};
+    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+    return ProjectParser(text, file).parse();
+}
+
+}  // namespace whitewater::scenarios

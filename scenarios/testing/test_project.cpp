@@ -1,0 +1,114 @@
+// Finds and reads the project of a test program, and tries its kept failures when they are needed.
+#include "scenarios/testing/test_project.hpp"
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "scenarios/runner/overrides.hpp"
+#include "scenarios/testing/counterexample.hpp"
+
+namespace whitewater::testing {
+
+using scenarios::KeptExample;
+using scenarios::KeptFailure;
+
+namespace {
+
+// A build folder may lie outside of the project, but the source of a test doesn't.
+std::string& project_of_sources() {
+    static std::string file;
+    return file;
+}
+
+// Returns an empty string if there is none.
+std::string file_of_project() {
+    if (const char* given = std::getenv("WHITEWATER_PROJECT")) return given;
+    return scenarios::find_project().value_or(project_of_sources());
+}
+
+}  // namespace
+
+bool has_project(const std::string& source_file) {
+    if (const auto file = scenarios::find_project(std::filesystem::path(source_file).parent_path()))
+        project_of_sources() = std::filesystem::absolute(*file).lexically_normal();
+    return !file_of_project().empty();
+}
+
+std::string kept_failures() {
+    return TestProject::current().retry_kept();
+}
+
+TestProject& TestProject::current() {
+    static std::map<std::pair<std::string, std::string>, TestProject> all;
+    const std::string file = file_of_project();
+    const auto [found, is_new] = all.try_emplace({file, run_options().raft});
+    TestProject& project = found->second;
+    if (!is_new || file.empty()) return project;
+    const std::vector<Diagnostic> errors = project.read(file);
+    if (!errors.empty()) project = {};
+    for (const Diagnostic& each : errors) project.mistakes_ += to_text(each);
+    return project;
+}
+
+std::vector<Diagnostic> TestProject::read(const std::string& file) {
+    const Result<scenarios::Project> parsed = scenarios::read_project(file);
+    if (!parsed) return parsed.errors();
+    const scenarios::Project& project = parsed.value();
+    Result<std::vector<KeptFailure>> kept = read_kept_failures(project);
+    if (!kept) return kept.errors();
+    kept_ = std::move(kept.value());
+    for (const auto& [name, value] : project.options) options_[name] = value.text;
+    for (const scenarios::ProjectValue& each : project.settings) settings_.push_back(each.text);
+    for (const scenarios::Project::Known& each : project.known)
+        if (each.id) run_options().known.insert(each.id.text);
+    if (!run_options().fail_on) run_options().fail_on = raft::gravity_named(project.fail_on.text);
+    return mistakes_in(project, kept_, run_options().guest);
+}
+
+void TestProject::apply_settings(scenarios::Swarm& swarm) const {
+    scenarios::Scenario base = scenarios::parse("wait 1s", "").value();
+    base.setup.options = options_;
+    override_setup(base, settings_, &swarm.fixed);  // read() has checked them
+    swarm.base.setup = base.setup;
+}
+
+const scenarios::Retrial& TestProject::trial_of(const KeptExample& example) {
+    if (const auto found = trials_.find(example.folder); found != trials_.end())
+        return found->second;
+    scenarios::RunOptions options = run_options();
+    options.known.insert(example.known.begin(), example.known.end());
+    scenarios::LocalExecutor executor(options);
+    return trials_[example.folder] = try_again(example, executor, options.guest);
+}
+
+void TestProject::excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result) {
+    if (result.findings.empty() || kept_.empty()) return;
+    const sim::Trace trace = scenarios::LocalExecutor(run_options()).record(scenario);
+    const scenarios::Signs signs = signs_of(result, trace, scenario.setup, run_options().guest);
+    const auto explains_it = [&signs](const std::optional<scenarios::Cause>& cause) {
+        return cause && likeness_of(signs, *cause) <= scenarios::Likeness::similar;
+    };
+    for (const KeptFailure& kept : kept_)
+        for (const KeptExample& example : kept.examples) {
+            // A known crash would end this process, so only a failure that could fit is tried.
+            const bool may_fit = example.cause ? explains_it(example.cause)
+                                               : example.finding.id == result.findings[0].id;
+            if (kept.entry && may_fit && explains_it(trial_of(example).cause))
+                return excuse_as_known(result, kept);
+        }
+}
+
+std::string TestProject::retry_kept() {
+    std::string text = mistakes_;
+    for (const KeptFailure& kept : kept_)
+        for (const KeptExample& example : kept.examples) {
+            if (kept.entry) continue;
+            scenarios::Retrial trial = trial_of(example);
+            if (!trial.cause) excuse(trial.scenario, trial.result);
+            if (!trial.result.findings.empty() && !was_ended_by_known(trial.result))
+                text += finding_text(trial.scenario, trial.result);
+        }
+    return text;
+}
+
+}  // namespace whitewater::testing

@@ -1,0 +1,41 @@
+// Applies whitewater.toml to the tests of a program: its options, settings, and kept failures.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/testing/scenario_test.hpp"
+
+namespace whitewater::testing {
+
+class TestProject {
+  public:
+    // Returns the project of the tests, which is empty if there is no file. The first call for a
+    // file and a Raft adds its known IDs and `fail-on` to run_options().
+    static TestProject& current();
+
+    // Returns the mistakes in its files as lines. If there are any, the project is empty.
+    const std::string& mistakes() const { return mistakes_; }
+    const scenarios::OptionValues& options() const { return options_; }
+    void apply_settings(scenarios::Swarm& swarm) const;
+
+    // Lets a known failure end the run, if the run has its cause. A single run can't show that a
+    // cause has become more frequent, so only `whitewater test` finds that.
+    void excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
+    // See kept_failures().
+    std::string retry_kept();
+
+  private:
+    std::vector<Diagnostic> read(const std::string& file);
+    const scenarios::Retrial& trial_of(const scenarios::KeptExample& example);
+
+    std::string mistakes_;
+    scenarios::OptionValues options_;
+    std::vector<std::string> settings_;
+    std::vector<scenarios::KeptFailure> kept_;
+    std::map<std::string, scenarios::Retrial> trials_;  // by folder
+};
+
+}  // namespace whitewater::testing

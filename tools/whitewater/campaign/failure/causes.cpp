@@ -1,0 +1,118 @@
+// Chooses the examples, and reads their ingredients from their folders.
+#include "tools/whitewater/campaign/failure/causes.hpp"
+
+#include <algorithm>
+
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::Ingredients;
+
+namespace {
+
+// A campaign saves the first run with each ID as soon as it has failed.
+bool is_saved_by_id(const FailedRun& run, const Summary& summary) {
+    return !run.campaign.empty() && summary.total().failures.at(run.finding.id).first == run.run;
+}
+
+std::ptrdiff_t count_of_features(const Ingredients& all) {
+    return std::count_if(all.begin(), all.end(), [](const std::string& name) {
+        return scenarios::kind_of_ingredient(name) == scenarios::IngredientKind::feature;
+    });
+}
+
+// Returns nullopt if the folder has no shrunk run with this symptom.
+std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
+                                              const std::string& symptom) {
+    if (!folder.has(failure_files::shrunk)) return std::nullopt;
+    const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
+    if (!trace) return std::nullopt;
+    const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
+    for (const sim::TraceFinding& each : trace.value().findings) {
+        if (!scenario || scenarios::symptom_of(each.id) != symptom) continue;
+        scenarios::Finding first;
+        first.verdict = scenarios::verdict_named(each.verdict).value_or(first.verdict);
+        first.at = each.at;
+        first.event = each.event;
+        first.servers = each.servers;
+        Ingredients all = ingredients_of(trace.value(), first);
+        all.merge(ingredients_of(scenario.value().setup, nullptr));
+        return all;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
+                                    const ExampleFolder& folder_of) {
+    const auto rank = [&summary](const FailedRun* run) {
+        return std::tuple(!is_saved_by_id(*run, summary), urgency_of(run->finding),
+                          count_of_features(run->signs.ingredients), run->run);
+    };
+    std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
+    for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
+    for (const auto& each : ranked) runs.push_back(each.second);
+
+    std::map<const FailedRun*, FailureFolder> folders;
+    const auto shrink = [&](const FailedRun& run) {
+        const FailureFolder& folder = folders.emplace(&run, folder_of(run)).first->second;
+        return shrunk_ingredients(folder, run.signs.symptom);
+    };
+    std::vector<FoundCause> causes;
+    for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
+        group.cause.rate.of = summary.total().runs;
+        causes.push_back({group, folders.at(group.example)});
+    }
+    return causes;
+}
+
+FailureFolder folder_in_campaign(const FailedRun& run, const Summary& summary) {
+    const std::string path = scenarios::failure_in(run.campaign, run.finding.id).path();
+    if (is_saved_by_id(run, summary)) return FailureFolder(path);
+    const std::string scenario = run.run.scenario == 0 ? "" : fmt::format("-{}", run.run.scenario);
+    return FailureFolder(fmt::format("{}-seed-{}{}", path, run.run.seed, scenario));
+}
+
+void save_cause(const FoundCause& found) {
+    if (found.folder.is_complete())
+        write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
+}
+
+void add_runs(const scenarios::RunList& runs, const Plan& plan, ListedFailure& entry) {
+    std::set<std::string> ids;
+    std::set<std::size_t> positions;
+    for (const FailedRun* run : runs) {
+        ids.insert(run->finding.id);
+        if (scenarios::is_broken_rule(run->signs.symptom)) ids.insert(run->signs.symptom);
+        positions.insert(run->run.scenario);
+    }
+    ids.erase(entry.finding.id);
+    entry.runs += count_of(runs);
+    entry.other_ids.assign(ids.begin(), ids.end());
+    for (const std::size_t i : positions) entry.other_scenarios.push_back(plan.name_of_scenario(i));
+}
+
+std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
+                                         const Summary& summary) {
+    std::vector<ListedFailure> entries;
+    for (const FoundCause& found : causes) {
+        const RunId run = found.example->run;
+        ListedFailure entry{.finding = found.example->finding,
+                            .first_run = summary.run_name(run),
+                            .command = command_to_repeat(summary.plan(), run),
+                            .harm = found.folder.harm_note()};
+        if (found.folder.has(".")) entry.folder = found.folder.path();
+        if (found.shrunk) entry.needs = scenarios::telling_words(found.cause.needs);
+        add_runs(found.runs, summary.plan(), entry);
+        std::erase(entry.other_scenarios, summary.plan().name_of_scenario(run.scenario));
+        entries.push_back(std::move(entry));
+    }
+    return entries;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,36 @@
+// Finds the causes of a campaign's failed runs, each with the folder of its example.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "scenarios/cause/grouping.hpp"
+#include "tools/whitewater/campaign/summary.hpp"
+
+namespace whitewater::tools {
+
+struct FoundCause : scenarios::CauseGroup {
+    FailureFolder folder;  // may be missing
+};
+
+// Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
+using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
+
+// Takes the gravest runs as examples, and of those the ones with the fewest features. A run with
+// a folder in the summary's campaign goes first.
+std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
+                                    const ExampleFolder& folder_of);
+
+// Returns the folder that a run has in its campaign, or would have.
+FailureFolder folder_in_campaign(const scenarios::FailedRun& run, const Summary& summary);
+
+// Saves the cause in its folder, from where `keep` takes it.
+void save_cause(const FoundCause& found);
+
+// Returns the entries for a digest.
+std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
+                                         const Summary& summary);
+// Adds the count of these runs to an entry, and their other IDs and scenarios.
+void add_runs(const scenarios::RunList& runs, const Plan& plan, ListedFailure& entry);
+
+}  // namespace whitewater::tools

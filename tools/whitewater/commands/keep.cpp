@@ -1,0 +1,83 @@
+// whitewater keep: saves a failure in the project, so that each test tries it again.
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/keep.hpp"
+#include "tools/whitewater/project/test_plan.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
+    for (const std::string option : {"known", "link", "name"})
+        if (parsed.options.count(option) != 0 && text_of(parsed, option.c_str()).empty())
+            return about("--" + option, "its value is empty");
+    if (parsed.options.count("link") != 0 && parsed.options.count("known") == 0)
+        return about("--link", "belongs to a known failure; add --known REASON");
+    const std::string name = text_of(parsed, "name");
+    const auto is_plain = [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '-' || c == '_';
+    };
+    if (name.size() > 100 || !std::all_of(name.begin(), name.end(), is_plain))
+        return about("--name", "use at most 100 letters, digits, '-', and '_'");
+    return std::nullopt;
+}
+
+// Each failure changes the project, so it is read again.
+std::vector<Diagnostic> keep_each(const Parsed& parsed) {
+    Words folders = parsed.files;
+    for (std::string& folder : folders) {
+        // `test` prints the path of the report.
+        const std::filesystem::path path = folder;
+        if (path.filename() == failure_files::report) folder = path.parent_path();
+        if (const auto example = scenarios::read_example(folder); !example) return example.errors();
+    }
+    for (const std::string& folder : folders) {
+        const Result<scenarios::Project> project = project_here();
+        if (!project) return project.errors();
+        const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
+                                  text_of(parsed, "link")};
+        if (auto errors = keep_failure(project.value(), request); !errors.empty()) return errors;
+    }
+    return {};
+}
+
+}  // namespace
+
+int keep_command(const Words& words) {
+    po::options_description options("options");
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    auto add = options.add_options();
+    add("known", text("REASON"), "let the test pass despite this bug, and say why");
+    add("link", text("URL"), "name the issue about the known bug");
+    add("name", text("NAME"),
+        "keep it under this name; if that is taken, add it as another example of the same bug");
+    const Help help{
+        "usage: whitewater keep [OPTION]... FAILURE...",
+        "Copies the small files of a failure's folder to whitewater/failures, for you to "
+        "commit. From then on, 'whitewater test' tries it first.\n"};
+    Parsed parsed;
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
+    const Result<scenarios::Project> project = project_here();
+    if (!project) return report_errors(project.errors());
+
+    // Of two commands at once, the second would replace the entry of the first.
+    const int lock = ::open(project.value().path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
+    ::flock(lock, LOCK_EX);
+    const std::vector<Diagnostic> errors = keep_each(parsed);
+    ::close(lock);
+    return errors.empty() ? 0 : report_errors(errors);
+}
+
+}  // namespace whitewater::tools

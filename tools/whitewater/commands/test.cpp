@@ -1,0 +1,103 @@
+// whitewater test: tests the Raft of a project, and fails only for what is new.
+#include <filesystem>
+
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/test_result.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+namespace po = boost::program_options;
+
+namespace {
+
+po::options_description test_options() {
+    po::options_description options("options");
+    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
+    auto add = options.add_options();
+    add("profile", text("NAME"), "use this profile of whitewater.toml instead of 'default'");
+    add("seeds", text("A..B"), "search these seeds instead");
+    add("for", text("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
+    add("save-baseline", "save how often each advice came, to report later what gets worse");
+    add("out", text("DIR"), "write the results to this folder (default: whitewater-out/N)");
+    add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
+    add("no-shrink", "save new failures without shrinking them");
+    add_digest_options(options);
+    add_simulation_options(options);
+    return options;
+}
+
+// Makes the project's folder the working directory. The paths of the command line keep their
+// meaning.
+void enter(scenarios::Project& project, Parsed& parsed) {
+    if (project.file == scenarios::project_file) return;
+    const auto fix = [](std::string& path) {
+        if (!path.empty() && !path.starts_with('@') && path != "-") path = fs::absolute(path);
+    };
+    for (std::string& file : parsed.files) fix(file);
+    for (const char* option : {"out", "junit", "markdown", "raft", "raft-source"})
+        if (parsed.options.count(option) != 0) fix(parsed.options.at(option).as<std::string>());
+    fs::current_path(project.path_of("."));
+    project.file = scenarios::project_file;
+    print_err("entering {}\n", fs::current_path().string());
+}
+
+// No output may replace a file that people have written or committed.
+std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
+    Words inputs{plan.project.file, baseline_file};
+    for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
+    std::error_code none;
+    for (const scenarios::KeptFailure& kept : plan.kept)
+        for (const auto& file : fs::recursive_directory_iterator(kept.folder, none))
+            inputs.push_back(file.path());
+    std::vector<OutputFile> outputs;
+    for (const char* name : {"junit", "markdown"})
+        if (parsed.options.count(name) != 0)
+            outputs.push_back({std::string("--") + name, text_of(parsed, name)});
+    return output_errors(inputs, outputs);
+}
+
+std::string folder_of_results(const Parsed& parsed) {
+    if (parsed.options.count("out") != 0) return text_of(parsed, "out");
+    const fs::path folder = CampaignFolder::create_numbered();
+    const fs::path ignore = folder.parent_path() / ".gitignore";
+    std::error_code none;
+    if (fs::exists(folder, none) && !fs::exists(ignore, none)) write_file(ignore, "*\n");
+    return folder;
+}
+
+}  // namespace
+
+int test_command(const Words& words) {
+    const Help help{
+        .usage = "usage: whitewater test [OPTION]... [FILE|DIR]...",
+        .about =
+            "Builds the Raft that whitewater.toml names, replays the kept failures, runs the "
+            "scenarios, and searches. It lists the failures as new, known, or gone, and fails only "
+            "for new ones. A FILE replaces the scenarios and the search.\n",
+        .needs_file = false};
+    Parsed parsed;
+    if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
+    Result<scenarios::Project> project = project_here();
+    if (!project) return report_errors(project.errors());
+    enter(project.value(), parsed);
+
+    TestPlan plan;
+    plan.project = std::move(project.value());
+    if (const auto code = complete(plan, parsed)) return *code;
+    CampaignFolder folder(folder_of_results(parsed));
+    if (folder.has_plan())
+        return report_errors(
+            {about(folder.path(), "this folder has a campaign; name another one")});
+    if (const auto error = folder.lock()) return report_errors({*error});
+    if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
+        return report_errors(errors);
+    catch_interrupts();
+    return run_test(plan, folder);
+}
+
+}  // namespace whitewater::tools

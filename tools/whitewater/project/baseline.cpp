@@ -1,0 +1,92 @@
+// Counts advice by runs, and compares the counts.
+//
+// A budget counts runs, too, and not cases, because the cases of one run depend on each other. Some
+// are exceeded a little in nearly every run, so a second row counts the runs that are far above.
+#include "tools/whitewater/project/baseline.hpp"
+
+#include "sim/base/hash.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr std::string_view budget_prefix = "budget.";
+constexpr std::string_view far_above = " in most cases";
+
+// There are about a hundred rows, so at most one search in a hundred reports one by chance.
+constexpr scenarios::Rise rise_of_advice{.factor = 1.3, .chance = 1e-4};
+
+// It covers the values alone, because git and formatters change white space and the order of keys.
+std::string checksum_of(const Json& json) {
+    nlohmann::json sorted = json;
+    sorted.erase("checksum");
+    return fmt::format("{:016x}", hash_text(sorted.dump()));
+}
+
+}  // namespace
+
+Result<Baseline> Baseline::parse(std::string_view text, const std::string& file) {
+    Baseline saved;
+    const auto errors = read_json(text, {file, 1, 1}, [&saved](const Json& json) {
+        saved.runs_ = count_in(json.at("runs"));
+        saved.measured_ = count_in(json.at("runs_with_budgets"));
+        for (const auto& row : json.at("advice").items()) {
+            saved.rows_[row.key()] = count_in(row.value());
+            if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.of)
+                throw std::invalid_argument(fmt::format("{} is above {}", row.key(), rate.of));
+        }
+        saved.is_edited_ = json.value("checksum", "") != checksum_of(json);
+    });
+    if (!errors.empty()) return errors;
+    return saved;
+}
+
+void Baseline::add(const RunRecord& record) {
+    std::set<std::string> rows;
+    for (const scenarios::Finding& each : record.result.advice) rows.insert(each.id);
+    for (std::size_t i = 0; i < record.counts.size(); ++i) {
+        const scenarios::Budget& budget = scenarios::all_budgets()[i];
+        const auto [needless, all] = record.counts[i].cost;
+        if (needless * 100 <= all * budget.percent) continue;
+        const std::string id = fmt::format("{}{}", budget_prefix, budget.name);
+        rows.insert(id);
+        if (needless * 2 > all) rows.insert(id + std::string(far_above));
+    }
+    ++runs_;
+    if (!record.counts.empty()) ++measured_;
+    for (const std::string& row : rows) {
+        ++rows_[row];
+        first_seeds_.emplace(row, record.run.seed);
+    }
+}
+
+scenarios::Rate Baseline::rate_of(const std::string& row) const {
+    const auto found = rows_.find(row);
+    return {found == rows_.end() ? 0 : found->second,
+            row.starts_with(budget_prefix) ? measured_ : runs_};
+}
+
+std::map<std::string, std::string> Baseline::worse_than(const Baseline& before) const {
+    std::map<std::string, std::string> worse;
+    for (const auto& [row, seed] : first_seeds_) {
+        const scenarios::Rate then = before.rate_of(row);
+        const scenarios::Rate now = rate_of(row);
+        if (!has_risen(then, now, rise_of_advice)) continue;
+        worse.emplace(row.substr(0, row.find(' ')),
+                      fmt::format("{}: {} of {} runs, up from {} of {}; see seed {}", row, now.runs,
+                                  now.of, then.runs, then.of, seed));
+    }
+    return worse;
+}
+
+std::string Baseline::to_json() const {
+    Json json{{"format", folder_format_version},
+              {"runs", runs_},
+              {"runs_with_budgets", measured_},
+              {"advice", rows_}};
+    json["checksum"] = checksum_of(json);
+    return scenarios::readable_json(json);
+}
+
+}  // namespace whitewater::tools

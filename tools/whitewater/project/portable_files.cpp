@@ -1,0 +1,80 @@
+// Takes the scenarios and the cause of a failure, and as much of its verdict as a replay needs.
+#include "tools/whitewater/project/portable_files.hpp"
+
+#include <filesystem>
+
+#include "scenarios/cause/cause.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
+#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// "panic at /home/me/raft/log.go:12" becomes "panic at log.go:12".
+std::string without_paths(std::string_view text) {
+    std::string plain;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find_first_of(" \t\n\"'`([="), text.size() - 1);
+        const std::string_view word = text.substr(0, end + 1);
+        const std::size_t last = word.rfind('/');
+        plain += word.starts_with('/') && last > 0 ? word.substr(last + 1) : word;
+        text.remove_prefix(word.size());
+    }
+    return plain;
+}
+
+Json only(const Json& json, std::initializer_list<const char*> fields) {
+    Json part = Json::object();
+    for (const char* field : fields)
+        if (json.contains(field))
+            part[field] = json[field].is_string()
+                              ? Json(without_paths(json[field].get<std::string>()))
+                              : json[field];
+    return part;
+}
+
+// With this, `whitewater replay` finds the Raft in any clone.
+Json source_in_project(const scenarios::Project& project, const std::string& folder) {
+    Json json;
+    json[project.raft ? "file" : "command"] = project.raft.text + project.command.text;
+    if (project.version) json["version"] = project.version.text;
+    if (project.source) json["checkout"] = project.source.text;
+    json["directory"] = ".";
+    json["directory_from_folder"] =
+        std::filesystem::proximate(project.path_of("."), std::filesystem::absolute(folder))
+            .string();
+    json["needs"] = Words{scenarios::project_file};
+    return json;
+}
+
+}  // namespace
+
+std::string without_paths_in_comments(std::string_view scenario) {
+    std::string text;
+    for (const std::string_view line : scenarios::lines_of(scenario))
+        text += (line.starts_with('#') ? without_paths(line) : std::string(line)) + "\n";
+    return text;
+}
+
+Result<PortableFiles> portable_files(const std::string& from, const scenarios::Project& project,
+                                     const std::string& to) {
+    const FailureFolder folder(from);
+    PortableFiles files;
+    for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file})
+        if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
+    const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
+        Json verdict = only(json, {"format", "version", "raft", "seed", "options", "raft_flags"});
+        verdict["findings"].push_back(
+            only(json.at("findings").at(0),
+                 {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
+        if (project.raft || project.command)
+            verdict["raft_source"] = source_in_project(project, to);
+        files[failure_files::verdict] = scenarios::readable_json(verdict);
+    });
+    if (!errors.empty()) return errors;
+    return files;
+}
+
+}  // namespace whitewater::tools

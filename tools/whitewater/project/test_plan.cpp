@@ -1,0 +1,220 @@
+// Lets the project's file supply what the command line leaves out.
+#include "tools/whitewater/project/test_plan.hpp"
+
+#include <fmt/ranges.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <random>
+
+#include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Project;
+using scenarios::ProjectValue;
+
+namespace {
+
+using Mistakes = std::vector<Diagnostic>;
+
+constexpr Seeds default_seeds{1, 1'000};
+
+// The seeds are short enough to type, and two nights hardly overlap.
+Seeds fresh_seeds() {
+    constexpr std::uint64_t lowest = 1'000'000;
+    return {lowest + std::random_device()(), UINT64_MAX};
+}
+
+class TestPlanner {
+  public:
+    TestPlanner(TestPlan& plan, Parsed parsed) : plan_(plan), parsed_(std::move(parsed)) {}
+
+    Mistakes read() {
+        for (const auto step :
+             {&TestPlanner::read_options, &TestPlanner::read_profile, &TestPlanner::read_memory,
+              &TestPlanner::open_raft, &TestPlanner::check_with_raft, &TestPlanner::read_scenarios})
+            if (errors_.empty()) (this->*step)();
+        return errors_;
+    }
+
+  private:
+    bool is_given(const char* option) const { return parsed_.options.count(option) != 0; }
+
+    // Returns the value of an option, or else that of the file.
+    ProjectValue given_or(const char* option, const ProjectValue& value) const {
+        if (!is_given(option)) return value;
+        return {text_of(parsed_, option), {std::string("--") + option}};
+    }
+
+    void supply(const char* option, const ProjectValue& value) {
+        if (value) parsed_.options.try_emplace(option, value.text, false);
+    }
+
+    // Returns the result's value. Notes its mistake at the place of `origin`.
+    template <class T>
+    std::optional<T> checked(Result<T> result, const ProjectValue& origin) {
+        if (result) return std::move(result.value());
+        errors_.push_back(origin.mistake(result.errors().front().message));
+        return std::nullopt;
+    }
+
+    void read_options() {
+        supply("fail-on", project_.fail_on);
+        for (const auto& [name, value] : project_.options)
+            plan_.options.add_settings({fmt::format("option {}={}", name, value.text)});
+        errors_ = read_simulation_options(parsed_, plan_.options);
+        for (const Project::Known& each : project_.known)
+            if (each.id) plan_.options.known.insert(each.id.text);
+        plan_.options.junit_file = text_of(parsed_, "junit");
+        plan_.options.shrinks = !is_given("no-shrink");
+        plan_.saves_baseline = is_given("save-baseline");
+        plan_.searches = parsed_.files.empty();
+        for (const std::string option : {"for", "save-baseline"})
+            if (!plan_.searches && is_given(option.c_str()))
+                errors_.push_back(about("--" + option, "needs the search, so name no scenarios"));
+    }
+
+    // A mistake in the nightly profile must not wait for the night, so all profiles are read.
+    void read_profile() {
+        const std::string chosen = is_given("profile") ? text_of(parsed_, "profile") : "default";
+        std::map<std::string, Project::Profile> profiles = project_.profiles;
+        const Project::Profile usual = profiles["default"];
+        std::vector<std::string_view> names;
+        for (const auto& [name, profile] : profiles) {
+            names.push_back(name);
+            use(profile);
+        }
+        if (!profiles.contains(chosen))
+            errors_.push_back(
+                about("--profile",
+                      fmt::format("{} has no profile '{}', only {}{}", project_.file, chosen,
+                                  fmt::join(names, ", "), scenarios::did_you_mean(chosen, names))));
+        if (!errors_.empty()) return;
+
+        Project::Profile profile = profiles[chosen];
+        if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
+        if (is_given("seeds") || is_given("for"))
+            profile = {given_or("seeds", {}), given_or("for", {}), profile.scenario_seeds};
+        if (!profile.seeds && !profile.search)
+            profile = {usual.seeds, usual.search, profile.scenario_seeds};
+        if (!plan_.searches) profile.scenario_seeds = given_or("seeds", profile.scenario_seeds);
+        use(profile);
+    }
+
+    void use(const Project::Profile& profile) {
+        const auto seeds_in = [this](const ProjectValue& value) {
+            return value ? checked(parse_seeds("", value.text), value) : std::nullopt;
+        };
+        const ProjectValue& time = profile.search;
+        plan_.search.lasting = time ? checked(parse_real_time(time.text), time) : std::nullopt;
+        plan_.has_fresh_seeds = time && !profile.seeds;
+        plan_.search.seeds = seeds_in(profile.seeds).value_or(time ? fresh_seeds() : default_seeds);
+        plan_.scenario_seeds = seeds_in(profile.scenario_seeds);
+    }
+
+    void read_scenarios() {
+        std::vector<ProjectValue> names = project_.scenarios;
+        if (!plan_.searches) names.clear();
+        for (const std::string& file : parsed_.files) names.push_back({file, {file}});
+        std::vector<ScenarioFile> files;
+        for (const ProjectValue& name : names) {
+            std::error_code none;
+            if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, none))
+                errors_.push_back(name.mistake("there is no such file or folder"));
+            else if (const auto found = checked(find_scenarios({name.text}), name))
+                files.insert(files.end(), found->begin(), found->end());
+        }
+        if (errors_.empty()) take(load_scenarios(files, plan_.options.setup), plan_.scenarios);
+    }
+
+    template <class T, class Target>
+    void take(Result<T> result, Target& target) {
+        if (result) target = std::move(result.value());
+        if (!result) errors_ = result.errors();
+    }
+
+    void read_memory() {
+        take(read_kept_failures(project_), plan_.kept);
+        std::error_code none;
+        if (!std::filesystem::exists(baseline_file, none)) return;
+        std::string text;
+        take(scenarios::read_small_file(baseline_file), text);
+        if (errors_.empty()) take(Baseline::parse(text, baseline_file), plan_.baseline);
+        if (errors_.empty() && plan_.saves_baseline && plan_.baseline->is_edited())
+            errors_.push_back(about(
+                baseline_file, "somebody has edited this file; to replace it, remove it first"));
+    }
+
+    // Standard output may be JSON, so the build prints to standard error.
+    bool build() const {
+        print_err("{}\n", project_.build.text);
+        const std::string script = fmt::format("export {}; exec >&2 </dev/null; set -e\n{}",
+                                               variables_of_builds(), project_.build.text);
+        return std::system(script.c_str()) == 0;
+    }
+
+    void open_raft() {
+        const bool is_of_file = !names_raft(parsed_);
+        if (is_of_file) {
+            if (project_.build && !build())
+                return errors_.push_back(project_.build.mistake("this command has failed"));
+            supply("raft", project_.raft);
+            supply("raft-command", project_.command);
+        }
+        const bool has_own_code = is_given("raft-source") || is_given("raft-version");
+        if (is_of_file && !has_own_code) {
+            supply("raft-source", project_.source);
+            supply("raft-version", project_.version);
+        }
+        take(guest_of(parsed_, plan_.options.terms), plan_.options.guest);
+        if (errors_.empty() || !is_of_file || has_own_code) return;
+        const Diagnostic error = errors_.front();
+        const ProjectValue* origin = project_.raft ? &project_.raft : &project_.command;
+        if (error.place.file == "--raft-source") origin = &project_.source;
+        if (error.place.file == "--raft-version") origin = &project_.version;
+        if (*origin && error.place.line == 0) errors_ = {origin->mistake(error.message)};
+    }
+
+    void check_with_raft() {
+        errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
+    }
+
+    TestPlan& plan_;
+    const Project& project_ = plan_.project;
+    Parsed parsed_;
+    Mistakes errors_;
+};
+
+}  // namespace
+
+Result<Project> project_here() {
+    if (const auto file = scenarios::find_project()) return scenarios::read_project(*file);
+    return about(scenarios::project_file,
+                 "there is no such file here or in a folder above; 'whitewater init' writes one");
+}
+
+std::optional<int> complete(TestPlan& plan, Parsed parsed) {
+    if (const Mistakes errors = TestPlanner(plan, std::move(parsed)).read(); !errors.empty())
+        return report_errors(errors);
+    if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
+
+    // The settings of the command line come last, so they win.
+    SimulationOptions& searching = plan.search_options;
+    searching = static_cast<const SimulationOptions&>(plan.options);
+    searching.settings.clear();
+    searching.setup.clear();
+    for (const ProjectValue& each : plan.project.settings) searching.add_settings({each.text});
+    searching.add_settings(plan.options.settings);
+    plan.search.options = searching;
+    plan.search.is_swarm = true;
+    plan.search.scenarios = {{"the swarm", ""}};
+    plan.search = plan_of(searching, {}, plan.search);
+    const Result<Runs> runs = Runs::of(plan.search, searching);
+    return runs ? std::nullopt : std::optional(report_errors(runs.errors()));
+}
+
+}  // namespace whitewater::tools

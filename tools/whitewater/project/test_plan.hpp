@@ -1,0 +1,36 @@
+// What `whitewater test` is to run, by the project's file and the command line.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "scenarios/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/project/baseline.hpp"
+
+namespace whitewater::tools {
+
+struct TestPlan {
+    scenarios::Project project;
+    std::vector<scenarios::KeptFailure> kept;
+    std::optional<Baseline> baseline;
+    bool saves_baseline = false;
+
+    ExploreOptions options;
+    std::vector<scenarios::Scenario> scenarios;
+    std::optional<Seeds> scenario_seeds;  // nullopt: those of each file
+
+    bool searches = true;
+    SimulationOptions search_options;  // these also have the file's `set`
+    Plan search;
+    bool has_fresh_seeds = false;
+};
+
+// Returns the project of the working directory, or what to do if there is none.
+Result<scenarios::Project> project_here();
+
+// Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.
+// REQUIRES: the plan has its project, whose folder is the working directory.
+std::optional<int> complete(TestPlan& plan, Parsed parsed);
+
+}  // namespace whitewater::tools

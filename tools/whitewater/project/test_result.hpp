@@ -1,0 +1,11 @@
+// Runs a project's test, and sorts its failures into new, known, and gone.
+#pragma once
+
+#include "tools/whitewater/project/test_plan.hpp"
+
+namespace whitewater::tools {
+
+// Leaves the new failures in the folder, prints the result, and returns the exit code.
+int run_test(const TestPlan& plan, const CampaignFolder& folder);
+
+}  // namespace whitewater::tools
