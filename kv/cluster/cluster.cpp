@@ -262,7 +262,10 @@ void Cluster::on_result(NodeId client, const Task& task, const OperationResult& 
     if (!was_written) return;
     const raft::EntryId entry{raft::Term{result.term}, raft::Index{result.index}};
     last_acknowledged_ = std::max(last_acknowledged_, entry.index);
-    safety_.acknowledged(entry, result.by, world_.now(), event);
+    if (task.request.kind == OperationKind::get)
+        safety_.acknowledged_read(entry, result.by, world_.now(), event);
+    else
+        safety_.acknowledged(entry, result.by, world_.now(), event);
     report_new_violations();
 }
 

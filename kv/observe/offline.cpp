@@ -189,7 +189,11 @@ class OfflineJudge {
         if (!was_written) return;
         check_index(event);
         const raft::EntryId entry{raft::Term{event.term}, raft::Index{event.a}};
-        safety_.acknowledged(entry, event.peer, event.time, event.seq);
+        if (ResultWord{event.label} == ResultWord::value ||
+            ResultWord{event.label} == ResultWord::none)
+            safety_.acknowledged_read(entry, event.peer, event.time, event.seq);
+        else
+            safety_.acknowledged(entry, event.peer, event.time, event.seq);
     }
 
     const sim::Trace& trace_;

@@ -64,7 +64,8 @@ class Checkers {
     }
     void observe(const Observation& o);
     void sent(const SentMessage& message);
-    void acknowledged(EntryId entry, NodeId by);
+    enum class Access : std::uint8_t { write, read };
+    void acknowledged(EntryId entry, NodeId by, Access access);
     void crashed(ObservedServer& server);
     void converged(NodeSet nodes);
     void prune(Index first_kept);
@@ -125,7 +126,8 @@ class Checkers {
     // A write that succeeded according to the server that answered the client.
     struct AcknowledgedWrite {
         EntryId entry;
-        Term term;  // of that server
+        Term term;        // of that server
+        Access access{};  // a read counts, too, if it went through the log
     };
     // The state machine after some index, as the first server that reached it reported it.
     struct KnownState {
@@ -239,11 +241,13 @@ class Checkers {
     void durable_state_recovered(const ObservedServer& s);
 
     // -- durability.cpp: writes that were acknowledged to clients
+    void note_committed(EntryId entry, Access access);
+    AcknowledgedWrite last_to_require_of(const ObservedServer& s) const;
     void resolve_uncommitted_writes();
     void durability_at_election(const ObservedServer& s);
     void durability_at_acknowledgement(const AcknowledgedWrite& write);
     void durability_at_convergence(const ObservedServer& s);
-    void acknowledged_before_durable(EntryId entry, NodeId by);
+    void acknowledged_before_durable(EntryId entry, NodeId by, Access access);
     NodeSet durable_holders(EntryId entry, NodeSet among) const;
     std::string remaining_copies(EntryId entry) const;
 
@@ -293,7 +297,8 @@ class Checkers {
     std::vector<Election> elections_;       // by term
     std::vector<UnprovenLeader> unproven_;  // nearly always none
     Quorums quorums_;
-    Index last_acknowledged_;                     // the last committed write that was acknowledged
+    Index last_acknowledged_;                     // the last committed entry that was acknowledged
+    Index last_written_;                          // the same without reads
     std::vector<AcknowledgedWrite> uncommitted_;  // acknowledged, but not committed so far
     Index first_kept_{1};
 

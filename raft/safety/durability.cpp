@@ -2,26 +2,47 @@
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/logged_read.hpp"
 #include "raft/safety/sentences.hpp"
 
 namespace whitewater::raft {
+
+namespace {
+
+std::string_view noun_for(Checkers::Access access) {
+    return access == Checkers::Access::read ? logged_read : "write";
+}
+
+}  // namespace
 
 // The committed log has one entry per index, so remembering the last acknowledged write is enough
 // for all that are committed. Others are kept one by one until their index is committed. A correct
 // Raft never acknowledges such a write. If nobody knows what is committed, they aren't kept,
 // because the list would only grow.
-void Checkers::acknowledged(EntryId entry, NodeId by) {
-    acknowledged_before_durable(entry, by);
+void Checkers::acknowledged(EntryId entry, NodeId by, Access access) {
+    acknowledged_before_durable(entry, by, access);
     if (is_skipped(Check::durability)) return;
     if (is_node(by)) discover_commit(server(by), entry);
-    if (committed_.holds(entry)) {
-        last_acknowledged_ = std::max(last_acknowledged_, entry.index);
-        return;
-    }
-    const AcknowledgedWrite write{entry, is_node(by) ? server(by).term : entry.term};
+    if (committed_.holds(entry)) return note_committed(entry, access);
+    const AcknowledgedWrite write{entry, is_node(by) ? server(by).term : entry.term, access};
     durability_at_acknowledgement(write);
     uncommitted_.push_back(write);
     resolve_uncommitted_writes();
+}
+
+void Checkers::note_committed(EntryId entry, Access access) {
+    last_acknowledged_ = std::max(last_acknowledged_, entry.index);
+    if (access == Access::write) last_written_ = std::max(last_written_, entry.index);
+}
+
+// Returns the last committed entry that was acknowledged. But if n3 lacks both the write in entry 3
+// and the read in entry 4, the write matters more. REQUIRES: last_acknowledged_ >
+// committed_.base().
+Checkers::AcknowledgedWrite Checkers::last_to_require_of(const ObservedServer& s) const {
+    if (last_written_ == last_acknowledged_ ||
+        (last_written_ > committed_.base() && !s.log.holds(committed_at(last_written_))))
+        return {committed_at(last_written_), {}, Access::write};
+    return {committed_at(last_acknowledged_), {}, Access::read};
 }
 
 // Durability, when the committed log has grown: a write that was acknowledged early is either in
@@ -32,14 +53,15 @@ void Checkers::resolve_uncommitted_writes() {
         if (write.entry.index > committed_.last().index) return false;
         count_comparison(Check::durability);
         if (committed_.holds(write.entry)) {
-            last_acknowledged_ = std::max(last_acknowledged_, write.entry.index);
+            note_committed(write.entry, write.access);
             return true;
         }
         report(Check::durability, [&] {
             return details({"overwritten", {}, {write.entry, committed_at(write.entry.index)}},
-                           "A client was told in term {} that its write, entry {}, succeeded, but "
-                           "entry {} was committed at that index. The write is lost.",
-                           write.term, write.entry, committed_at(write.entry.index));
+                           "A client was told in term {} that its {}, entry {}, succeeded, but "
+                           "entry {} was committed at that index. The {} is lost.",
+                           write.term, noun_for(write.access), write.entry,
+                           committed_at(write.entry.index), noun_for(write.access));
         });
         return true;
     });
@@ -49,24 +71,25 @@ void Checkers::resolve_uncommitted_writes() {
 // term. For committed writes, this is Leader Completeness in the user's terms, so it is checked
 // first. Cost: one lookup, and one for each acknowledged write that isn't committed.
 void Checkers::durability_at_election(const ObservedServer& s) {
-    const auto report_loss = [&](EntryId entry) {
+    const auto report_loss = [&](const AcknowledgedWrite& write) {
         report(Check::durability, [&] {
-            return details({"at_election", {s.self}, {entry}},
-                           "{} became leader of term {} without entry {}, a write that had been "
+            return details({"at_election", {s.self}, {write.entry}},
+                           "{} became leader of term {} without entry {}, a {} that had been "
                            "acknowledged to a client.{}",
-                           s.self, s.term, entry, remaining_copies(entry));
+                           s.self, s.term, write.entry, noun_for(write.access),
+                           write.access == Access::write ? remaining_copies(write.entry) : "");
         });
     };
     const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
     if (must_have_last && last_acknowledged_ > committed_.base()) {
         count_comparison(Check::durability);
-        const EntryId last = committed_at(last_acknowledged_);
-        if (!s.log.holds(last)) report_loss(last);
+        const AcknowledgedWrite last = last_to_require_of(s);
+        if (!s.log.holds(last.entry)) report_loss(last);
     }
     for (const AcknowledgedWrite& write : uncommitted_) {
         if (write.term >= s.term) continue;
         count_comparison(Check::durability);
-        if (!s.log.holds(write.entry)) report_loss(write.entry);
+        if (!s.log.holds(write.entry)) report_loss(write);
     }
 }
 
@@ -78,9 +101,9 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
         if (e->log.holds(write.entry)) continue;
         report(Check::durability, [&] {
             return details({"at_acknowledgement", {e->leader}, {write.entry}, e->event},
-                           "A client was told in term {} that its write, entry {}, succeeded, but "
+                           "A client was told in term {} that its {}, entry {}, succeeded, but "
                            "{} had already become leader of term {} without it.",
-                           write.term, write.entry, e->leader, e->term);
+                           write.term, noun_for(write.access), write.entry, e->leader, e->term);
         });
         return;
     }
@@ -92,30 +115,31 @@ void Checkers::converged(NodeSet nodes) {
 
 // Durability, at the end of a run: every server's log and state contain all acknowledged writes.
 void Checkers::durability_at_convergence(const ObservedServer& s) {
-    const auto report_loss = [&](EntryId entry, const char* variant, const char* place) {
+    const auto report_loss = [&](const AcknowledgedWrite& write, const char* variant,
+                                 const char* place) {
         report(Check::durability, [&] {
-            return details({variant, {s.self}, {entry}},
-                           "The cluster converged, but {}'s {} lacks entry {}, a write that had "
+            return details({variant, {s.self}, {write.entry}},
+                           "The cluster converged, but {}'s {} lacks entry {}, a {} that had "
                            "been acknowledged to a client.",
-                           s.self, place, entry);
+                           s.self, place, write.entry, noun_for(write.access));
         });
     };
-    const auto require = [&](EntryId entry) {
+    const auto require = [&](const AcknowledgedWrite& write) {
         count_comparison(Check::durability);
-        if (!s.log.holds(entry)) return report_loss(entry, "converged_log", "log");
+        if (!s.log.holds(write.entry)) return report_loss(write, "converged_log", "log");
         const bool is_state_known = has({Evidence::states});
-        if (is_state_known && s.applied < entry.index)
-            report_loss(entry, "converged_state", "state");
+        if (is_state_known && s.applied < write.entry.index)
+            report_loss(write, "converged_state", "state");
     };
-    if (last_acknowledged_ > committed_.base()) require(committed_at(last_acknowledged_));
-    for (const AcknowledgedWrite& write : uncommitted_) require(write.entry);
+    if (last_acknowledged_ > committed_.base()) require(last_to_require_of(s));
+    for (const AcknowledgedWrite& write : uncommitted_) require(write);
 }
 
 // acknowledged_before_durable (§3.5, §3.8): the leader answers a client once the entry is
 // committed, so every quorum that elects has a server with the entry on disk. The leader may have
 // had a later configuration than the entry. Cost: O(voters) for each of those, and nearly always
 // one.
-void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
+void Checkers::acknowledged_before_durable(EntryId entry, NodeId by, Access access) {
     count_comparison(Check::acknowledged_before_durable);
     const ConfigurationEntry& own = configuration_at(committed_, entry.index);
     for (auto c = configurations_.rbegin(); c != configurations_.rend() && c->id >= own.id; ++c)
@@ -125,10 +149,10 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by) {
     const NodeSet holders = durable_holders(entry, own.configuration.voters());
     report(Check::acknowledged_before_durable, [&] {
         return details({"no_majority", {by}, {entry}},
-                       "{} acknowledged a write, entry {}, to a client without a majority: of the "
+                       "{} acknowledged a {}, entry {}, to a client without a majority: of the "
                        "voters {}, {} had it on disk. A crash can lose it.",
-                       is_node(by) ? name_of(by) : "A server", entry, voters_in(own.configuration),
-                       only(holders));
+                       is_node(by) ? name_of(by) : "A server", noun_for(access), entry,
+                       voters_in(own.configuration), only(holders));
     });
 }
 

@@ -36,7 +36,12 @@ void SafetyChecker::sent(const SentMessage& message, Time now, std::uint64_t eve
 
 void SafetyChecker::acknowledged(EntryId entry, NodeId by, Time now, std::uint64_t event) {
     checkers_->set_event(now, event);
-    checkers_->acknowledged(entry, by);
+    checkers_->acknowledged(entry, by, Checkers::Access::write);
+}
+
+void SafetyChecker::acknowledged_read(EntryId entry, NodeId by, Time now, std::uint64_t event) {
+    checkers_->set_event(now, event);
+    checkers_->acknowledged(entry, by, Checkers::Access::read);
 }
 
 void SafetyChecker::read_served(const ServedRead& read, Time now, std::uint64_t event) {

@@ -125,6 +125,8 @@ class SafetyChecker {
     // Reports that server `by` told a client that its write, the log entry `entry`, succeeded.
     // `by` may be `nobody` if the server is unknown.
     void acknowledged(EntryId entry, NodeId by, Time now, std::uint64_t event);
+    // Does the same for a read that went through the log.
+    void acknowledged_read(EntryId entry, NodeId by, Time now, std::uint64_t event);
 
     void read_served(const ServedRead& read, Time now, std::uint64_t event);
     // These report a request to change the members, and a configuration that is now committed.

@@ -1,6 +1,8 @@
 // The table of common names.
 #include "scenarios/failure/common_name.hpp"
 
+#include "raft/safety/logged_read.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -90,6 +92,7 @@ std::string common_name(const Finding& finding) {
     if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
     if (is_stale_read(finding)) return "stale read";
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
+    if (check == "durability" && raft::tells_of_logged_read(finding.sentence)) return "lost commit";
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
     // The only voter may lead one term twice. That is advice, and must not sound like the harm.
