@@ -27,23 +27,6 @@ namespace {
 constexpr std::array<std::pair<char, std::string_view>, 5> lookalikes = {
     {{'#', "\u266F"}, {';', "\u037E"}, {'<', "\u2039"}, {'&', "\uFF06"}, {'\\', "\u2216"}}};
 
-// Replaces everything that has a meaning in Mermaid: the characters above, %% (a comment or
-// directive), and $$ (a formula).
-std::string escaped(const std::string& text) {
-    std::string result;
-    for (const char c : printable(text)) {
-        const auto lookalike = std::find_if(lookalikes.begin(), lookalikes.end(),
-                                            [&](const auto& pair) { return pair.first == c; });
-        const bool is_doubled = (c == '%' || c == '$') && result.ends_with(c);
-        if (is_doubled) result += ' ';
-        if (lookalike == lookalikes.end())
-            result += c;
-        else
-            result += lookalike->second;
-    }
-    return result;
-}
-
 constexpr std::size_t longest_words = 110;  // longer ones would push the lifelines far apart
 
 // Returns the time of the failure, or Time::never() if the run did not fail at any event.
@@ -76,8 +59,8 @@ class Diagram {
     }
 
     std::size_t write(const MermaidSize& size, std::string& out) const {
-        out += fmt::format("sequenceDiagram\n    %% {}, seed {}\n", escaped(trace_.scenario_file),
-                           trace_.seed);
+        out += fmt::format("sequenceDiagram\n    %% {}, seed {}\n",
+                           mermaid_text(trace_.scenario_file), trace_.seed);
         for (const NodeId id : participants_)
             out += fmt::format("    participant {}\n", name_of(id));
         const Time end = content_.prefers_last ? failed_at(trace_) : Time::never();
@@ -85,7 +68,7 @@ class Diagram {
         std::size_t until_end = 0;
         for (const Record& record : trace_.records) {
             if (!is_drawn(record)) continue;
-            lines.push_back(record.seq == content_.marked ? marked(record) : line_of(record));
+            lines.push_back(line_of(record));
             if (record.time <= end) until_end = lines.size();
         }
         std::size_t first = 0;
@@ -110,7 +93,8 @@ class Diagram {
     }
 
     std::string line_of(const Record& record) const {
-        const std::string words = escaped(cut_to(about(record), longest_words));
+        const std::string words =
+            mermaid_text(cut_to(diagram_words(formatter_, record), longest_words));
         const std::string when = full_time(record.time);
         const std::string node = name_of(record.node);
         if (record.kind == Kind::deliver)
@@ -119,22 +103,6 @@ class Diagram {
             return fmt::format("    {}-x{}: {} {}\n", node, name_of(record.peer), when, words);
         if (record.node == nobody) return note_over_all(when + " " + words);
         return fmt::format("    Note over {}: {} {}\n", node, when, words);
-    }
-
-    // The color is translucent, so the text can be read in a light and in a dark theme.
-    std::string marked(const Record& record) const {
-        return fmt::format("    rect rgba(255, 0, 0, 0.2)\n{}{}    end\n",
-                           note_over_all(escaped(content_.mark)), line_of(record));
-    }
-
-    // Returns the description without the nodes, which the arrow or note shows already.
-    std::string about(const Record& record) const {
-        std::string words = formatter_.describe_at_node(record);
-        for (const char* arrow : {"<- ", "-x "}) {
-            const std::string start = arrow + name_of(record.peer) + " ";
-            if (ends_message(record) && words.starts_with(start)) words.erase(0, start.size());
-        }
-        return words;
     }
 
     std::string note_over_all(const std::string& words) const {
@@ -154,6 +122,32 @@ class Diagram {
 };
 
 }  // namespace
+
+// Replaces everything that has a meaning in Mermaid: the characters above, %% (a comment or
+// directive), and $$ (a formula).
+std::string mermaid_text(const std::string& text) {
+    std::string result;
+    for (const char c : printable(text)) {
+        const auto lookalike = std::find_if(lookalikes.begin(), lookalikes.end(),
+                                            [&](const auto& pair) { return pair.first == c; });
+        const bool is_doubled = (c == '%' || c == '$') && result.ends_with(c);
+        if (is_doubled) result += ' ';
+        if (lookalike == lookalikes.end())
+            result += c;
+        else
+            result += lookalike->second;
+    }
+    return result;
+}
+
+std::string diagram_words(const EventFormatter& formatter, const Record& record) {
+    std::string words = formatter.describe_at_node(record);
+    for (const char* arrow : {"<- ", "-x "}) {
+        const std::string start = arrow + name_of(record.peer) + " ";
+        if (ends_message(record) && words.starts_with(start)) words.erase(0, start.size());
+    }
+    return words;
+}
 
 std::size_t draw_diagram(const Trace& trace, const DiagramContent& content, const MermaidSize& size,
                          std::string& out) {

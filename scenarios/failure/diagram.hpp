@@ -18,9 +18,15 @@ struct DiagramContent {
     std::vector<bool> wanted;  // for each event, the first at index 0
     // If they don't all fit, the diagram shows the first ones, or the last ones before the failure.
     bool prefers_last = false;
-    sim::Seq marked = 0;  // an event to highlight, if it is drawn
-    std::string mark{};   // what to say about it
 };
+
+class EventFormatter;
+
+// Returns the text with look-alikes for everything that has a meaning in Mermaid.
+std::string mermaid_text(const std::string& text);
+
+// Returns the description of an event without the nodes, which its arrow or note shows already.
+std::string diagram_words(const EventFormatter& formatter, const sim::Record& record);
 
 // Appends an arrow for each message when it arrives or is lost, and a note for each other event.
 // Notes say where events are missing. Returns the number of events that didn't fit.

@@ -1,4 +1,4 @@
-// Writes the sections of a report. Each has a limit, and the calls get the room that is left.
+// Puts the sections of a report in order. The story gets the words that the others leave.
 #include "scenarios/failure/failure_report.hpp"
 
 #include <fmt/format.h>
@@ -6,166 +6,195 @@
 #include <algorithm>
 #include <cctype>
 
+#include "raft/safety/logged_read.hpp"
+#include "scenarios/failure/common_name.hpp"
+#include "scenarios/failure/files.hpp"
 #include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/adapters/stacks.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/shrink/convincing.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-// In bytes. Together with the diagram, they leave more than 10,000 for the calls.
-constexpr std::size_t largest_scenario = 6'000;
-constexpr std::size_t largest_story = 13'000;
-constexpr std::size_t largest_block = 2'000;
-constexpr std::size_t largest_call_list = 32'000;  // more would hide the rest
-constexpr std::size_t most_other_findings = 3;
+constexpr std::size_t largest_scenario = 6'000;  // in bytes
+constexpr std::size_t largest_block = 3'000;
+constexpr std::size_t words_of_a_report = 580;
+constexpr std::size_t fewest_words_of_a_story = 150;
 
-std::string mark_of(const RecordedRun& run) {
-    if (has_stopped_itself(run)) return "the server fails here";
-    return kv::mark_of(run.explanation);
-}
-
-std::string title_of(const Finding& finding) {
-    constexpr std::size_t longest = 120;
-    if (const auto check = raft::check_named(finding.name))
-        return std::string(raft::check_row(*check).title);
-    const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
-    return words.size() <= longest ? words : "A run fails with " + cut_to(finding.id, longest);
-}
-
-std::string opening(const RecordedRun& run, const ReportContext& context) {
-    const Finding& finding = run.result.findings.front();
-    const std::string raft = run.result.raft.empty() ? "Whitewater's own Raft" : run.result.raft;
-    const std::string_view gravity = gravity_of(finding);
-    std::string options;
-    for (const auto& [name, value] : run.scenario.setup.options)
-        options += fmt::format(" {}={}", name, value);
-    options += context.options;
-    std::string text = fmt::format(
-        "# {}\n\n"
-        "Whitewater, a deterministic simulator for Raft, found this. It runs the real code of the "
-        "Raft on simulated servers (n1, n2, ...), with clients (c1, c2, ...) that use them as a "
-        "key-value store. The same scenario always gives the same run.\n\n"
-        "- Tested: {}\n",
-        prose(title_of(finding)), prose(raft));
-    if (!options.empty()) text += fmt::format("- Options:{}\n", prose(options));
-    return text + fmt::format("- Whitewater: {}\n- Finding: {} ({}{}{})\n", WHITEWATER_VERSION,
-                              prose(finding.id), name_of(finding.verdict),
-                              gravity.empty() ? "" : ", ", gravity);
-}
-
-std::string what_goes_wrong(const RecordedRun& run) {
-    const std::vector<Finding>& findings = run.result.findings;
-    const Finding& first = findings.front();
-    std::string text = fmt::format("\n## What goes wrong\n\n{}\n", prose(first.sentence));
-    if (const auto check = raft::check_named(first.name)) {
-        const raft::CheckRow& row = raft::check_row(*check);
-        text += fmt::format("\nWhat must hold: {}", prose(row.meaning));
-        if (!row.section.empty()) text += fmt::format(" (Ongaro's dissertation, {})", row.section);
-        text += "\n";
-    }
-    if (findings.size() > 1) text += "\nThe same run also shows:\n\n";
-    for (std::size_t i = 1; i < findings.size() && i <= most_other_findings; ++i)
-        text += fmt::format("- {}\n", prose(findings[i].name + ": " + findings[i].sentence));
-    const std::string output =
-        stack_lines(first, run.result.stacks) + telling_lines(first, run.result.standard_error);
-    return output.empty() ? text : text + "\n" + fenced("text", output, largest_block);
-}
-
-std::string scenario_section(const ReportContext& context) {
-    const std::string if_shrunk = context.cutoff.empty()
-                                      ? "It was shrunk to the steps that the failure needs."
-                                      : context.cutoff;
-    return fmt::format(
-        "\n## The scenario\n\n{} The settings come first, then the steps.{}\n\n{}",
-        context.is_shrunk ? if_shrunk
-                          : "This is the run as it was found. `whitewater shrink` shortens it.",
-        context.scenario_text.size() > largest_scenario ? " Only its beginning fits here." : "",
-        fenced("text", context.scenario_text, largest_scenario));
-}
-
-// Returns the sentence that is about the cause, or else the first one that mentions it.
-const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
-    const kv::Sentence* found = nullptr;
-    if (has_stopped_itself(run)) return found;
-    for (const kv::Sentence& each : run.explanation.sentences) {
-        const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
-        if (at == each.events.end()) continue;
-        if (at == each.events.begin()) return &each;
-        if (found == nullptr) found = &each;
-    }
-    return found;
-}
-
-std::string story(const RecordedRun& run) {
-    if (run.explanation.sentences.empty()) return {};
-    const kv::Sentence* const cause = sentence_of_cause(run);
-    std::string text = "\n## How it happens\n\n";
-    std::size_t number = 0;
-    std::size_t left_out = 0;
-    for (const kv::Sentence& sentence : run.explanation.sentences) {
-        const sim::Seq event = sentence.events.front();
-        std::string line = fmt::format(
-            "{}. At {}, event {}{}: {}\n", ++number, to_text(run.trace.records[event - 1].time),
-            event, &sentence == cause ? ", **" + mark_of(run) + "**" : "", prose(sentence.text));
-        for (const std::string& logged : sentence.log) line += "    - log: " + prose(logged) + "\n";
-        if (text.size() + line.size() < largest_story || &sentence == cause)
-            text += line;
-        else
-            ++left_out;
-    }
-    if (left_out > 0) text += fmt::format("\n{} more steps don't fit here.\n", left_out);
+// Names such as "n1" keep their case.
+std::string capitalized(std::string text) {
+    if (text.size() > 1 && std::isdigit(static_cast<unsigned char>(text[1])) == 0)
+        text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
     return text;
 }
 
-std::string calls_section(const RecordedRun& run, std::size_t room) {
-    const char* legend =
-        !tells_actions(run)
-            ? "`<-` is a message that arrives, and `->` one that leaves."
-            : "`log:` and the texts in quotes are the library's own words. A crash during a save "
-              "prevents the later actions of that call.";
-    const std::string list = call_list(run, mark_of(run), std::min(room, largest_call_list));
-    return fmt::format(
-        "\n## The calls, in order\n\nA line with a server is a call to its Raft, and the indented "
-        "lines say what that did. Lines with `--` happen outside of the Raft. {}\n\n"
-        "<details open><summary>The calls</summary>\n\n{}\n</details>\n",
-        legend, fenced("text", list, room));
+std::string section(std::string_view heading, const std::string& body) {
+    return body.empty() ? "" : fmt::format("\n## {}\n\n{}", heading, body);
 }
+
+// Returns the findings with which the report begins: the harm, and a client's wrong answer. A
+// broken rule sets the verdict of a run with a stale read, but the reader cares about the read.
+std::vector<const Finding*> leading_findings(const RunResult& result, const std::string& harm_id) {
+    const Finding* first = &gravest_of_failure(result);
+    for (const Finding& each : result.findings)
+        if (each.id == harm_id && first->id != harm_id && each.gravity == raft::Gravity::harm)
+            first = &each;
+    const Finding* const answer = wrong_answer_in(result);
+    if (answer == nullptr || answer == first) return {first};
+    if (first->gravity != raft::Gravity::harm) return {answer};
+    return {first, answer};
+}
+
+class ReportText {
+  public:
+    ReportText(const RecordedRun& run, const ReportContext& context)
+        : run_(run), context_(context), leading_(leading_findings(run.result, context.harm_id)) {
+        std::string steps;
+        for (const std::string_view line : lines_of(context.scenario_text))
+            if (!line.starts_with('#') && !(line.empty() && steps.empty()))
+                steps += fmt::format("{}\n", line);
+        scenario_ = with_found_with(steps, run.result.raft);
+    }
+
+    std::string text() const {
+        const std::string top = title() + harm() + stop() +
+                                section("The wrong decision", decision_paragraph(run_)) + rule() +
+                                section("The scenario", scenario()) + logs();
+        std::string diagram = report_diagram(run_);
+        if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
+        const std::string end = section("The messages that matter", diagram) +
+                                section("To repeat it", commands()) + origin();
+        const std::size_t used =
+            std::min(word_count(top + end), words_of_a_report - fewest_words_of_a_story);
+        return top +
+               section("How it happens", story_list(run_, leading_, words_of_a_report - used)) +
+               end;
+    }
+
+  private:
+    const Finding& worst() const { return *leading_.front(); }
+
+    // The ID of the folder
+    const std::string& id() const {
+        return context_.rule_id.empty() ? run_.result.findings.front().id : context_.rule_id;
+    }
+
+    std::string raft_name() const {
+        return run_.result.raft.empty() ? "Whitewater's own Raft" : run_.result.raft;
+    }
+
+    std::string title() const {
+        const std::string raft = raft_name();
+        const bool is_advice = worst().gravity == raft::Gravity::advice;
+        return fmt::format("# {} {} {}\n", prose(capitalized(common_name(worst()))),
+                           is_advice ? "on" : "in", prose(raft.substr(0, raft.rfind(", "))));
+    }
+
+    std::string harm() const {
+        std::string text;
+        for (const Finding* each : leading_) {
+            std::string words = each->summary.empty() ? each->sentence : each->summary;
+            // The next section is about to say it, so the check's headline is enough here.
+            const std::optional<raft::Check> check = raft::check_named(each->name);
+            if (check && each->gravity == raft::Gravity::hazard &&
+                !raft::tells_of_logged_read(words) && has_any(run_.explanation.decision, {words}))
+                words = fmt::format("{}.", raft::check_row(*check).title);
+            text += fmt::format("\n{}\n", prose(capitalized(words)));
+        }
+        if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
+            text += prose(context_.harm_note) + "\n";
+        return text;
+    }
+
+    std::string stop() const {
+        std::string lines = stack_excerpt(run_);
+        if (has_stopped_unexplained(run_) && !run_.calls.empty())
+            lines += "The last call:\n" + cause_as_call(run_);
+        return lines.empty() ? "" : "\n" + fenced("text", lines, largest_block);
+    }
+
+    // Returns the finding that a check reported at the wrong decision, or null.
+    const Finding* finding_of_decision() const {
+        for (const Finding& each : run_.result.findings)
+            if (run_.explanation.is_decision && each.event == run_.explanation.cause &&
+                has_any(run_.explanation.decision, {each.sentence}))
+                return &each;
+        return nullptr;
+    }
+
+    std::string rule() const {
+        const Finding* const broken = finding_of_decision();
+        const auto check = broken != nullptr ? raft::check_named(broken->name) : std::nullopt;
+        if (!check) return {};
+        const raft::CheckRow& row = raft::check_row(*check);
+        if (row.section.empty() || has_any(run_.explanation.decision, {row.section})) return {};
+        return fmt::format("\nThe rule is in Ongaro's dissertation, {}.\n", row.section);
+    }
+
+    std::string scenario() const {
+        std::string note = context_.is_shrunk ? context_.cutoff : "It hasn't been shrunk.";
+        if (scenario_.size() > largest_scenario) note += " Only its beginning fits here.";
+        return (note.empty() ? "" : note + "\n\n") + fenced("text", scenario_, largest_scenario);
+    }
+
+    std::string logs() const {
+        const sim::Seq end = run_.trace.records.size();
+        const Finding* const broken = finding_of_decision();
+        const auto& entries =
+            broken != nullptr && !broken->entries.empty() ? broken->entries : worst().entries;
+        const raft::Index focus = entries.empty() ? raft::Index{} : entries.front().index;
+        if (run_.explanation.is_decision)
+            return section("The logs at that decision",
+                           log_table(run_, run_.explanation.cause, focus));
+        const sim::Seq event = worst().event == 0 ? end : std::min(worst().event, end);
+        return section("The logs at the failure", log_table(run_, event, focus));
+    }
+
+    std::string commands() const {
+        const std::string first = fenced("sh", context_.command, context_.command.size() * 4);
+        if (context_.scenario_file.empty())
+            return "With the folder of this report, run the test that found it:\n\n" + first;
+        const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
+        std::string others = fmt::format("whitewater replay {} --explain\n", folder);
+        if (!run_.calls.empty()) others += fmt::format("whitewater replay {} --debug\n", folder);
+        const std::string in_folder =
+            fmt::format("In this report's folder, read every step{}:\n\n{}",
+                        run_.calls.empty() ? ""
+                                           : fmt::format(", or stop at the call that `{}/{}` marks",
+                                                         folder, failure_files::calls),
+                        fenced("sh", others, largest_block));
+        if (scenario_.size() > largest_scenario) return in_folder;
+        return fmt::format("Save the scenario as `{}`{}, and run:\n\n{}\n{}",
+                           context_.scenario_file,
+                           context_.has_paths ? " where the search ran" : "", first, in_folder);
+    }
+
+    std::string origin() const {
+        std::string text = fmt::format(
+            "\nWhitewater {}, a deterministic simulator, ran the Raft's real code on servers (n1, "
+            "...) with key-value clients (c1, ...). Finding: {}",
+            WHITEWATER_VERSION, prose(id()));
+        if (!context_.rule_id.empty())
+            return fmt::format("{}, which `{}` shows alone. It leads to {}.\n", text,
+                               failure_files::shrunk, prose(context_.harm_id));
+        const std::string_view gravity = gravity_of(gravest_of_failure(run_.result));
+        return text + (gravity.empty() ? ".\n" : fmt::format(" ({}).\n", gravity));
+    }
+
+    const RecordedRun& run_;
+    const ReportContext& context_;
+    std::vector<const Finding*> leading_;
+    std::string scenario_;  // without the comments, which repeat the finding
+};
 
 }  // namespace
 
-std::string harm_section(const std::string& note) {
-    return fmt::format("\n## What it leads to\n\n{}\n", prose(note));
-}
-
-std::string harm_section(const std::string& note, const std::string& scenario_text,
-                         const std::string& command) {
-    return fmt::format(
-        "{}\nThis run shows both, and `harm/REPORT.md` tells it step by step.\n\n{}\n{}\n"
-        "The rest of this report is about the shortest run that breaks the rule.\n",
-        harm_section(note), fenced("text", scenario_text, largest_scenario),
-        fenced("sh", command, largest_block));
-}
-
 std::string failure_report(const RecordedRun& run, const ReportContext& context) {
-    std::string text = opening(run, context) + what_goes_wrong(run) + context.harm;
-    text += scenario_section(context) + story(run);
-    if (const std::string diagram = report_diagram(run, mark_of(run)); !diagram.empty())
-        text += "\n## The messages that matter\n\n" + fenced("mermaid", diagram, diagram.size());
-    const std::string ending =
-        "\n## To repeat it\n\n" +
-        (context.scenario_file.empty()
-             ? "With the folder of this report, run the test that found it:"
-             : fmt::format("Save the scenario as `{}`, and run:", context.scenario_file)) +
-        "\n\n" + fenced("sh", context.command, largest_block);
-    constexpr std::size_t around_calls = 1'000;
-    if (!run.calls.empty())
-        text += calls_section(run, largest_report - text.size() - ending.size() - around_calls);
-    return text + ending;
+    return ReportText(run, context).text();
 }
 
 }  // namespace whitewater::scenarios

@@ -16,7 +16,7 @@ inline constexpr std::uint64_t folder_format_version = 2;
 // The ID of a failure that a test's own property found.
 inline constexpr const char* failed_property = "property.failed";
 
-// The files in the folder. The last three are about the shrunk run, once there is one.
+// The files in the folder. The last four are about the shrunk run, once there is one.
 namespace failure_files {
 inline constexpr const char* scenario = "failure.scenario";  // as it ran, with its seed
 inline constexpr const char* trace = "failure.trace";
@@ -28,6 +28,7 @@ inline constexpr const char* shrunk_trace = "shrunk.trace";  // older folders la
 inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken rule leads to
 inline constexpr const char* harm = "harm";  // the folder of that failure, if one was found
 inline constexpr const char* report = "REPORT.md";
+inline constexpr const char* calls = "calls.txt";
 inline constexpr const char* reproduce = "REPRODUCE";
 inline constexpr const char* page = "replay.html";
 }  // namespace failure_files

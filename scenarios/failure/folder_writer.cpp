@@ -17,10 +17,14 @@ namespace whitewater::scenarios {
 
 namespace {
 
-std::string flag_words(const Finder& finder) {
-    std::string words;
-    for (const std::string& flag : finder.raft_flags) words += " " + flag;
-    return words;
+std::string bare_command(const Finder& finder, const std::string& file, std::uint64_t seed) {
+    if (finder.needs_test) return finder.test_command;
+    std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
+                                      option_words(finder.options));
+    if (finder.source.is_empty()) return command;
+    command += " " + raft_words(finder.source);
+    for (const std::string& flag : finder.raft_flags) command += " " + flag;
+    return command;
 }
 
 // The folder may move alone, or together with the Raft. So this notes the working directory in both
@@ -62,7 +66,8 @@ void remove_earlier_failure(const FailureFolder& folder) {
     using namespace failure_files;
     std::error_code may_be_missing;
     const FailureFolder inner(folder.file(harm));
-    for (const char* name : {shrunk, shrunk_trace, plain, trace, standard_error, report, page}) {
+    for (const char* name :
+         {shrunk, shrunk_trace, plain, trace, standard_error, report, calls, page}) {
         std::filesystem::remove(folder.file(name), may_be_missing);
         std::filesystem::remove(inner.file(name), may_be_missing);
     }
@@ -80,13 +85,10 @@ std::string FolderWriter::text_of(const Shrunk& shrunk) const {
 }
 
 std::string FolderWriter::command_for(const std::string& file, std::uint64_t seed) const {
-    if (finder_.needs_test) return finder_.test_command;
-    std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
-                                      option_words(finder_.options));
-    const RaftSource& source = finder_.source;
-    if (source.is_empty()) return command;
-    return fmt::format("{} {}{}   # {}", command, raft_words(source), flag_words(finder_),
-                       printable(finder_.raft));
+    std::string command = bare_command(finder_, file, seed);
+    if (!finder_.needs_test && !finder_.source.is_empty())
+        command += "   # " + printable(finder_.raft);
+    return command;
 }
 
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
@@ -103,7 +105,11 @@ bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
         return false;
     if (!result.standard_error.empty())
         write(folder.file(failure_files::standard_error), result.standard_error);
-    if (!tell(folder, run, {failure_files::scenario, text})) return false;
+    ReportContext context{failure_files::scenario, text};
+    context.is_shrunk = false;
+    if (!tell(folder, run, failure_files::trace) ||
+        !write(folder.file(failure_files::report), report_of(run, context)))
+        return false;
     if (!run.trace.records.empty()) save_plain_form(folder, run);
     return true;
 }
@@ -118,7 +124,7 @@ void FolderWriter::save_plain_form(const FailureFolder& folder, const RecordedRu
 }
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
-    return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, "");
+    return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context_of(shrunk), "");
 }
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
@@ -131,21 +137,28 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
     std::string note = fmt::format(
         "No harm was found in {} further runs, which doesn't prove that there is none.{}",
         answer.runs, cutoff);
-    std::string section = harm_section(note);
+    ReportContext context = context_of(shrunk);
+    context.harm_note = note;
+    std::string report;
     if (const std::optional<Shrunk>& harm = answer.harm) {
         const FailureFolder inner(folder.file(failure_files::harm));
         if (!keep_earlier(inner, *harm)) return false;
         const std::optional<RunResult> result = result_of(harm->scenario);
         if (!result || result->findings.empty()) return false;
-        if (!save(inner, harm->scenario, *result) || !save_shrunk(inner, *harm, "")) return false;
+        if (!save(inner, harm->scenario, *result)) return false;
+        ReportContext of_harm = context_of(*harm);
+        of_harm.harm_id = harm->finding.id;
+        const std::optional<RecordedRun> run = save_shrunk(inner, *harm, of_harm, "");
+        if (!run) return false;
         note =
             printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
             cutoff;
-        const std::string saved = fmt::format("{}/{}", failure_files::harm, failure_files::shrunk);
-        section = harm_section(note, print(scenario_of(draft_of(harm->scenario))),
-                               command_for(saved, result->seed));
+        // The harm convinces, so the rule's report tells that run, too.
+        of_harm.rule_id = shrunk.finding.id;
+        of_harm.scenario_file = "harm.scenario";
+        report = report_of(*run, of_harm);
     }
-    return save_shrunk(folder, shrunk, section) &&
+    return save_shrunk(folder, shrunk, context, report) &&
            write(folder.file(failure_files::harm_note), note + "\n");
 }
 
@@ -159,22 +172,25 @@ bool FolderWriter::keep_earlier(const FailureFolder& folder, const Shrunk& shrun
             return keep(folder.file(earlier), folder.file(name));
 }
 
-bool FolderWriter::save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,
-                               const std::string& harm) {
+std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder,
+                                                     const Shrunk& shrunk,
+                                                     const ReportContext& context,
+                                                     const std::string& report) {
     const std::string text = text_of(shrunk);
     const Scenario saved = parse(text, folder.file(failure_files::shrunk)).value();
     const std::optional<RunResult> result = result_of(saved);
-    if (!result || result->findings.empty()) return false;
+    if (!result || result->findings.empty()) return std::nullopt;
     RecordedRun run{saved, *result};
-    ReportContext context{failure_files::shrunk, text, harm};
-    context.cutoff = cutoff_note(shrunk);
     // The scenario comes last, because it says that the folder is complete.
-    return tell(folder, run, context) && write(saved.source.file, text);
+    const bool is_written = tell(folder, run, failure_files::shrunk_trace) &&
+                            write(folder.file(failure_files::report),
+                                  report.empty() ? report_of(run, context) : report) &&
+                            write(saved.source.file, text);
+    return is_written ? std::optional(std::move(run)) : std::nullopt;
 }
 
-bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, ReportContext context) {
+bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const char* trace_name) {
     using namespace failure_files;
-    context.is_shrunk = context.scenario_file == shrunk;
     const std::string command = command_for(run.scenario.source.file, run.result.seed);
     if (!write(folder.file(reproduce), command + "\n")) return false;
     // An undecided run may have a hundred million events.
@@ -183,14 +199,27 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, ReportCon
         if (auto judged = judge(run.trace, folder.path(), ExplainMode::with_explanation))
             run.explanation = std::move(judged.value().explanation);
         const std::string html = page_of(binary, run.result, command);
-        if (!write(folder.file(context.is_shrunk ? shrunk_trace : trace), as_text(binary)) ||
+        if (!write(folder.file(trace_name), as_text(binary)) ||
             (!html.empty() && !write(folder.file(page), html)))
             return false;
     }
-    context.command = command_for(context.scenario_file, run.result.seed);
-    context.options = option_words(finder_.options) + flag_words(finder_);
+    return run.calls.empty() || write(folder.file(calls), call_list(run));
+}
+
+ReportContext FolderWriter::context_of(const Shrunk& shrunk) const {
+    ReportContext context{failure_files::shrunk, text_of(shrunk)};
+    context.cutoff = cutoff_note(shrunk);
+    return context;
+}
+
+std::string FolderWriter::report_of(const RecordedRun& run, ReportContext context) const {
+    const RaftSource& source = finder_.source;
+    // zsh takes a pasted comment for arguments, so the command has none.
+    context.command = bare_command(finder_, context.scenario_file, run.result.seed);
+    context.has_paths =
+        !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
     if (finder_.needs_test) context.scenario_file.clear();
-    return write(folder.file(report), failure_report(run, context));
+    return failure_report(run, context);
 }
 
 }  // namespace whitewater::scenarios

@@ -64,9 +64,14 @@ class FolderWriter {
 
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
     void save_plain_form(const FailureFolder& folder, const RecordedRun& run);
-    bool save_shrunk(const FailureFolder& folder, const Shrunk& shrunk, const std::string& harm);
-    // Records the run, and writes the files that tell of it. `context` has its scenario and harm.
-    bool tell(const FailureFolder& folder, RecordedRun& run, ReportContext context);
+    // `context` says what a search for harm has found. `report` replaces the run's own, unless it
+    // is empty. Returns the run, or nullopt where add() returns false.
+    std::optional<RecordedRun> save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,
+                                           const ReportContext& context, const std::string& report);
+    // Records the run, and writes the files that tell of it, except for the report.
+    bool tell(const FailureFolder& folder, RecordedRun& run, const char* trace_name);
+    ReportContext context_of(const Shrunk& shrunk) const;
+    std::string report_of(const RecordedRun& run, ReportContext context) const;
 
     Finder finder_;
 };

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "kv/trace_schema.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -54,14 +56,29 @@ bool tells_actions(const RecordedRun& run) {
                        [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
 }
 
-bool has_stopped_itself(const RecordedRun& run) {
-    if (run.result.findings.empty()) return false;
+std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace) {
+    using enum sim::Kind;
+    std::set<sim::Seq> tricks;
+    std::set<std::uint64_t> faults;  // their ordinals
+    for (const sim::Record& event : trace.records) {
+        if (event.kind == fault_on && event.cause != 0 &&
+            kv::step_kind(trace.records[event.cause - 1]) == kv::StepKind::elect)
+            faults.insert(event.a);
+        if (((event.kind == fault_on || event.kind == fault_off) && faults.contains(event.a)) ||
+            (event.kind == clock_changed && tricks.contains(event.cause)))
+            tricks.insert(event.seq);
+    }
+    return tricks;
+}
+
+bool has_stopped_unexplained(const RecordedRun& run) {
+    if (run.result.findings.empty() || run.explanation.is_decision) return false;
     const Finding& first = run.result.findings.front();
     return first.verdict == Verdict::safety && !raft::check_named(first.name);
 }
 
 std::optional<std::size_t> call_of_cause(const RecordedRun& run) {
-    if (run.explanation.cause != 0 && !has_stopped_itself(run))
+    if (run.explanation.cause != 0 && !has_stopped_unexplained(run))
         return call_of_event(run, run.explanation.cause);
     return last_call(run, [](const CallPart&) { return true; });
 }

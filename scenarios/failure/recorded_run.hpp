@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
@@ -32,8 +33,12 @@ const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call);
 // Returns whether `run.calls` has the actions of the Raft. If not, they are events of the trace.
 bool tells_actions(const RecordedRun& run);
 
-// Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
-bool has_stopped_itself(const RecordedRun& run);
+// Returns the faults and clock changes with which `elect` steps get their way.
+std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
+
+// Returns whether the Raft under test crashed, hung, or gave up, and the explanation has found no
+// wrong decision behind that.
+bool has_stopped_unexplained(const RecordedRun& run);
 
 // Returns the call in which it did that, or else the one with the explanation's cause.
 std::optional<std::size_t> call_of_cause(const RecordedRun& run);

@@ -7,6 +7,7 @@
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/simpler.hpp"
 #include "sim/base/hash.hpp"
@@ -25,6 +26,9 @@ constexpr std::uint64_t most_earlier_seeds = 200;
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
 constexpr std::uint64_t most_seeds_without_phase = 1'000;
 
+// A run may grow by this much to show a wrong answer.
+constexpr std::uint64_t events_of_final_read = 10'000;
+
 // The number of candidates that are prepared at a time.
 constexpr std::size_t batch = 64;
 
@@ -41,6 +45,17 @@ std::optional<Scenario> checked(const Draft& draft, std::size_t unwritten) {
 Scenario with_seed(Scenario scenario, std::uint64_t seed) {
     scenario.setup.seed = seed;
     return scenario;
+}
+
+bool is_random(const Scenario& scenario) {
+    return std::any_of(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) {
+        return std::holds_alternative<Load>(step.action) ||
+               std::holds_alternative<Chaos>(step.action);
+    });
+}
+
+bool is_lost_write(const Finding& finding) {
+    return raft::check_named(finding.name) == raft::Check::durability;
 }
 
 // Returns true if the finding says that something didn't happen, or is about the whole run. Then it
@@ -65,6 +80,7 @@ Finding at_its_last_event(Finding finding, const sim::Trace& trace) {
 
 std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     best_ = {};
+    first_hazard_.clear();
     tried_.clear();
     Scenario start = failing;
     start.setup.must.reset();
@@ -72,6 +88,9 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     executor_.run({start}, {}, [&](const RunResult& result) {
         has_failed = !result.findings.empty();
         if (has_failed) adopt(start, result);
+        needs_wrong_answer_ = has_failed && is_lost_write(best_.finding) &&
+                              wrong_answer_in(result) != nullptr && !is_random(start) &&
+                              start.setup.liveness == LivenessScope::off;
         return false;
     });
     if (!has_failed) return std::nullopt;
@@ -80,6 +99,9 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
     write_phase(0);
+    // The run still has many faults that can take the place of these.
+    while (adopt_first(with_everyday_causes(draft()), few_seeds)) {
+    }
     simplify(few_seeds);
     write_plainly(Loads::written_out);
     do {
@@ -87,6 +109,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     } while (write_phase(many_seeds) || write_phase(most_seeds_without_phase));
     make_readable();
     simplify(many_seeds);
+    end_with_wrong_answer();
     prefer_small_seed();
     write_repairs();
     drop_cautions();
@@ -98,15 +121,23 @@ bool Shrinker::is_same_failure(const RunResult& result) const {
     // Any Raft can fail if a wiped server returns, so that must not take the place of the real
     // cause.
     if (has_forgetful_start(result) && !has_forgetful_start_) return false;
+    // libraft loses a write because it commits too early. In a shorter run, it first acknowledges
+    // entries that it lacks, and the report would blame that other bug.
+    if (const std::string hazard = first_hazard_in(result);
+        !hazard.empty() && !first_hazard_.empty() && hazard != first_hazard_)
+        return false;
+    if (needs_wrong_answer_ && wrong_answer_in(result) == nullptr) return false;
     return !result.findings.empty() && result.verdict == best_.finding.verdict &&
-           result.findings.front().id == best_.finding.id;
+           result.findings.front().id == best_.finding.id &&
+           !matters_less(gravest_of_failure(result), best_.finding);
 }
 
 void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     best_.scenario = scenario;
-    best_.finding = result.findings.front();
+    best_.finding = gravest_of_failure(result);
     best_.events = result.figures.records;
     has_forgetful_start_ = has_forgetful_start(result);
+    if (first_hazard_.empty()) first_hazard_ = first_hazard_in(result);
     has_improved_ = true;
     if (report_) report_(best_);
 }
@@ -128,8 +159,8 @@ void Shrinker::find_earlier_failure() {
         std::size_t i = 0;
         executor_.run(candidates, {.time = earliest}, [&](const RunResult& result) {
             ++best_.runs;
-            if (is_same_failure(result) && result.findings.front().at < earliest) {
-                earliest = result.findings.front().at;
+            if (is_same_failure(result) && gravest_of_failure(result).at < earliest) {
+                earliest = gravest_of_failure(result).at;
                 earlier.insert(earlier.begin(), candidates[i]);
             }
             return ++i < candidates.size();
@@ -141,12 +172,7 @@ void Shrinker::find_earlier_failure() {
 }
 
 void Shrinker::write_plainly(Loads loads) {
-    const std::vector<Step>& steps = best_.scenario.steps;
-    const bool is_random = std::any_of(steps.begin(), steps.end(), [](const Step& step) {
-        return std::holds_alternative<Load>(step.action) ||
-               std::holds_alternative<Chaos>(step.action);
-    });
-    if (loads == Loads::written_out && !is_random) return;
+    if (loads == Loads::written_out && !is_random(best_.scenario)) return;
     if (executor_.is_interrupted()) return;
     const sim::Trace trace = executor_.record(best_.scenario);
     const Finding failure = at_its_last_event(best_.finding, trace);
@@ -256,6 +282,19 @@ void Shrinker::make_readable() {
     Draft usual = draft();
     usual.setup.liveness = Setup().liveness;
     adopt_first({usual}, 0);
+}
+
+// The checker knows that a write is lost as soon as a leader lacks it. A maintainer believes it
+// when a client reads the old value.
+void Shrinker::end_with_wrong_answer() {
+    if (needs_wrong_answer_ || !is_lost_write(best_.finding) || executor_.is_interrupted()) return;
+    const NodeId lacking = best_.finding.servers.empty() ? nobody : best_.finding.servers.front();
+    const std::vector<Draft> reading = with_final_read(draft(), lacking);
+    most_events_ += events_of_final_read;
+    needs_wrong_answer_ = true;
+    needs_wrong_answer_ = adopt_first({best_.scenario}) || adopt_first(reading, 0) ||
+                          adopt_first(reading, few_seeds) || adopt_first(with_witness(draft()), 0);
+    if (needs_wrong_answer_) simplify(few_seeds);
 }
 
 void Shrinker::prefer_small_seed() {

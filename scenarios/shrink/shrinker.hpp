@@ -7,6 +7,10 @@
 // steps, removes what the failure doesn't need, and rounds the rest. A simpler scenario may need
 // another seed, so it also tries a few others. What the liveness phase did becomes steps, too. The
 // result has `liveness off`, unless its finding needs that phase.
+//
+// A convincing run beats a short one. So the finding never gets lighter or another cause, a `put`
+// replaces a `get`, a crash replaces a wiped disk, and a lost write ends with a client that misses
+// it.
 #pragma once
 
 #include <cstddef>
@@ -14,6 +18,7 @@
 #include <functional>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
@@ -83,6 +88,7 @@ class Shrinker {
     void remove_steps(std::uint64_t other_seeds);
     void make_readable();
     void prefer_small_seed();
+    void end_with_wrong_answer();
 
     // Adopts the first draft that fails in the same way, with its own seed or with one of the first
     // `other_seeds` seeds. Returns its index.
@@ -96,7 +102,9 @@ class Shrinker {
     Executor& executor_;
     Report report_;
     Shrunk best_;
+    std::string first_hazard_;          // in the run of `best_`
     bool has_forgetful_start_ = false;  // in the run of `best_`
+    bool needs_wrong_answer_ = false;   // besides the finding
     bool has_improved_ = false;         // in this round of simplify()
     std::uint64_t most_events_ = 0;     // of a run that counts as simpler
     std::set<std::uint64_t> tried_;     // hashes of the scenarios that were run, with their seeds

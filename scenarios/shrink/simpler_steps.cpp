@@ -6,6 +6,7 @@
 
 #include "kv/cluster/workload.hpp"
 #include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/simpler.hpp"
 
 namespace whitewater::scenarios {
@@ -88,11 +89,13 @@ void simplify_fault(const FaultStep& fault, StepVariants& variants) {
             for (std::size_t i = 0; i < count; ++i)
                 erase_at(selectors_of(variants.add<FaultStep>())[s]->items, i);
 
-    if (const auto* on = std::get_if<OnMachines>(&fault.fault))
+    if (const auto* on = std::get_if<OnMachines>(&fault.fault)) {
+        if (std::holds_alternative<Wipe>(on->fault)) variants.add_fault<OnMachines>() = Crash{};
         if (const auto* crash = std::get_if<Crash>(&on->fault)) {
             if (crash->at) std::get<Crash>(variants.add_fault<OnMachines>()).at.reset();
             if (crash->style) std::get<Crash>(variants.add_fault<OnMachines>()).style.reset();
         }
+    }
     if (const auto* on = std::get_if<OnLinks>(&fault.fault)) {
         if (std::holds_alternative<Cut>(on->fault) && on->links.from.items.size() == 1)
             variants.add<FaultStep>().fault = Isolate{on->links.from, std::nullopt};
@@ -108,6 +111,10 @@ void simplify_fault(const FaultStep& fault, StepVariants& variants) {
 
 void simplify_operation(const ClientOperation& operation, StepVariants& variants) {
     if (operation.via) variants.add<ClientOperation>().via.reset();
+    // Some Rafts put reads into their logs, but nobody expects a `get` to make an entry.
+    if (operation.kind == OperationKind::get && operation.outcomes.empty() &&
+        operation.name.empty())
+        make_put(variants.add<ClientOperation>(), variants.draft);
     if (operation.kind == OperationKind::put || operation.kind == OperationKind::get) return;
     auto& put = variants.add<ClientOperation>();
     put.kind = OperationKind::put;
@@ -118,7 +125,8 @@ void simplify_operation(const ClientOperation& operation, StepVariants& variants
 void simplify_load(const Load& load, StepVariants& variants) {
     if (load.is_precaution) variants.add<Load>().is_precaution = false;
     if (load.keys > 1) variants.add<Load>().keys = 1;
-    for (std::size_t i = 0; load.mix.size() > 1 && i < load.mix.size(); ++i) {
+    // A mix usually begins with `put`, which should stay.
+    for (std::size_t i = load.mix.size(); load.mix.size() > 1 && i-- > 0;) {
         std::vector<Load::Share>& mix = variants.add<Load>().mix;
         erase_at(mix, i);
         mix.front().share.ppm += load.mix[i].share.ppm;

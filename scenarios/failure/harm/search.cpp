@@ -5,9 +5,11 @@
 #include <deque>
 #include <utility>
 
+#include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/language/features.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "scenarios/swarm/opponent/opponent.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 
@@ -28,7 +30,8 @@ enum class Clarity : std::uint8_t { no_harm, stop, broken_property, wrong_answer
 Clarity clarity_of(const Finding& finding) {
     if (finding.gravity != raft::Gravity::harm) return Clarity::no_harm;
     const std::optional<raft::Check> check = raft::check_named(finding.name);
-    if (check == raft::Check::durability) return Clarity::lost_write;
+    if (check == raft::Check::durability && !raft::tells_of_logged_read(finding.sentence))
+        return Clarity::lost_write;
     if (check == raft::Check::linearizability) return Clarity::wrong_answer;
     if (check) return Clarity::broken_property;
     const bool has_stopped = finding.verdict == Verdict::safety || finding.name == "recovery";
@@ -50,9 +53,16 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
     for (const ExcusedFinding& each : result.excused)
         if (each.finding.gravity == raft::Gravity::harm && has_other_cause(each.finding, result))
             return nullptr;
-    const Finding* best = nullptr;
+    // Once a leader lacks a committed entry, all kinds of things break, and a write that is lost
+    // three terms later only makes a long story.
+    sim::Seq last = ~sim::Seq{0};
     for (const ExcusedFinding& each : result.excused)
         if (each.word == word &&
+            raft::check_named(each.finding.name) == raft::Check::leader_completeness)
+            last = std::min(last, each.finding.event);
+    const Finding* best = nullptr;
+    for (const ExcusedFinding& each : result.excused)
+        if (each.word == word && each.finding.event <= last &&
             clarity_of(each.finding) > (best != nullptr ? clarity_of(*best) : Clarity::no_harm))
             best = &each.finding;
     return best;
@@ -159,9 +169,18 @@ class HarmSearch {
         const Finding* harm = harm_in(result, question_.word);
         if (harm == nullptr) return;
         const Clarity clarity = clarity_of(*harm);
-        if (answer_.harm && clarity <= clarity_of(answer_.harm->finding)) return;
+        // Logs that a scenario hands out leave the doubt whether Raft can get there, and a second
+        // broken rule leaves the doubt which one is to blame.
+        const bool is_pure =
+            scenario.setup.logs.empty() &&
+            std::none_of(result.findings.begin(), result.findings.end(), [&](const Finding& each) {
+                return each.gravity == raft::Gravity::hazard && each.event < harm->event;
+            });
+        if (std::pair(clarity, is_pure) <= best_) return;
+        best_ = {clarity, is_pure};
         answer_.harm = Shrunk{scenario, *harm, result.figures.records};
-        const std::uint64_t more = clarity >= Clarity::wrong_answer ? 0 : runs_for_clearer_harm;
+        const std::uint64_t more =
+            clarity >= Clarity::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
         last_run_ = std::min(question_.most_runs, answer_.runs + more);
         if (clarity == Clarity::broken_property) leads_.push_front({scenario, *harm});
     }
@@ -186,6 +205,7 @@ class HarmSearch {
     std::uint64_t last_run_;
     std::deque<Lead> leads_;
     HarmAnswer answer_;
+    std::pair<Clarity, bool> best_{};  // of its harm; see note_harm()
 };
 
 // Shows a shrinker only the harm that follows from a hazard.
@@ -201,6 +221,11 @@ class HarmExecutor final : public Executor {
             if (const Finding* harm = harm_in(result, word_)) {
                 seen.findings = {*harm};
                 seen.verdict = harm->verdict;
+                // The shrinker looks at the hazards, and at wrong answers.
+                for (const ExcusedFinding& each : result.excused)
+                    if (each.word == word_) seen.findings.push_back(each.finding);
+                for (const Finding& each : result.findings)
+                    if (each.gravity == raft::Gravity::hazard) seen.findings.push_back(each);
             }
             return next(seen);
         });
@@ -220,6 +245,25 @@ class HarmExecutor final : public Executor {
     const std::string& word_;
 };
 
+// The entry that a leader lacks is often an empty one. With a `put` in the right place, the same
+// few steps lose a write. Returns that scenario, or nullopt.
+std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor& executor) {
+    std::vector<Scenario> variants;
+    for (const Draft& draft : with_witness(draft_of(shrunk)))
+        if (const Result<Scenario> parsed = parse(print(scenario_of(draft)), "the harm"))
+            variants.push_back(parsed.value());
+    if (variants.empty() || executor.is_interrupted()) return std::nullopt;
+    std::optional<Scenario> found;
+    std::size_t next = 0;
+    executor.run(variants, {most_events_of_a_future, {}}, [&](const RunResult& result) {
+        if (!result.findings.empty() &&
+            clarity_of(result.findings.front()) >= Clarity::wrong_answer)
+            found = variants[next];
+        return !found && ++next < variants.size();
+    });
+    return found;
+}
+
 }  // namespace
 
 bool may_lead_to_harm(std::string_view id) {
@@ -237,7 +281,10 @@ HarmAnswer search_harm(const HarmQuestion& question, Executor& executor) {
 
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor) {
     HarmExecutor only_harm(executor, word);
-    return Shrinker(only_harm).shrink(harm.scenario).value_or(harm);
+    Shrunk shrunk = Shrinker(only_harm).shrink(harm.scenario).value_or(harm);
+    if (clarity_of(shrunk.finding) != Clarity::broken_property) return shrunk;
+    const std::optional<Scenario> clearer = with_harm_to_client(shrunk.scenario, only_harm);
+    return clearer ? Shrinker(only_harm).shrink(*clearer).value_or(shrunk) : shrunk;
 }
 
 }  // namespace whitewater::scenarios

@@ -43,7 +43,7 @@ struct HarmAnswer {
 // Returns the first harm that a client sees. If none follows soon after other harm, returns that.
 // REQUIRES for both: the executor's runs have `word` among their known findings.
 HarmAnswer search_harm(const HarmQuestion& question, Executor& executor);
-// Returns the shortest run in which the same harm follows from `word`.
+// Returns the shortest run in which the same harm, or one that a client sees, follows from `word`.
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor);
 
 }  // namespace whitewater::scenarios

@@ -9,6 +9,7 @@
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/failure/failure_report.hpp"
+#include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
 #include "sim/base/printable.hpp"
 
@@ -16,6 +17,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
+constexpr std::size_t largest_call_list = 64'000;  // in bytes
 constexpr std::size_t longest_call_line = 240;
 constexpr std::size_t largest_call = 1'500;   // in bytes
 constexpr std::size_t largest_cause = 6'000;  // the same for the call of the cause
@@ -30,7 +32,7 @@ bool is_between_calls(const sim::Record& event) {
     return event.kind == fault_on || event.kind == fault_off || event.kind == crash ||
            event.kind == disk_lost || event.kind == clock_changed || has_kind(event, invoke) ||
            has_kind(event, result) || has_kind(event, violation) || has_kind(event, replaced) ||
-           step_kind == kv::StepKind::closing;
+           step_kind == kv::StepKind::closing || step_kind == kv::StepKind::elect;
 }
 
 // Returns whether an event at a server with our own Raft says more than the others of its call.
@@ -57,18 +59,19 @@ struct CallItem {
 class CallList {
   public:
     explicit CallList(const RecordedRun& run) : run_(run), formatter_(run.trace) {
+        const std::set<sim::Seq> tricks = tricks_of_elect(run.trace);
         std::size_t next = 0;
         for (const sim::Record& event : run.trace.records) {
             for (; next < run.calls.size() && run.calls[next].after < event.seq; ++next) add(next);
-            add(event);
+            if (!tricks.contains(event.seq)) add(event);
         }
         for (; next < run.calls.size(); ++next) add(next);
         fold();
         rank();
     }
 
-    std::string text(const std::string& mark, std::size_t most_bytes) const {
-        const std::vector<bool> listed = choose(most_bytes - std::min(mark.size(), most_bytes));
+    std::string text(const std::string& mark) const {
+        const std::vector<bool> listed = choose(largest_call_list);
         std::string text;
         std::size_t repeated = 0;
         std::size_t others = 0;
@@ -82,12 +85,22 @@ class CallList {
             else if (repeated > 0)
                 text += fmt::format("{:11}... {} idle or repeated\n", "", repeated);
             repeated = others = 0;
-            if (i < items_.size()) text += text_of(i, i == cause_ ? "   <== " + mark : "");
+            if (i < items_.size())
+                text += text_of(i, i == cause_ ? "   <== " + mark : "", room_of(i));
         }
         return text;
     }
 
+    std::string cause() const {
+        constexpr std::size_t room = 700;
+        return cause_ < items_.size() ? text_of(cause_, "", room) : "";
+    }
+
   private:
+    std::size_t room_of(std::size_t index) const {
+        return index == cause_ ? largest_cause : largest_call;
+    }
+
     static std::string line_of(std::string_view text) {
         return cut_to(printable(text), longest_call_line);
     }
@@ -191,7 +204,8 @@ class CallList {
         std::size_t used = gap_size;
         for (const auto& [rank, distance, i] : order) {
             const bool has_gap_before = i > 0 && !listed[i - 1];
-            used += text_of(i, "").size() + (has_gap_before && !listed[i + 1] ? gap_size : 0);
+            used += text_of(i, "", room_of(i)).size() +
+                    (has_gap_before && !listed[i + 1] ? gap_size : 0);
             if (used > room) break;
             listed[i] = true;
         }
@@ -199,12 +213,11 @@ class CallList {
     }
 
     // A call with very many actions keeps its first and last ones.
-    std::string text_of(std::size_t index, const std::string& mark) const {
+    std::string text_of(std::size_t index, const std::string& mark, std::size_t room) const {
         const std::vector<std::string>& actions = items_[index].actions;
         const auto line = [&actions](std::size_t i) {
             return fmt::format("{:16}{}\n", "", actions[i]);
         };
-        const std::size_t room = index == cause_ ? largest_cause : largest_call;
         std::string front = items_[index].head + mark + "\n";
         std::string back;
         std::size_t first = 0;
@@ -228,8 +241,25 @@ class CallList {
 
 }  // namespace
 
-std::string call_list(const RecordedRun& run, const std::string& mark, std::size_t most_bytes) {
-    return CallList(run).text(mark, most_bytes);
+std::string call_list(const RecordedRun& run) {
+    const char* legend = tells_actions(run)
+                             ? "`log:` and the texts in quotes are the library's own words.\n"
+                               "A crash during a save prevents the later actions of that call."
+                             : "`<-` is a message that arrives, and `->` one that leaves.";
+    const char* mark =
+        has_stopped_unexplained(run) ? "the server fails here" : kv::mark_of(run.explanation);
+    std::string text = fmt::format(
+        "A line with a server is a call to its Raft, and the indented lines say what that did.\n"
+        "Lines with `--` happen outside of the Raft.\n"
+        "An `elect` step makes a server's timer expire, and drops its rivals' messages.\n{}\n\n{}",
+        legend, CallList(run).text(mark));
+    if (!run.result.stacks.empty())
+        text += "\nThreads that were waiting at the end:\n" + printable_lines(run.result.stacks);
+    return text;
+}
+
+std::string cause_as_call(const RecordedRun& run) {
+    return CallList(run).cause();
 }
 
 }  // namespace whitewater::scenarios

@@ -1,0 +1,148 @@
+// Shows the logs side by side. Neighboring entries share a column if each server treats them alike.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "kv/observe/membership.hpp"
+#include "kv/observe/offline.hpp"
+#include "kv/observe/server_view.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/markdown.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class LogTable {
+  public:
+    LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
+        kv::ObservationDecoder decoder(trace);
+        for (sim::Seq seq = 1; seq <= last; ++seq) {
+            const sim::Record& event = trace.records[seq - 1];
+            if (const auto said = decoder.observation(event)) views_.follow(*said);
+            follow(event);
+        }
+    }
+
+    std::string text(raft::Index focus) const {
+        if (servers_.is_empty() || unreported_.contains(raft::Evidence::log)) return {};
+        const std::vector<Column> columns = columns_near(focus);
+        std::string head = "|Server|State|";
+        std::string rule = "|---|---|";
+        for (const Column& column : columns) {
+            head += column.first == column.last
+                        ? fmt::format("Entry {}|", column.first)
+                        : fmt::format("Entries {}-{}|", column.first, column.last);
+            rule += "---|";
+        }
+        std::string rows;
+        for (const NodeId id : servers_) {
+            rows += fmt::format("|{}|{}|", name_of(id), state_of(id));
+            for (const Column& column : columns) rows += column.cells.at(id) + "|";
+            rows += "\n";
+        }
+        std::string legend;
+        if (columns.empty()) legend += "All logs are empty.\n";
+        if (rows.find("|**") != std::string::npos) legend += "Bold: the server has committed it.\n";
+        if (rows.find("|down") != std::string::npos && !columns.empty())
+            legend += "A server that is down shows the log that it had before.\n";
+        return fmt::format("{}\n{}\n{}{}{}", head, rule, rows, legend.empty() ? "" : "\n", legend);
+    }
+
+  private:
+    struct Column {
+        std::uint64_t first = 0;
+        std::uint64_t last = 0;
+        std::map<NodeId, std::string> cells{};
+    };
+
+    void follow(const sim::Record& event) {
+        using enum kv::TraceKind;
+        if (event.kind == sim::Kind::crash) views_[event.node].went_down();
+        if (has_kind(event, recovered)) {
+            servers_.insert(event.node);
+            snapshots_.erase(event.node);
+        }
+        if (has_kind(event, snapshot_taken) || has_kind(event, snapshot_loaded))
+            snapshots_[event.node] = event.a;
+        if (has_kind(event, unreported)) unreported_.insert(raft::Evidence{event.label});
+        if (has_kind(event, invoke)) requests_[event.op] = trace_.text_of(event.seq);
+        if (has_kind(event, proposed))
+            commands_.emplace(raft::EntryId{{event.term}, {event.a}}, requests_[event.op]);
+    }
+
+    std::string term_words(raft::Term term) const {
+        return in_terms_of(traits_, fmt::format("term {}", term.value));
+    }
+
+    std::string state_of(NodeId id) const {
+        const kv::ServerView& view = views_[id];
+        if (!view.is_up) return "down";
+        std::string state = term_words(view.term);
+        if (!unreported_.contains(raft::Evidence::roles))
+            state = fmt::format("{}, {}", name_of(view.role), state);
+        std::replace(state.begin(), state.end(), '_', '-');
+        if (const auto snapshot = snapshots_.find(id); snapshot != snapshots_.end())
+            state += fmt::format(", snapshot at {}", snapshot->second);
+        return state;
+    }
+
+    std::string cell_of(const kv::ServerView& view, raft::Index index, raft::Index focus) const {
+        constexpr std::size_t longest_command = 24;
+        if (index > view.last) return {};
+        const raft::EntryId entry{view.term_at(index), index};
+        std::string cell = entry.term == raft::Term{} ? "?" : term_words(entry.term);
+        // A Raft with a bug may give one ID to two commands.
+        if (index == focus && commands_.count(entry) == 1)
+            if (const std::string_view command = commands_.find(entry)->second; !command.empty())
+                cell += ": " + prose(cut_to(command, longest_command));
+        if (index <= view.committed) cell = fmt::format("**{}**", cell);
+        const bool is_unsynced =
+            index > view.durable && !unreported_.contains(raft::Evidence::disk);
+        return is_unsynced ? cell + " (unsynced)" : cell;
+    }
+
+    std::vector<Column> columns_near(raft::Index focus) const {
+        constexpr std::size_t most_columns = 4;
+        raft::Index end;
+        for (const NodeId id : servers_) end = std::max(end, views_[id].last);
+        std::vector<Column> columns;
+        for (std::uint64_t index = 1; index <= end.value; ++index) {
+            Column column{index, index};
+            for (const NodeId id : servers_) column.cells[id] = cell_of(views_[id], {index}, focus);
+            if (!columns.empty() && columns.back().cells == column.cells) {
+                columns.back().last = index;
+                continue;
+            }
+            if (columns.size() == most_columns) {
+                if (focus != raft::Index{} && columns.back().first > focus.value) break;
+                columns.erase(columns.begin());
+            }
+            columns.push_back(std::move(column));
+        }
+        return columns;
+    }
+
+    const sim::Trace& trace_;
+    const raft::Traits traits_ = kv::traits_in(trace_);
+    kv::ServerViews views_;
+    NodeSet servers_;  // that have started
+    std::set<raft::Evidence> unreported_;
+    std::map<NodeId, std::uint64_t> snapshots_;  // the last index of each server's latest one
+    std::map<OperationId, std::string_view> requests_;
+    std::multimap<raft::EntryId, std::string_view> commands_;
+};
+
+}  // namespace
+
+std::string log_table(const RecordedRun& run, sim::Seq event, raft::Index focus) {
+    // A trace that contradicts itself has no explanation, and can't be decoded.
+    if (run.explanation.sentences.empty()) return {};
+    return LogTable(run.trace, event).text(focus);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,191 @@
+// Draws a few arrows and fewer notes, the most telling ones first.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/diagram.hpp"
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t most_arrows = 12;
+constexpr std::size_t most_notes = 5;
+constexpr std::size_t most_words_in_diagram = 110;
+
+// Mermaid moves two lifelines apart until the longest line between them fits, and GitHub then
+// scales the picture down. So the lines are short.
+std::string label_of(const std::string& words) {
+    constexpr std::size_t longest = 110;
+    constexpr std::size_t width = 28;
+    std::string rest = mermaid_text(cut_to(words, longest));
+    std::string label;
+    while (rest.size() > width) {
+        const std::size_t space = std::min(rest.rfind(' ', width), rest.find(' ', width));
+        if (space == std::string::npos) break;
+        label += rest.substr(0, space) + " <br/>";
+        rest.erase(0, space + 1);
+    }
+    return label + rest;
+}
+
+bool is_election(const sim::Record& event) {
+    return has_kind(event, kv::TraceKind::role_changed) &&
+           event.label == static_cast<std::uint8_t>(raft::Role::leader);
+}
+
+class SmallDiagram {
+  public:
+    explicit SmallDiagram(const sim::Trace& trace)
+        : trace_(trace), formatter_(trace), tricks_(tricks_of_elect(trace)) {
+        for (const sim::Record& event : trace.records) {
+            if (ends_message(event)) fates_.emplace(event.msg, event.seq);
+            if (has_kind(event, kv::TraceKind::result) && event.cause != 0)
+                answers_.emplace(event.cause, event.seq);
+            if (is_election(event)) last_votes_.insert(event.cause);
+        }
+    }
+
+    // The color is translucent, so the text can be read in a light and in a dark theme.
+    void add_cause(sim::Seq seq, const std::string& mark) {
+        const sim::Record& event = at(drawn_for(seq));
+        add(event, fmt::format("{}: {}", mark, words_of(event)));
+        marked_ = event.seq;
+    }
+
+    // Adds the event if it is a message, a crash, or a fault of the scenario.
+    void add_if_telling(sim::Seq seq) {
+        const sim::Record& event = at(drawn_for(seq));
+        if (ends_message(event))
+            add(event, words_of(event));
+        else if (event.kind == sim::Kind::crash)
+            add(event, "crashes");
+        else if (event.kind == sim::Kind::fault_on && !tricks_.contains(seq) && !crashes(event))
+            add(event, fault_words(event));
+    }
+
+    // Adds the message that a server was handling, and up to `depth` - 1 that led to it.
+    void add_messages_before(sim::Seq seq, int depth) {
+        for (; seq != 0 && depth > 0; seq = at(seq).cause) {
+            if (at(seq).kind == sim::Kind::timer_fired || kv::step_kind(at(seq))) return;
+            if (at(seq).kind != sim::Kind::deliver) continue;
+            add_if_telling(seq);
+            --depth;
+        }
+    }
+
+    std::string text() const {
+        if (participants_.is_empty()) return {};
+        std::string text = "sequenceDiagram\n";
+        std::string all;
+        for (const NodeId id : participants_) {
+            text += fmt::format("    participant {}\n", name_of(id));
+            all = fmt::format("{},{}", name_of(participants_.lowest()), name_of(id));
+        }
+        for (const auto& [seq, label] : labels_) {
+            const std::string line = fmt::format("    {}: {}\n", shape_of(at(seq), all), label);
+            text += seq == marked_ ? fmt::format("    rect rgba(255,0,0,0.2)\n{}    end\n", line)
+                                   : line;
+        }
+        return text;
+    }
+
+  private:
+    const sim::Record& at(sim::Seq seq) const { return trace_.records[seq - 1]; }
+
+    // A message is drawn when it arrives or is lost.
+    sim::Seq drawn_for(sim::Seq seq) const {
+        const auto fate = fates_.find(seq);
+        return fate == fates_.end() ? seq : fate->second;
+    }
+
+    bool crashes(const sim::Record& fault) const {
+        return fault.seq < trace_.records.size() && at(fault.seq + 1).kind == sim::Kind::crash;
+    }
+
+    // The trace has "isolate n3" as "cut n3 <-> n1 n2 n3".
+    std::string fault_words(const sim::Record& fault) const {
+        const bool has_step =
+            fault.cause != 0 && kv::step_kind(at(fault.cause)) == kv::StepKind::fault;
+        return std::string(trace_.text_of(has_step ? fault.cause : fault.seq));
+    }
+
+    static std::string shape_of(const sim::Record& event, const std::string& all) {
+        const std::string node = name_of(event.node);
+        if (event.kind == sim::Kind::deliver) return name_of(event.peer) + "->>" + node;
+        if (event.kind == sim::Kind::drop) return node + "-x" + name_of(event.peer);
+        return "Note over " + (event.node == nobody ? all : node);
+    }
+
+    // A reply only says "done", so its arrow gets the words of the client's result, with the value.
+    std::string words_of(const sim::Record& event) const {
+        if (event.kind == sim::Kind::deliver && last_votes_.contains(event.seq))
+            return fmt::format("{}, so {} leads", diagram_words(formatter_, event),
+                               name_of(event.node));
+        const auto answer = answers_.find(event.seq);
+        if (answer == answers_.end() || event.kind != sim::Kind::deliver)
+            return diagram_words(formatter_, event);
+        sim::Record result = at(answer->second);
+        result.a = 0;  // leaves out its entry
+        const std::string words = formatter_.describe(result);
+        return words.substr(words.find(": ") + 2);
+    }
+
+    void add(const sim::Record& event, const std::string& words) {
+        const bool is_arrow = ends_message(event);
+        std::size_t& left = is_arrow ? arrows_left_ : notes_left_;
+        if (left == 0 || words_ >= most_words_in_diagram || labels_.contains(event.seq)) return;
+        --left;
+        labels_[event.seq] = label_of(words);
+        words_ += word_count(words) + word_count(shape_of(event, "all"));
+        if (event.node != nobody) participants_.insert(event.node);
+        if (is_arrow) participants_.insert(event.peer);
+    }
+
+    const sim::Trace& trace_;
+    EventFormatter formatter_;
+    std::set<sim::Seq> tricks_;
+    std::set<sim::Seq> last_votes_;         // the causes of elections
+    std::map<sim::Seq, sim::Seq> fates_;    // of each message: its first arrival, or its loss
+    std::map<sim::Seq, sim::Seq> answers_;  // the results of clients, by their causes
+    std::map<sim::Seq, std::string> labels_;
+    NodeSet participants_;
+    sim::Seq marked_ = 0;
+    std::size_t arrows_left_ = most_arrows;
+    std::size_t notes_left_ = most_notes;
+    std::size_t words_ = 0;
+};
+
+}  // namespace
+
+std::string report_diagram(const RecordedRun& run) {
+    const sim::Seq cause = run.explanation.cause;
+    if (cause == 0) return {};
+    SmallDiagram diagram(run.trace);
+    if (!has_stopped_unexplained(run))
+        diagram.add_cause(cause, run.explanation.is_decision ? "WRONG" : "START HERE");
+    diagram.add_messages_before(cause, 2);
+    // The harm comes next, and then the story from the cause outward.
+    std::vector<std::pair<sim::Seq, const kv::Sentence*>> order;
+    for (const kv::Sentence& sentence : run.explanation.sentences) {
+        const sim::Seq event = sentence.events.front();
+        const sim::Seq distance = std::max(event, cause) - std::min(event, cause);
+        order.emplace_back(sentence.check.empty() ? distance : 0, &sentence);
+    }
+    std::stable_sort(order.begin(), order.end(),
+                     [](const auto& a, const auto& b) { return a.first < b.first; });
+    for (const auto& [distance, sentence] : order) {
+        diagram.add_if_telling(sentence->events.front());
+        diagram.add_messages_before(sentence->events.front(), 1);
+    }
+    for (const auto& [distance, sentence] : order)
+        for (const sim::Seq event : sentence->events) diagram.add_if_telling(event);
+    return diagram.text();
+}
+
+}  // namespace whitewater::scenarios

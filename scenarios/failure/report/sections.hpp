@@ -1,0 +1,38 @@
+// The parts of REPORT.md. Each function returns an empty string if it has nothing to say.
+// REQUIRES for all: the run has a finding.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/failure/recorded_run.hpp"
+
+namespace whitewater::scenarios {
+
+// Counts as `wc -w` does.
+std::size_t word_count(std::string_view text);
+
+// Returns a table of the servers' logs right after the event, near the entry with this index.
+// Without an index, it shows the ends of the logs.
+std::string log_table(const RecordedRun& run, sim::Seq event, raft::Index focus);
+
+// Returns the wrong decision, with the lines that the Raft logged in that call.
+std::string decision_paragraph(const RecordedRun& run);
+
+// Returns the most telling steps of the explanation as a list. It repeats neither the decision nor
+// the findings with which the report begins.
+std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,
+                       std::size_t most_words);
+
+// Returns a diagram in Mermaid that can be read at the width of an issue.
+std::string report_diagram(const RecordedRun& run);
+
+// Returns a few lines from the stack of a crash, or of the threads that look stuck.
+std::string stack_excerpt(const RecordedRun& run);
+
+// Returns the call of the cause and its actions, as in the list of all calls.
+std::string cause_as_call(const RecordedRun& run);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,79 @@
+// Keeps the frames and threads that say something about the failure.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+#include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+std::string first_lines(const std::vector<std::string>& lines, std::size_t most) {
+    constexpr std::size_t widest = 200;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(lines.size(), most); ++i)
+        text += cut_to(lines[i], widest) + "\n";
+    return text;
+}
+
+// Go prints a frame as "go.etcd.io/raft/v3.(*raftLog).commitTo(0xc0, 0x5)", and below it, after a
+// tab, "/src/raft/log.go:324 +0x105". Returns the first stack without the frames of loggers.
+std::vector<std::string> go_frames(const std::vector<std::string_view>& lines, std::size_t first) {
+    std::vector<std::string> frames;
+    for (std::size_t i = first; i + 1 < lines.size(); ++i) {
+        if (lines[i].empty() && !frames.empty()) break;
+        if (!lines[i].ends_with(')') || !has_any(lines[i + 1], {".go:"})) continue;
+        const std::string_view function = lines[i].substr(0, lines[i].rfind('('));
+        const std::string_view place = lines[i + 1].substr(0, lines[i + 1].find(" +0x"));
+        if (!is_helper(function))
+            frames.push_back(fmt::format("  {} {}", function.substr(function.rfind('/') + 1),
+                                         place.substr(place.find_last_of("/\t") + 1)));
+    }
+    return frames;
+}
+
+std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
+    constexpr std::size_t most_frames = 5;
+    const std::string telling = telling_lines(finding, standard_error);
+    if (lines_of(telling).size() < 2) return {};  // it only counts the lines
+    if (const std::optional<CrashReport> crash = crash_at_end_of(standard_error))
+        if (const auto frames = go_frames(lines_of(standard_error), crash->line); !frames.empty())
+            return "The top of the stack:\n" + first_lines(frames, most_frames);
+    return "From stderr.txt:" + telling.substr(telling.find('\n'));
+}
+
+// A healthy server of hashicorp/raft has goroutines that wait for work at the top of their loops,
+// such as "select: runFSM". One that is stuck waits to send, for a lock, or deep inside a call.
+std::string stuck_threads(std::string_view stacks) {
+    constexpr std::size_t most_lines = 8;
+    constexpr std::size_t frames_of_a_loop = 2;
+    const std::vector<std::string_view> lines = lines_of(stacks);
+    std::vector<std::string> stuck;
+    for (auto first = lines.begin(); first != lines.end();) {
+        const auto end = std::find_if(first + 1, lines.end(), [](std::string_view line) {
+            return !has_any(line, {" called by "});
+        });
+        const bool is_idle = has_any(*first, {" in select", " in chan receive", " in sleep"}) &&
+                             static_cast<std::size_t>(end - first) <= frames_of_a_loop;
+        for (; first != end; ++first)
+            if (!is_idle) stuck.emplace_back(*first);
+    }
+    if (stuck.empty()) return {};
+    return "Waiting at the end (calls.txt has all threads):\n" + first_lines(stuck, most_lines);
+}
+
+}  // namespace
+
+std::string stack_excerpt(const RecordedRun& run) {
+    const Finding& finding = run.result.findings.front();
+    const bool may_be_stuck =
+        finding.verdict != Verdict::safety && finding.verdict != Verdict::not_linearizable;
+    return (may_be_stuck ? stuck_threads(run.result.stacks) : "") +
+           crash_excerpt(finding, run.result.standard_error);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,139 @@
+// Shortens the explanation for a reader who has just seen the harm and the scenario.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/markdown.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns the sentence that is about the cause, or else the first one that mentions it.
+const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
+    const kv::Sentence* found = nullptr;
+    if (has_stopped_unexplained(run)) return found;
+    for (const kv::Sentence& each : run.explanation.sentences) {
+        if (run.explanation.is_decision && each.text == run.explanation.decision) return &each;
+        const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
+        if (at == each.events.end()) continue;
+        if (found == nullptr || at == each.events.begin()) found = &each;
+    }
+    return found;
+}
+
+// An explanation names each step of the scenario: `Step "wait 1s": n2 became leader`. That only
+// helps if the step did something, as in `Step "isolate n1": 3 messages were lost`.
+std::string without_idle_steps(const kv::Sentence& sentence, const sim::Trace& trace) {
+    sim::Seq last = 0;
+    std::vector<std::string> active;
+    for (const sim::Seq event : sentence.events) {
+        const std::optional<kv::StepKind> kind = kv::step_kind(trace.records[event - 1]);
+        if (!kind || kind == kv::StepKind::closing) continue;
+        last = std::max(last, event);
+        if (kind >= kv::StepKind::fault && kind <= kv::StepKind::operation)
+            active.push_back(fmt::format("\"{}\"", trace.text_of(event)));
+    }
+    if (last == 0 || !sentence.text.starts_with("Step")) return sentence.text;
+    const std::string end = fmt::format("\"{}\": ", trace.text_of(last));
+    const std::size_t at = sentence.text.find(end);
+    if (at == std::string::npos) return sentence.text;
+    return fmt::format("{}{}{}", fmt::join(active, ", "), active.empty() ? "" : ": ",
+                       sentence.text.substr(at + end.size()));
+}
+
+std::string without_findings(std::string text, const std::vector<const Finding*>& above) {
+    for (const Finding* finding : above)
+        for (const std::string& words : {finding->sentence, finding->summary})
+            if (const std::size_t at = text.find(words);
+                !words.empty() && at != std::string::npos) {
+                const std::size_t period = text.rfind(". ", at);
+                const std::size_t first = period == std::string::npos ? 0 : period + 2;
+                text.erase(first, text.find_first_not_of(". ", at + words.size()) - first);
+            }
+    return text.erase(text.find_last_not_of(' ') + 1);
+}
+
+// The order in which the steps get room.
+enum class StoryRank : std::uint8_t { cause, harm, milestone, other, aftermath };
+
+StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
+                     const std::vector<const Finding*>& above) {
+    using enum kv::TraceKind;
+    const sim::Record& event = trace.records[sentence.events.front() - 1];
+    for (const Finding* finding : above)
+        if (finding->name == sentence.check) return StoryRank::harm;
+    if (above.front()->event != 0 && event.seq > above.front()->event) return StoryRank::aftermath;
+    // The scenario already has the faults, and the sentence about an election has its votes.
+    const bool is_implied = event.kind == sim::Kind::fault_on || has_kind(event, step) ||
+                            has_kind(event, invoke) || has_kind(event, voted);
+    return is_implied ? StoryRank::other : StoryRank::milestone;
+}
+
+}  // namespace
+
+std::size_t word_count(std::string_view text) {
+    const auto is_space = [](char c) { return c == ' ' || c == '\n' || c == '\t'; };
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < text.size(); ++i)
+        if (!is_space(text[i]) && (i == 0 || is_space(text[i - 1]))) ++count;
+    return count;
+}
+
+std::string decision_paragraph(const RecordedRun& run) {
+    constexpr std::size_t most_log_lines = 3;
+    constexpr std::size_t longest_log_line = 200;
+    const kv::Sentence* const cause = sentence_of_cause(run);
+    if (!run.explanation.is_decision || cause == nullptr) return {};
+    const sim::Seq event = run.explanation.cause;
+    const std::string words = cause->text == run.explanation.decision
+                                  ? without_idle_steps(*cause, run.trace)
+                                  : run.explanation.decision;
+    std::string log;
+    for (std::size_t i = 0; i < std::min(cause->log.size(), most_log_lines); ++i)
+        log += fmt::format("log: {}\n", cut_to(cause->log[i], longest_log_line));
+    return fmt::format("At {}, event {}: {}\n{}", to_text(run.trace.records[event - 1].time), event,
+                       prose(words), log.empty() ? "" : "\n" + fenced("text", log, 2 * log.size()));
+}
+
+std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,
+                       std::size_t most_words) {
+    const kv::Sentence* const cause = sentence_of_cause(run);
+    const sim::Seq center = cause != nullptr ? run.explanation.cause : run.trace.records.size();
+    std::vector<std::string> lines;
+    std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
+    for (const kv::Sentence& sentence : run.explanation.sentences) {
+        const sim::Seq event = sentence.events.front();
+        std::string words = prose(without_findings(without_idle_steps(sentence, run.trace), above));
+        if (&sentence == cause && run.explanation.is_decision)
+            words = "**The wrong decision**, above.";
+        else if (&sentence == cause && !words.empty())
+            words = fmt::format("**Start here** (event {}): {}", center, words);
+        if (words.empty()) continue;
+        order.emplace_back(
+            &sentence == cause ? StoryRank::cause : story_rank(sentence, run.trace, above),
+            std::max(event, center) - std::min(event, center), lines.size());
+        lines.push_back(
+            fmt::format("- {}: {}\n", to_text(run.trace.records[event - 1].time), words));
+    }
+    std::sort(order.begin(), order.end());
+    std::size_t used = 0;
+    std::size_t left_out = 0;
+    for (const auto& [rank, distance, i] : order) {
+        if (used < most_words) {
+            used += word_count(lines[i]);
+        } else {
+            lines[i].clear();
+            ++left_out;
+        }
+    }
+    if (left_out > 0)
+        lines.push_back(fmt::format("\nThis leaves out {} of {} steps.\n", left_out, lines.size()));
+    return fmt::format("{}", fmt::join(lines, ""));
+}
+
+}  // namespace whitewater::scenarios
