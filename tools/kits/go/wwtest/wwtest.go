@@ -2,6 +2,11 @@
 //
 //	func TestSwarm(t *testing.T) { wwtest.Run(t, wwtest.Search{Seeds: "1..500"}) }
 //
+// If that folder or one above it has a whitewater.toml, the test runs `whitewater test` with this
+// adapter in place of the file's Raft. So it has the file's scenarios, seeds, and known failures.
+// Pass -count=1 to `go test` for fresh seeds, or if the file is outside your module, where Go's
+// cache sees no changes.
+//
 // The program is `whitewater` on the PATH, unless the variable WHITEWATER names another.
 package wwtest
 
@@ -16,13 +21,14 @@ import (
 	"whitewater/internal/builder"
 )
 
-// Search says what to run. The zero value draws 100 scenarios for the adapter in the test's folder.
+// Search says what to run. The zero value tests the adapter in the test's folder, with the default
+// profile of whitewater.toml, or else with 100 drawn scenarios.
 type Search struct {
 	Adapter   string   // its package, such as "./adapter"
 	Arguments []string // for its program
 	Scenarios []string // files, folders, or names such as "@all"; none: the swarm draws them
 	Seeds     string   // such as "1..100"
-	Flags     []string // more for `whitewater explore`, such as "--known=recovery"
+	Flags     []string // more for `whitewater test` or `explore`, such as "--known=recovery"
 }
 
 // Run builds the adapter and searches. Each kind of failure is shrunk, and fails the test with its
@@ -36,7 +42,8 @@ func Run(t testing.TB, search Search) {
 	adapter, results := filepath.Join(folder, "adapter"), filepath.Join(folder, "results")
 	var printed []byte
 	if err = build(search, adapter); err == nil {
-		printed, err = exec.Command(program(), search.command(adapter, results)...).CombinedOutput()
+		command := append(search.command(t), "--raft-command", search.raft(adapter), "--out", results)
+		printed, err = exec.Command(program(), command...).CombinedOutput()
 	}
 	reports, _ := filepath.Glob(filepath.Join(results, "failures", "*", "REPORT.md"))
 	if err == nil || len(reports) == 0 {
@@ -84,19 +91,32 @@ func build(search Search, adapter string) error {
 	return b.Compile("-o", adapter, target)
 }
 
-func (s Search) command(adapter, results string) []string {
+// raft returns the shell command that starts the adapter.
+func (s Search) raft(adapter string) string {
 	words := append([]string{adapter}, s.Arguments...)
 	for i, word := range words {
 		if strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()*?[]{}#~!") || word == "" {
 			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 		}
 	}
-	command := append([]string{"explore", "--raft-command", strings.Join(words, " "),
-		"--out", results, "--seeds", either(s.Seeds, "1..100")}, s.Flags...)
-	if len(s.Scenarios) == 0 {
-		return append(command, "--swarm")
+	return strings.Join(words, " ")
+}
+
+func (s Search) command(t testing.TB) []string {
+	t.Helper()
+	seeds := "--seeds=" + either(s.Seeds, "1..100")
+	var command []string
+	switch usesProject, isSwarm := s.usesProject(t), len(s.Scenarios) == 0; {
+	case usesProject && isSwarm && s.Seeds == "": // the profile has the seeds
+		command = []string{"test"}
+	case usesProject:
+		command = []string{"test", seeds}
+	case isSwarm:
+		command = []string{"explore", "--swarm", seeds}
+	default:
+		command = []string{"explore", seeds}
 	}
-	return append(command, s.Scenarios...)
+	return append(append(command, s.Flags...), s.Scenarios...)
 }
 
 // withoutDiagram leaves out the one part of a report that is for a browser.
