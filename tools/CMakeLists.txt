@@ -65,3 +65,5 @@ file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios/library
   ${PROJECT_BINARY_DIR}/share/whitewater/scenarios SYMBOLIC)
 file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/guests
   ${PROJECT_BINARY_DIR}/share/whitewater/guests SYMBOLIC)
+file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/docs
+  ${PROJECT_BINARY_DIR}/share/whitewater/docs SYMBOLIC)

@@ -64,6 +64,7 @@ const std::vector<Layer>& layers() {
 const std::vector<Folders>& command_line_rows() {
     static const std::vector<Folders> rows = {
         {"tools/whitewater/commands/"},
+        {"tools/whitewater/project/"},
         {"tools/whitewater/campaign/", "tools/whitewater/inputs/"},
         {"tools/whitewater/report/", "tools/whitewater/guest/", "tools/whitewater/traces/",
          "tools/whitewater/histories/"},

@@ -36,6 +36,7 @@ struct Subcommand {
 };
 
 constexpr std::array subcommands = {
+    Subcommand{"init", "write whitewater.toml, and an adapter's skeleton if needed", init_command},
     Subcommand{"test", "test the project's Raft, and list what is new, known, or gone",
                test_command, WithoutReader::goes_on},
     Subcommand{"keep", "save a failure in the project, perhaps as a known bug", keep_command,

@@ -15,6 +15,7 @@ int shrink_command(const Words& words);
 int explain_command(const Words& words);
 int show_command(const Words& words);
 int list_command(const Words& words);
+int init_command(const Words& words);
 int format_command(const Words& words);
 int check_command(const Words& words);
 int trace_command(const Words& words);

@@ -73,6 +73,8 @@ Result<Manifest> manifest_of(const std::string& raft) {
         field("version").get_to(manifest.version);
         if (json.contains("toolchain")) field("toolchain").get_to(manifest.toolchain);
         if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
+        if (json.contains("checkout")) field("checkout").get_to(manifest.checkout);
+        if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);
         return manifest;
     } catch (const nlohmann::json::exception& error) {
         const std::string words = error.what();  // they begin with "[json.exception.…] "

@@ -20,6 +20,8 @@ struct Manifest {
     std::string version{};          // the one that we pin
     std::string toolchain{};        // a command that prints what else a build depends on
     Words replaced{};               // patterns of the library's files that the adapter replaces
+    Words checkout{};               // files by which `init` recognizes a checkout or a fork
+    std::string preparation{};  // a shell command that makes a fresh checkout ready for the builder
 
     bool is_shipped() const { return name.starts_with('@'); }
 };

@@ -1,0 +1,84 @@
+// whitewater init: writes whitewater.toml and, if the project needs one, an adapter's skeleton.
+
+#include <filesystem>
+
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/init/new_project.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+namespace po = boost::program_options;
+
+namespace {
+
+// Returns an error if anything has this path, even a link to nowhere, or if a file has the name of
+// one of its folders.
+std::optional<Diagnostic> obstacle_to(const fs::path& file) {
+    std::error_code none;
+    for (fs::path path = file; !path.empty(); path = path.parent_path())
+        if (fs::exists(fs::symlink_status(path, none)) &&
+            (path == file || !fs::is_directory(path, none)))
+            return about(path,
+                         "it exists already, so nothing was written; to start over, move it away");
+    return std::nullopt;
+}
+
+// Writes all files or none, so that `init` can run again after a full disk.
+bool write_new_files(const init::TextPairs& files) {
+    Words written;
+    std::error_code error;
+    for (const auto& [name, text] : files) {
+        const fs::path folder = fs::path(name).parent_path();
+        if (!folder.empty()) fs::create_directories(folder, error);
+        if (error) print_unwritten("cannot create " + folder.string() + ": " + error.message());
+        if (error || !write_file(name, text)) {
+            for (const std::string& path : written) fs::remove(path, error);
+            return false;
+        }
+        written.push_back(name);
+    }
+    return true;
+}
+
+void print_new_project(const init::NewProject& project) {
+    for (const auto& file : project.files) print_out("wrote {}\n", file.first);
+    print_out("\n{}\n\n", project.about);
+    int number = 0;
+    for (const std::string& step : project.next_steps) print_out("{}. {}\n", ++number, step);
+    print_out("\nThe guide is {}\n", (installed_folder("docs") / project.guide).string());
+}
+
+}  // namespace
+
+int init_command(const Words& words) {
+    po::options_description options("options");
+    options.add_options()("language", po::value<std::string>()->value_name("NAME"),
+                          "write the skeleton in this language, such as go, c, c++, or python");
+    Parsed parsed;
+    const Help help{.usage = "usage: whitewater init [OPTION]...",
+                    .about =
+                        "Writes whitewater.toml for the project in this folder. Unless Whitewater "
+                        "has an adapter for it, also writes the skeleton of one. It never replaces "
+                        "a file.\n",
+                    .needs_file = false};
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    if (!parsed.files.empty())
+        return report_errors(
+            {about(parsed.files.front(), "init takes no names; run it in your project's folder")});
+
+    if (const auto obstacle = obstacle_to("whitewater.toml")) return report_errors({*obstacle});
+    const Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"));
+    if (!project) return report_errors(project.errors());
+    for (const auto& file : project.value().files)
+        if (const auto obstacle = obstacle_to(file.first)) return report_errors({*obstacle});
+    if (!write_new_files(project.value().files)) return output_failed;
+    print_new_project(project.value());
+    return 0;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,115 @@
+// Reads the table of languages, and tells a project's language from its files.
+#include "tools/whitewater/project/init/languages.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+
+namespace whitewater::tools::init {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
+    TextPairs pairs;
+    if (row.contains(key))
+        for (const auto& item : row.at(key).items())
+            pairs.emplace_back(item.key(), item.value().get<std::string>());
+    return pairs;
+}
+
+Result<std::vector<Language>> read_languages() {
+    const std::string file = installed_folder("guests") / "skeletons/languages.json";
+    const Result<Bytes> text = read_file(file);
+    if (!text) return text.errors();
+    try {
+        const auto table = nlohmann::ordered_json::parse(as_text(ByteView(text.value())));
+        std::vector<Language> languages;
+        for (const auto& item : table.items()) {
+            const nlohmann::ordered_json& row = item.value();
+            languages.push_back({.name = item.key(),
+                                 .markers = row.value("markers", Words{}),
+                                 .endings = row.value("endings", Words{}),
+                                 .folder = row.value("folder", ""),
+                                 .files = pairs_in(row, "files"),
+                                 .opening = row.value("opening", ""),
+                                 .changes = pairs_in(row, "changes"),
+                                 .built = row.value("built", ""),
+                                 .advice = row.value("advice", ""),
+                                 .guide = row.value("guide", "")});
+        }
+        return languages;
+    } catch (const nlohmann::json::exception& error) {
+        return about(file, error.what());
+    }
+}
+
+// A Raft of five files in C may come with a hundred files of GoogleTest.
+bool holds_foreign_code(const std::string& folder) {
+    for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
+                              "third_party", "third-party", "vendor"})
+        if (folder == known) return true;
+    return folder.starts_with('.');
+}
+
+Words names_in_project() {
+    constexpr int deepest = 6;
+    Words names;
+    std::error_code error;
+    fs::recursive_directory_iterator at(".", fs::directory_options::skip_permission_denied, error);
+    for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
+        names.push_back(at->path().filename());
+        if (at.depth() == deepest || holds_foreign_code(names.back()))
+            at.disable_recursion_pending();
+    }
+    return names;
+}
+
+// Returns the language with a marker and, among equals, with the most sources; null without either.
+const Language* language_of_project(const std::vector<Language>& languages) {
+    const Words names = names_in_project();
+    const Language* best = nullptr;
+    std::pair<bool, std::ptrdiff_t> highest{false, 0};
+    for (const Language& language : languages) {
+        std::pair<bool, std::ptrdiff_t> score{false, 0};
+        std::error_code none;
+        for (const std::string& marker : language.markers)
+            if (fs::exists(marker, none)) score.first = true;
+        for (const std::string& ending : language.endings)
+            score.second += std::count_if(names.begin(), names.end(),
+                                          [&](const auto& name) { return name.ends_with(ending); });
+        if (score <= highest) continue;
+        highest = score;
+        best = &language;
+    }
+    return best;
+}
+
+}  // namespace
+
+Result<Language> choose_language(const std::string& name) {
+    const Result<std::vector<Language>> languages = read_languages();
+    if (!languages) return languages.errors();
+    Words choices;
+    for (const Language& language : languages.value()) {
+        if (language.name == name) return language;
+        if (!language.files.empty()) choices.push_back(language.name);
+    }
+    if (!name.empty())
+        return about("--language", fmt::format("{} is none of {}", name, fmt::join(choices, ", ")));
+    if (const Language* found = language_of_project(languages.value())) return *found;
+    return about("whitewater init",
+                 fmt::format("this folder has no sources in a language with a skeleton. Go to the "
+                             "top of your project, or pass --language with one of {}. For any "
+                             "other language, translate the skeleton in Python.",
+                             fmt::join(choices, ", ")));
+}
+
+}  // namespace whitewater::tools::init

@@ -1,0 +1,32 @@
+// The languages that `init` knows, which are the rows of guests/skeletons/languages.json.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools::init {
+
+using TextPairs = std::vector<std::pair<std::string, std::string>>;
+
+// A skeleton is a changed copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
+struct Language {
+    std::string name;
+    Words markers;        // files at the top of a project that decide for this language
+    Words endings;        // of the names of its sources
+    std::string folder;   // in the project, for the skeleton
+    TextPairs files;      // each file there, and its source in guests/; empty without a skeleton
+    std::string opening;  // goes before each file
+    TextPairs changes;    // old and new text, in which {module} is the project's Go module
+    std::string built;    // the file in that folder that git must ignore
+    std::string advice;   // how users connect their Raft
+    std::string guide;    // a page of the manual
+};
+
+// Returns the language with this name or, if that is empty, the one of the working directory.
+Result<Language> choose_language(const std::string& name);
+
+}  // namespace whitewater::tools::init

@@ -1,0 +1,167 @@
+// Recognizes the checkout of a library, and fills in the templates of guests/skeletons.
+#include "tools/whitewater/project/init/new_project.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+
+#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+
+namespace whitewater::tools::init {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Returns a file of guests/, with the changes made in their order.
+Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
+    const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
+    if (!bytes) return bytes.errors();
+    std::string text(as_text(ByteView(bytes.value())));
+    for (const auto& [old, with] : changes)
+        for (auto at = text.find(old); at != std::string::npos;
+             at = text.find(old, at + with.size()))
+            text.replace(at, old.size(), with);
+    return text;
+}
+
+// Adds whitewater.toml. The template `kind` has its lines about the Raft.
+Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
+    const Result<std::string> raft = changed_copy("skeletons/" + kind + ".toml.in", values);
+    if (!raft) return raft.errors();
+    values.emplace_back("{raft}", raft.value());
+    const Result<std::string> text = changed_copy("skeletons/whitewater.toml.in", values);
+    if (!text) return text.errors();
+    project.files.emplace_back("whitewater.toml", text.value());
+    return project;
+}
+
+// Returns the module that go.mod declares, or an empty string.
+std::string go_module() {
+    const Result<Bytes> bytes = read_file("go.mod", 1 << 20);
+    if (!bytes) return "";
+    std::istringstream lines{std::string(as_text(ByteView(bytes.value())))};
+    for (std::string line; std::getline(lines, line);) {
+        std::erase(line, '"');
+        std::istringstream words(line.substr(0, line.find("//")));
+        std::string keyword, path;
+        if (words >> keyword >> path && keyword == "module") return path;
+    }
+    return "";
+}
+
+bool is_checkout_of(const Manifest& library) {
+    std::error_code none;
+    return go_module() == library.library ||
+           (!library.checkout.empty() &&
+            std::all_of(library.checkout.begin(), library.checkout.end(),
+                        [&](const std::string& file) { return fs::exists(file, none); }));
+}
+
+// Returns a version that Go accepts for the module: v3.0.0 for example.com/raft/v3.
+std::string first_version_of(const std::string& path) {
+    const std::string last = fs::path(path).filename();
+    const bool is_major = last.size() > 1 && last[0] == 'v' &&
+                          last.find_first_not_of("0123456789", 1) == std::string::npos;
+    return (is_major ? last : "v1") + ".0.0";
+}
+
+// Returns a copy of the library's adapter that imports `fork` instead. A `replace` can't do that: a
+// renamed fork of etcd's raft takes messages of its own raftpb, which are other types than ours.
+Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& fork,
+                                   const fs::path& folder) {
+    const Result<Words> entries = entries_of(library.folder);
+    if (!entries) return entries.errors();
+    const std::string version = first_version_of(fork);
+    const TextPairs changes{{library.library, fork},
+                            {fork + " " + library.version, fork + " " + version},
+                            {'"' + library.version + '"', '"' + version + '"'}};
+    TextPairs files;
+    for (const fs::path source : entries.value()) {
+        const std::string ending = source.extension();
+        if (ending != ".go" && ending != ".mod" && ending != ".sum" && ending != ".json") continue;
+        const auto text = changed_copy(source, ending == ".sum" ? TextPairs{} : changes);
+        if (!text) return text.errors();
+        files.emplace_back(folder / source.filename(), text.value());
+    }
+    return files;
+}
+
+Result<NewProject> project_for_checkout(const Manifest& library) {
+    NewProject project{
+        .files = {},
+        .about = fmt::format("This is a checkout of {}, whose adapter is ready.", library.library),
+        .next_steps = {"Run 'whitewater test'.",
+                       "Mend each failure, or accept it with 'whitewater keep FAILURE --known "
+                       "REASON'.",
+                       "Commit whitewater.toml and the failures that you keep."},
+        .guide = "project.md"};
+    const std::string build =
+        library.preparation.empty() ? "" : fmt::format("build     = '{}'\n", library.preparation);
+    std::string adapter = library.name;
+    const std::string own = go_module();
+    if (library.builder.filename() == "whitewater-go" && own != library.library) {
+        if (own.empty()) return about("go.mod", "it has no line such as 'module example.com/raft'");
+        adapter = "whitewater/adapter";
+        const Result<TextPairs> files = adapter_for_fork(library, own, adapter);
+        if (!files) return files.errors();
+        project.files = files.value();
+        project.about = fmt::format(
+            "This is a fork of {} with another name, so it has its own copy of the adapter.",
+            library.library);
+    }
+    return with_settings(project, "library",
+                         {{"{adapter}", adapter},
+                          {"{library}", library.library},
+                          {"{build}\n", build},
+                          {"{seeds}", "1000"}});
+}
+
+Result<NewProject> project_with_skeleton(const Language& language) {
+    if (language.files.empty())
+        return about("whitewater init",
+                     fmt::format("there is no skeleton for {} yet, so nothing was written. {}",
+                                 language.name, language.advice));
+    NewProject project{
+        .files = {},
+        .about = "Your Raft is NOT tested yet: the adapter runs a small example in its place.",
+        .next_steps = {"Run 'whitewater test', to see the example pass.", language.advice,
+                       "Run 'whitewater test' again, and commit these files."},
+        .guide = language.guide};
+    TextPairs changes = language.changes;
+    if (const std::string own = go_module(); !own.empty()) changes.emplace_back("{module}", own);
+    const fs::path folder = language.folder;
+    for (const auto& [name, source] : language.files) {
+        const Result<std::string> text = changed_copy(source, changes);
+        if (!text) return text.errors();
+        if (text.value().find("{module}") != std::string::npos)
+            return about("go.mod",
+                         "this folder declares no module; go to the top of your module, or run "
+                         "'go mod init' first");
+        project.files.emplace_back(folder / name, language.opening + text.value());
+    }
+    if (!language.built.empty())
+        project.files.emplace_back(folder / ".gitignore", "/" + language.built + "\n");
+    return with_settings(project, language.name, {{"{seeds}", "100"}});
+}
+
+}  // namespace
+
+Result<NewProject> plan_project(const std::string& language) {
+    const Result<Words> names = language.empty() ? shipped_libraries() : Words{};
+    if (!names) return names.errors();
+    for (const std::string& name : names.value()) {
+        const Result<Manifest> library = manifest_of(name);
+        if (!library) return library.errors();
+        if (is_checkout_of(library.value())) return project_for_checkout(library.value());
+    }
+    const Result<Language> chosen = choose_language(language);
+    if (!chosen) return chosen.errors();
+    return project_with_skeleton(chosen.value());
+}
+
+}  // namespace whitewater::tools::init
