@@ -69,12 +69,17 @@ endforeach()
 
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
-    library coverage defaults)
+    library coverage defaults project)
   whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
 whitewater_script(go/lab kits TIER ci
   COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
+
+# What `init` writes passes `test`, also in the workflows for GitHub.
+whitewater_script(init/files tools COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
+whitewater_script(init/go kits TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
+whitewater_script(github tools TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools

@@ -60,6 +60,7 @@ jobs:
           path: |
             build/release/package/*.deb
             build/release/package/*.tar.gz
+            build/release/package/*.sha256
             build/release/package/whitewater.html
 
   release:
@@ -79,7 +80,7 @@ jobs:
           GH_REPO: ${{ github.repository }}
         run: >
           gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          ./*.deb ./*.tar.gz whitewater.html
+          ./*.deb ./*.tar.gz ./*.sha256 whitewater.html
 
   page:
     needs: release

@@ -50,6 +50,8 @@ install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include 
 install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
 set(guests share/whitewater/guests)
 install_folder(data tools/guests [[\.(c|h|go|mod|sum|json|py|md|scenario)$|Makefile$]] ${guests})
+install_folder(data tools/guests [[^skeletons/.*\.(cpp|in)$]] ${guests})
+install_folder(data tools/github . share/whitewater/github)
 # The kit for Go lies among the adapters, so that a copy of their folder can be built anywhere.
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
 set(executable "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE

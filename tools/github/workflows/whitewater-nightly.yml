@@ -1,0 +1,37 @@
+# Searches with fresh seeds each night, for as long as whitewater.toml's profile nightly says.
+name: Whitewater at night
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - if: hashFiles('go.mod') != ''
+        uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+      - uses: ./.github/actions/whitewater
+        with:
+          archive: ''  # fill in the URL or the path of a release's archive
+          sha256: ''   # and its checksum
+      - name: Test
+        timeout-minutes: 330  # a limit for this step alone leaves time for the upload
+        run: >
+          whitewater test --profile nightly
+          --out "$RUNNER_TEMP/results" --markdown "$GITHUB_STEP_SUMMARY"
+      - name: Upload the failures
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: whitewater-${{ github.run_attempt }}
+          path: ${{ runner.temp }}/results
