@@ -172,6 +172,9 @@ void add_common_name_entries(Glossary& all) {
         entry.kind = "a kind of failure";
         entry.meaning = as_sentence(row.meaning);
         entry.related = findings;
+        // The name "crash" says all that its check "crash" does.
+        std::erase(entry.related, entry.word);
+        std::erase_if(all, [&entry](const GlossaryEntry& each) { return each.word == entry.word; });
         all.push_back(entry);
     }
 }

@@ -1,4 +1,4 @@
-// What `whitewater explain` knows about each word of the output.
+// The words of the output, each with what `whitewater explain` says about it.
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ struct GlossaryEntry {
     std::string check{};                 // that a planted bug may show
 };
 
-// Returns all entries. A word may have several, as "crash" is a common name and a check.
+// Returns all entries. A word may have several, as "interrupted" is a verdict and a check.
 std::vector<GlossaryEntry> glossary();
 
 // Returns the entries for a word. Capitals don't matter, nor whether a space, a hyphen, or an

@@ -71,7 +71,7 @@ inline constexpr Row findings[] = {
     {"adapter.paired_terms", "the adapter declares WW_PAIRED_TERMS, but reported a plain term"},
     {"adapter.protocol", "the adapter's program wrote something that the protocol doesn't allow"},
     {"adapter.save_id", "the IDs that save() got didn't increase"},
-    {"adapter.unknown_save", "a message waits for a save that doesn't exist"},
+    {"adapter.unknown_save", "a message waits for an unknown save"},
 
     {"audit_changes_members.earlier_life",
      "a leader would count what a member had answered before it was added"},
@@ -152,7 +152,7 @@ inline constexpr Row importances[] = {
      "No bug of the Raft is proven, but passing would claim more than was tested."},
 };
 
-// What to do, by ID, by the part before its dot, or by exit code.
+// The next steps, by ID, by the part before its dot, or by exit code.
 inline constexpr Row remedies[] = {
     {"election_safety vote_once_per_term keeps_saved_vote",
      "Follow the votes of that term. Does a voter forget its vote when it restarts or steps down, "
@@ -175,7 +175,7 @@ inline constexpr Row remedies[] = {
      "If no write was lost, look at reads. A leader must have committed an entry of its term, hear "
      "from a majority after the read arrived, and apply up to that index before it answers."},
     {"persisted_before_sent acknowledged_before_durable",
-     "Hold the message until the save that it depends on has ended. If the Raft does, check that "
+     "Hold the message until all that it promises is on disk. If the Raft does, check that "
      "its adapter reports saves and messages in their real order."},
     {"persisted_before_sent.other_entries",
      "Acknowledge only up to the last entry of the leader's message, not the end of the own log."},
@@ -214,7 +214,7 @@ inline constexpr Row remedies[] = {
     {"determinism 6",
      "Look for global variables, real clocks, threads, unseeded random numbers, and the order of "
      "maps. 'whitewater run --twice' shows the first difference."},
-    {"vacuity_check campaign.always_vacuous 7",
+    {"vacuity_check campaign.always_vacuous",
      "Move the step to where it has an effect, or end its line with 'just in case'."},
     {"unused_feature campaign.nothing_answered campaign.nothing_applicable not_applicable setting "
      "just_with needs",
@@ -229,6 +229,9 @@ inline constexpr Row remedies[] = {
     {"not_checked members", "If --verbose names fields that the adapter can fill in, do that."},
     {"audit harm hazard 1",
      "Read REPORT.md in the failure's folder, or repeat the run with --explain."},
+    {"7", "The finding's ID says what went untested. Look it up with 'whitewater explain ID'."},
+    {"recovery.needs_check_quorum recovery.needs_pre_vote recovery.outage_stalled_disk",
+     "Turn that feature on or add it, or accept that this fault needs an operator."},
     {"2", "Correct the file or the option that the message names."},
     {"74", "Check the space on the disk, and the permissions."},
 };

@@ -5,7 +5,6 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "scenarios/runner/report.hpp"
@@ -25,14 +24,16 @@ namespace {
 // GitHub shows nothing at all of a step's summary that exceeds 1 MiB.
 void append_to_step_summary(const std::string& file, const std::string& markdown) {
     constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
-    std::error_code missing;
-    const std::uintmax_t size = std::filesystem::file_size(file, missing);
-    const bool has_text = !missing && size > 0;
-    const std::string text = has_text ? "\n\n" + markdown : markdown;
-    if (has_text && size + text.size() >= limit)
+    std::error_code none;
+    const Result<Bytes> earlier =
+        std::filesystem::exists(file, none) ? read_file(file, limit) : Result<Bytes>(Bytes());
+    if (!earlier)
+        return print_unwritten("cannot add to " + file + ": " + earlier.errors().front().message);
+    std::string text(as_text(earlier.value()));
+    text += (text.empty() ? "" : "\n\n") + markdown;
+    if (text.size() >= limit)
         return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");
-    std::ofstream out(file, std::ios::app | std::ios::binary);
-    if (!(out << text << std::flush)) print_unwritten("cannot add to " + file);
+    write_file(file, text);
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ std::string cut_at_word(const std::string& text, std::size_t room) {
 
 // Returns the start of the finding's sentence: two lines if it has a break there, or else three.
 std::string point_of(const scenarios::Finding& finding) {
-    constexpr std::size_t line = text_width - 4;  // wrapping wastes a few columns
+    constexpr std::size_t line = text_width - 2;  // wrapping wastes a few columns
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
     // A stall ends with the state of each server: "had not elected a leader: n1 down; n2 ...".
     if (finding.verdict == scenarios::Verdict::liveness) text = text.substr(0, text.rfind(": n1 "));
@@ -78,26 +78,41 @@ class DigestText {
         for (const std::string& note : failure.notes) add(note);
     }
 
+    void add_heading(const ListedFailure& failure) {
+        std::string name = title_of(failure);
+        if (name != failure.finding.id) name += " (" + failure.finding.id + ")";
+        std::string runs = in_runs(failure);
+        // Otherwise, the leads name the first run.
+        if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
+            runs += (runs.empty() ? "first with " : ", first with ") + failure.first_run;
+        const std::string whole = runs.empty() ? name : name + ", " + runs;
+        if (runs.empty() || columns_ == 0 || label_width + whole.size() <= columns_)
+            return add(whole, label_of(failure));
+        add(name + ",", label_of(failure));
+        add(runs);
+    }
+
+    // A report has a command of its own. The seed stays, because a CI job may keep only its log.
+    void add_leads(const ListedFailure& failure) {
+        const scenarios::FailureFolder folder(failure.folder);
+        const char* const report = scenarios::failure_files::report;
+        const bool has_report = !failure.folder.empty() && folder.has(report);
+        if (has_report && is_brief() && !failure.command.empty() && !failure.first_run.empty())
+            return add(failure.first_run + ": " + folder.file(report));
+        add(failure.command);
+        add(has_report ? folder.file(report) : folder.path());
+    }
+
     void add_paragraph(const ListedFailure& failure) {
         const scenarios::Finding& finding = failure.finding;
-        std::string head = title_of(failure);
-        if (head != finding.id) head += " (" + finding.id + ")";
-        if (failure.runs > 0) head += ", " + in_runs(failure);
-        // The command names the first run, too.
-        if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
-            head += ", first with " + failure.first_run;
-        add(head, label_of(failure));
+        add_heading(failure);
         add(failure.reason);
         add(failure.link);
         // A problem of the whole campaign ends with what to do, and has no report with the rest.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
         if (!failure.is_told) add(is_brief() && has_more ? point_of(finding) : finding.sentence);
         for (const std::string& fact : facts_about(failure, length_)) add(fact);
-        add(failure.command);
-        if (const scenarios::FailureFolder folder(failure.folder); !failure.folder.empty()) {
-            const char* report = scenarios::failure_files::report;
-            add(folder.has(report) ? folder.file(report) : folder.path());
-        }
+        add_leads(failure);
         for (const std::string& note : failure.notes) add(note);
         text_ += "\n";
     }
