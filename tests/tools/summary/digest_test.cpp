@@ -53,6 +53,13 @@ FAILED  safety: 2 new
 )");
 }
 
+TEST(Digest, GivesManyWordsOfKnownOneLine) {
+    Digest digest;
+    for (const char* word : {"a", "b", "c", "d", "e", "f"})
+        digest.failures.push_back({known, make_finding(Verdict::passed, word, "")});
+    EXPECT_EQ(to_text(digest, Length::brief), "known  6 findings: a, b, c, d, e, f\n\npassed: \n");
+}
+
 TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     Digest digest = example();
     digest.details = "exempt in 3 runs\n";

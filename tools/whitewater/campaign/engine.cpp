@@ -39,6 +39,7 @@ void remark(const Campaign& campaign, const RunId& run, const std::string& text)
 }
 
 void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
+    if (slow.running < campaign.patience) return;
     remark(campaign, campaign.run_of({slow.seed, slow.scenario}),
            fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
                        slow.running.count(), to_text(slow.activity.now), slow.activity.steps));

@@ -1,6 +1,7 @@
 // The loop over runs that `run` and `explore` share. Runs happen only in worker processes.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct Campaign {
     std::function<void(const Activity&)> show_progress;
     // Returns the run for a seed and a scenario of `work`, in case that counts something else.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
+    std::chrono::seconds patience{};  // a slow seed is named no sooner than this
 };
 
 // Passes on each run in the order of the work, without its known findings. A run whose worker was

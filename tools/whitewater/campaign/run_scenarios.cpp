@@ -81,13 +81,16 @@ class Runner {
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
-        return {work, task_of(options_.scenarios, task),
-                [this](const RunId&) { return scenario(); },
-                [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
-                [this](const Activity& activity) {
-                    show_progress(fmt::format("seed {}, {} simulated, {} events, {}", activity.seed,
-                                              to_text(activity.now), activity.steps, name()));
-                }};
+        Campaign all{
+            work, task_of(options_.scenarios, task), [this](const RunId&) { return scenario(); },
+            [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
+            [this](const Activity& activity) {
+                show_progress(fmt::format("seed {}, {} simulated, {} events, {}", activity.seed,
+                                          to_text(activity.now), activity.steps, name()));
+            }};
+        // With hashicorp/raft on a busy machine, four scenarios of @all take 5 to 30 seconds.
+        if (is_crowded()) all.patience = std::chrono::minutes(1);
+        return all;
     }
 
     Seeds seeds_of(std::size_t index) const {

@@ -177,9 +177,11 @@ Verdict Summary::verdict() const {
 
 int Summary::finish(const std::string& junit_file) const {
     const std::set<std::string> excused = judge_together().known;
+    std::string unused;
     for (const std::string& word : plan_.options.known)
         if (!total_.exemptions.contains("known." + word) && !excused.contains(word))
-            print_err("no run had the known finding '{}'\n", word);
+            unused += (unused.empty() ? "'" : " or '") + word + "'";
+    if (!unused.empty()) print_err("no run had the known finding {}\n", unused);
     if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());
 }

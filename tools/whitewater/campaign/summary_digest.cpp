@@ -50,11 +50,12 @@ void add_note(std::string_view title, std::vector<ListedRemark> remarks, Words& 
 }
 
 std::string title_of_plan(const Plan& plan) {
+    std::string subject = plan.scenarios.size() == 1 ? plan.scenarios.front().name
+                                                     : counted(plan.scenarios.size(), "scenario");
+    subject.erase(0, subject.rfind('/') + 1);  // a long path would push the failures down
     const bool has_files = !plan.scenarios.empty() && !plan.scenarios.front().text.empty();
     return fmt::format("{}: {}{}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft,
-                       plan.scenarios.size() == 1 ? plan.scenarios.front().name
-                                                  : counted(plan.scenarios.size(), "scenario"),
-                       plan.is_swarm && has_files ? " and the swarm" : "",
+                       subject, plan.is_swarm && has_files ? " and the swarm" : "",
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
 

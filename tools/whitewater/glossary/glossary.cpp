@@ -228,7 +228,8 @@ Glossary entries_for(const std::string& word) {
     const std::string wanted = plain_form(word);
     Glossary exact;
     Glossary by_pattern;
-    for (const GlossaryEntry& each : glossary()) {
+    static const Glossary all = glossary();
+    for (const GlossaryEntry& each : all) {
         const std::string form = plain_form(each.word);
         if (form == wanted || form == "budget." + wanted) exact.push_back(each);
         if (form.ends_with('*') && wanted.starts_with(form.substr(0, form.size() - 1)))

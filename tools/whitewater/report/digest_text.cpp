@@ -35,13 +35,32 @@ std::string point_of(const scenarios::Finding& finding) {
     return cut_at_word(text, 3 * line);
 }
 
+// Gives the words of --known one line together, if there are many. They have no reason to show.
+std::vector<ListedFailure> with_few_words(std::vector<ListedFailure> failures) {
+    constexpr std::size_t few = 5;
+    const auto is_word = [](const ListedFailure& each) {
+        return each.status == ListedFailure::Status::known &&
+               each.finding.verdict == scenarios::Verdict::passed && each.reason.empty();
+    };
+    Words words;
+    for (const ListedFailure& each : failures)
+        if (is_word(each)) words.push_back(each.finding.id);
+    if (words.size() <= few) return failures;
+    std::erase_if(failures, is_word);
+    failures.push_back({ListedFailure::Status::known});
+    failures.back().finding.id =
+        fmt::format("{} findings: {}", words.size(), first_few(words, text_width - 15));
+    return failures;
+}
+
 class DigestText {
   public:
     DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
 
     std::string of(const Digest& digest) {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
-        const std::vector<ListedFailure> failures = worst_first(digest.failures);
+        const std::vector<ListedFailure> failures =
+            worst_first(is_brief() ? with_few_words(digest.failures) : digest.failures);
         for (const ListedFailure& each : failures) {
             if (each.fails() || !is_brief())
                 add_paragraph(each);
