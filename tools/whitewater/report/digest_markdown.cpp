@@ -37,6 +37,7 @@ std::string markdown_section(const ListedFailure& failure) {
     std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
                                    prose(title_of(failure)), prose(failure.finding.id));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
+    if (!failure.first_run.empty()) text += ", first with " + prose(failure.first_run);
     text += ": " + prose(failure.finding.sentence) + "\n\n" + markdown_line(failure.reason);
     for (const std::string& fact : facts_about(failure, Length::complete))
         text += markdown_line(fact);
