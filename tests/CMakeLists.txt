@@ -110,6 +110,10 @@ foreach(part Folder Debugger Sanitizers)
   whitewater_script(failure/${part} tools
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
+whitewater_script(failure/reports tools
+  COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
+whitewater_script(failure/reports_of_libraft guests TIER ci
+  COMMAND ${tests}/tools/failure/reports ${whitewater} Libraft)
 
 # tools/demo has a page to try before there is a program that could write it.
 whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_page ${whitewater})

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::size_t largest_scenario = 6'000;  // in bytes
 constexpr std::size_t largest_block = 3'000;
-constexpr std::size_t words_of_a_report = 580;
+constexpr std::size_t words_of_a_report = 550;
 constexpr std::size_t fewest_words_of_a_story = 150;
 
 // Names such as "n1" keep their case.
@@ -103,7 +103,7 @@ class ReportText {
             if (check && each->gravity == raft::Gravity::hazard &&
                 !raft::tells_of_logged_read(words) && has_any(run_.explanation.decision, {words}))
                 words = fmt::format("{}.", raft::check_row(*check).title);
-            text += fmt::format("\n{}\n", prose(capitalized(words)));
+            text += fmt::format("\n{}\n", prose(capitalized(without_line_numbers(words))));
         }
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
             text += prose(context_.harm_note) + "\n";
@@ -112,8 +112,8 @@ class ReportText {
 
     std::string stop() const {
         std::string lines = stack_excerpt(run_);
-        if (has_stopped_unexplained(run_) && !run_.calls.empty())
-            lines += "The last call:\n" + cause_as_call(run_);
+        if (has_stopped_itself(run_) && !run_.calls.empty())
+            lines += "The last call:\n" + last_call_text(run_);
         return lines.empty() ? "" : "\n" + fenced("text", lines, largest_block);
     }
 

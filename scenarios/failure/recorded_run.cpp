@@ -71,10 +71,14 @@ std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace) {
     return tricks;
 }
 
-bool has_stopped_unexplained(const RecordedRun& run) {
-    if (run.result.findings.empty() || run.explanation.is_decision) return false;
+bool has_stopped_itself(const RecordedRun& run) {
+    if (run.result.findings.empty()) return false;
     const Finding& first = run.result.findings.front();
     return first.verdict == Verdict::safety && !raft::check_named(first.name);
+}
+
+bool has_stopped_unexplained(const RecordedRun& run) {
+    return has_stopped_itself(run) && !run.explanation.is_decision;
 }
 
 std::optional<std::size_t> call_of_cause(const RecordedRun& run) {

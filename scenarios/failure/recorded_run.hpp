@@ -36,8 +36,9 @@ bool tells_actions(const RecordedRun& run);
 // Returns the faults and clock changes with which `elect` steps get their way.
 std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
 
-// Returns whether the Raft under test crashed, hung, or gave up, and the explanation has found no
-// wrong decision behind that.
+// Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
+bool has_stopped_itself(const RecordedRun& run);
+// Returns whether it did, and the explanation has found no wrong decision behind that.
 bool has_stopped_unexplained(const RecordedRun& run);
 
 // Returns the call in which it did that, or else the one with the explanation's cause.

@@ -30,11 +30,11 @@ Draft followed_by(Draft draft, Action action) {
     return draft;
 }
 
-Selector only_server(NodeId server) {
+Selector only_machine(NodeId machine) {
     Selector selector;
     SelectorItem& item = selector.items.emplace_back();
     item.pick = Pick::node;
-    item.node = server;
+    item.node = machine;
     return selector;
 }
 
@@ -45,6 +45,9 @@ void add_with_write(Draft draft, std::size_t at, ClientOperation put, std::vecto
     const auto insert = [](Draft& into, std::size_t index, Draft::TimedStep step) {
         into.steps.insert(into.steps.begin() + static_cast<std::ptrdiff_t>(index), std::move(step));
     };
+    // A deposed leader would refuse a retry, and the client would stop waiting for its answer.
+    const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
+    insert(draft, at, {{}, FaultStep{retries, seconds(2), true}});
     insert(drafts.emplace_back(draft), at, {{}, put});
     put.name = "witness";
     insert(draft, at, {{}, put});
@@ -124,7 +127,7 @@ std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
         Draft later = draft;
         later.rest = later.rest + seconds(1);
         get.client = client(++later.setup.clients);
-        if (server != nobody) get.via = only_server(server);
+        if (server != nobody) get.via = only_machine(server);
         drafts.push_back(followed_by(later, get));
         drafts.push_back(followed_by(followed_by(later, FaultStep{Heal{}}), get));
     }
@@ -147,7 +150,7 @@ std::vector<Draft> with_witness(const Draft& draft) {
     for (std::uint64_t seed = 1; drafts.size() < count; reading.setup.seed = seed++)
         for (std::size_t at = reading.steps.size(); at-- > 0 && drafts.size() < count;)
             for (const NodeId server : NodeSet::first(draft.setup.nodes)) {
-                put.via = only_server(server);
+                put.via = only_machine(server);
                 add_with_write(reading, at, put, drafts);
             }
     return drafts;

@@ -109,8 +109,8 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     } while (write_phase(many_seeds) || write_phase(most_seeds_without_phase));
     make_readable();
     simplify(many_seeds);
-    end_with_wrong_answer();
     prefer_small_seed();
+    end_with_wrong_answer();
     write_repairs();
     drop_cautions();
     best_.cutoff = executor_.cutoff();

@@ -91,9 +91,11 @@ class CallList {
         return text;
     }
 
-    std::string cause() const {
+    std::string last() const {
         constexpr std::size_t room = 700;
-        return cause_ < items_.size() ? text_of(cause_, "", room) : "";
+        for (std::size_t i = items_.size(); i-- > 0;)
+            if (items_[i].call != 0) return text_of(i, "", room);
+        return {};
     }
 
   private:
@@ -258,8 +260,8 @@ std::string call_list(const RecordedRun& run) {
     return text;
 }
 
-std::string cause_as_call(const RecordedRun& run) {
-    return CallList(run).cause();
+std::string last_call_text(const RecordedRun& run) {
+    return CallList(run).last();
 }
 
 }  // namespace whitewater::scenarios

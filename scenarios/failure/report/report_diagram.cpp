@@ -184,7 +184,10 @@ std::string report_diagram(const RecordedRun& run) {
         diagram.add_messages_before(sentence->events.front(), 1);
     }
     for (const auto& [distance, sentence] : order)
-        for (const sim::Seq event : sentence->events) diagram.add_if_telling(event);
+        for (const sim::Seq event : sentence->events) {
+            diagram.add_if_telling(event);
+            diagram.add_messages_before(event, 1);
+        }
     return diagram.text();
 }
 

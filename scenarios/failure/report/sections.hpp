@@ -11,6 +11,10 @@
 
 namespace whitewater::scenarios {
 
+// Turns "'crash n1' (line 9, since 2s)" into "'crash n1' (since 2s)", because a report shows the
+// scenario without its comments.
+std::string without_line_numbers(std::string text);
+
 // Counts as `wc -w` does.
 std::size_t word_count(std::string_view text);
 
@@ -32,7 +36,7 @@ std::string report_diagram(const RecordedRun& run);
 // Returns a few lines from the stack of a crash, or of the threads that look stuck.
 std::string stack_excerpt(const RecordedRun& run);
 
-// Returns the call of the cause and its actions, as in the list of all calls.
-std::string cause_as_call(const RecordedRun& run);
+// Returns the last call and its actions, as in the list of all calls.
+std::string last_call_text(const RecordedRun& run);
 
 }  // namespace whitewater::scenarios

@@ -47,7 +47,8 @@ std::string crash_excerpt(const Finding& finding, std::string_view standard_erro
 }
 
 // A healthy server of hashicorp/raft has goroutines that wait for work at the top of their loops,
-// such as "select: runFSM". One that is stuck waits to send, for a lock, or deep inside a call.
+// such as "select: runFSM". One that is stuck waits to send, for a lock, or for a long time deep
+// inside the library. Calls within the package main are the adapter's, which wait for the network.
 std::string stuck_threads(std::string_view stacks) {
     constexpr std::size_t most_lines = 8;
     constexpr std::size_t frames_of_a_loop = 2;
@@ -57,8 +58,12 @@ std::string stuck_threads(std::string_view stacks) {
         const auto end = std::find_if(first + 1, lines.end(), [](std::string_view line) {
             return !has_any(line, {" called by "});
         });
+        const bool is_deep = static_cast<std::size_t>(end - first) > frames_of_a_loop &&
+                             std::any_of(first, end, [](std::string_view line) {
+                                 return !has_any(line, {" main."});
+                             });
         const bool is_idle = has_any(*first, {" in select", " in chan receive", " in sleep"}) &&
-                             static_cast<std::size_t>(end - first) <= frames_of_a_loop;
+                             !(is_deep && has_any(*first, {" for "}));
         for (; first != end; ++first)
             if (!is_idle) stuck.emplace_back(*first);
     }

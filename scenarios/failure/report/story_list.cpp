@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/markdown.hpp"
@@ -21,7 +22,9 @@ const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
         if (run.explanation.is_decision && each.text == run.explanation.decision) return &each;
         const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
         if (at == each.events.end()) continue;
-        if (found == nullptr || at == each.events.begin()) found = &each;
+        const bool is_better = found == nullptr || (at == each.events.begin() &&
+                                                    found->events.front() != run.explanation.cause);
+        if (is_better) found = &each;
     }
     return found;
 }
@@ -47,8 +50,9 @@ std::string without_idle_steps(const kv::Sentence& sentence, const sim::Trace& t
 }
 
 std::string without_findings(std::string text, const std::vector<const Finding*>& above) {
+    text = without_line_numbers(std::move(text));
     for (const Finding* finding : above)
-        for (const std::string& words : {finding->sentence, finding->summary})
+        for (const std::string& words : {without_line_numbers(finding->sentence), finding->summary})
             if (const std::size_t at = text.find(words);
                 !words.empty() && at != std::string::npos) {
                 const std::size_t period = text.rfind(". ", at);
@@ -75,6 +79,20 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
 }
 
 }  // namespace
+
+std::string without_line_numbers(std::string text) {
+    constexpr std::string_view start = "' (line ";
+    for (std::size_t at = text.find(start); at != std::string::npos;
+         at = text.find(start, at + 1)) {
+        const std::size_t end = text.find_first_not_of("0123456789", at + start.size());
+        if (end == std::string::npos) break;
+        if (text[end] == ')')
+            text.erase(at + 1, end - at);
+        else if (text[end] == ',')
+            text.replace(at, end + 2 - at, "' (");
+    }
+    return text;
+}
 
 std::size_t word_count(std::string_view text) {
     const auto is_space = [](char c) { return c == ' ' || c == '\n' || c == '\t'; };

@@ -37,6 +37,20 @@ TEST(Durability, RequiresTheLastAcknowledgedWriteOfALeader) {
     EXPECT_EQ(harness.broken(), "leader_completeness durability ");
 }
 
+TEST(Durability, NamesALoggedReadOnlyIfNoWriteIsLost) {
+    for (const bool has_write : {true, false}) {
+        CheckerHarness harness;
+        acknowledge_one(harness);
+        harness.replicate(n1, n2);
+        harness.commit(n1, 2);
+        harness.safety.acknowledged_read({Term{1}, Index{2}}, n1, harness.now, 0);
+        if (has_write) harness.append(n3, 1);
+        harness.elect(n3, 2, n2);
+        EXPECT_TRUE(harness.reports(
+            Check::durability, {has_write ? "2 (term 1), a logged read" : "1 (term 1), a write"}));
+    }
+}
+
 TEST(Durability, DoesNotRequireUnacknowledgedWritesOfALeader) {
     CheckerHarness harness;
     acknowledge_one(harness);

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "scenarios/shrink/simpler.hpp"
@@ -45,13 +46,43 @@ TEST_P(ShrinksABug, ToAtMostTenSteps) {
     const RunResult result = run_alone(scenario_in(text));
     ASSERT_FALSE(result.findings.empty()) << text;
     EXPECT_EQ(result.findings.front().signature, signature) << text;
-    EXPECT_EQ(result.findings.front().sentence, shrunk->finding.sentence) << text;
+    EXPECT_EQ(gravest_of_failure(result).sentence, shrunk->finding.sentence) << text;
 }
 
 INSTANTIATE_TEST_SUITE_P(Shrinker, ShrinksABug,
                          ::testing::Values("apply_before_commit", "no_dedup", "vote_before_persist",
                                            "count_stale_votes", "session_outside_state"),
                          [](const auto& bug) { return std::string(bug.param); });
+
+// To commit an old entry that all servers have is only advice, but has the same ID.
+TEST(Shrinker, NeverMakesFigure8Harmless) {
+    const Scenario original = scenario_in(
+        "nodes 3\nseed 3\nraft batch 1\nliveness off\nmutation fig8_commit_old_term\n"
+        "await leader within 5s\ncut n2 <-> n1\ncrash n1\nwait 1s\ncrash leader for 1ms\nwait "
+        "1s\n");
+    ASSERT_EQ(run_alone(original).findings.at(0).gravity, raft::Gravity::hazard);
+    // Each run with fewer steps is milder.
+    struct Milder : LocalExecutor {
+        void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
+                 const std::function<bool(const RunResult&)>& next) override {
+            std::size_t i = 0;
+            LocalExecutor::run(scenarios, bounds, [&](RunResult result) {
+                if (scenarios[i++].steps.size() < 6)
+                    for (Finding& each : result.findings) each.gravity = raft::Gravity::advice;
+                return next(result);
+            });
+        }
+    } executor;
+    EXPECT_EQ(Shrinker(executor).shrink(original).value().finding.gravity, raft::Gravity::hazard);
+}
+
+TEST(Shrinker, ProposesEmptyLogsAndCrashes) {
+    const std::vector<Draft> drafts =
+        with_everyday_causes(draft_of(scenario_in("log n1 terms 1\nwipe n2\nwait 1s\n")));
+    ASSERT_EQ(drafts.size(), 2U);
+    EXPECT_TRUE(drafts[0].setup.logs.empty());
+    EXPECT_EQ(print(drafts[1].steps.at(0).action), "crash n2");
+}
 
 TEST(Shrinker, KeepsWhatTheRaftNeeds) {
     const Scenario original = scenario_in("nodes 5\nwait 1s\nexpect leaders = 2\n");

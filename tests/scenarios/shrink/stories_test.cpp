@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <tuple>
 
 #include "kv/explanation/explanation.hpp"
 #include "kv/observe/offline.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/scenarios/play.hpp"
@@ -41,6 +43,16 @@ std::string first_id(const Scenario& scenario) {
     return result.findings.empty() ? "" : result.findings.front().id;
 }
 
+// Returns what the shrinker keeps: the ID, its gravity, the first hazard, and whether a client
+// misses a lost write.
+std::tuple<std::string, raft::Gravity, std::string, bool> failure_of(const Scenario& scenario) {
+    const RunResult result = run_here(scenario, {});
+    if (result.findings.empty()) return {};
+    const Finding& finding = gravest_of_failure(result);
+    return {finding.id, finding.gravity, first_hazard_in(result),
+            finding.name == "durability" && wrong_answer_in(result) != nullptr};
+}
+
 // Returns the scenario with the first seed for which `is_wanted` accepts the result.
 template <class Condition>
 Scenario with_first_seed(Scenario scenario, Condition is_wanted) {
@@ -68,7 +80,8 @@ void expect_only_necessary_steps(const Story& story) {
     if (story.original.verdict == Verdict::liveness) return;
     const Draft draft = draft_of(story.scenario);
     for (std::size_t i = 0; i < draft.steps.size(); ++i)
-        EXPECT_NE(first_id(scenario_of(without_steps(draft, i, i + 1))), story.original.id)
+        EXPECT_NE(failure_of(scenario_of(without_steps(draft, i, i + 1))),
+                  failure_of(story.scenario))
             << print(draft.steps[i].action);
 }
 

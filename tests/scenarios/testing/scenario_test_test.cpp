@@ -65,8 +65,10 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
     ASSERT_TRUE(recorded);
     EXPECT_TRUE(recorded.value().verdict.starts_with("safety: exactly_once"));
     const std::string report = testing::read_file(folder / "failure_of_retries/REPORT.md");
-    for (const std::string& part : {text, std::string("```mermaid"), std::string("   <== ")})
+    for (const std::string& part : {text.substr(text.find("\n\n") + 2), std::string("```mermaid")})
         EXPECT_NE(report.find(part), std::string::npos) << part << "\nis not in\n" << report;
+    EXPECT_NE(testing::read_file(folder / "failure_of_retries/calls.txt").find("   <== "),
+              std::string::npos);
     EXPECT_EQ(testing::read_file(folder / "failure_of_retries/shrunk.trace"), trace);
 }
 
