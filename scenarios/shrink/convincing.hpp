@@ -1,4 +1,4 @@
-// What makes a run convince a maintainer, apart from being short.
+// The qualities of a run that convince a maintainer, apart from being short.
 #pragma once
 
 #include <string>

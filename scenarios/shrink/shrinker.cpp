@@ -292,9 +292,10 @@ void Shrinker::end_with_wrong_answer() {
     const std::vector<Draft> reading = with_final_read(draft(), lacking);
     most_events_ += events_of_final_read;
     needs_wrong_answer_ = true;
-    needs_wrong_answer_ = adopt_first({best_.scenario}) || adopt_first(reading, 0) ||
-                          adopt_first(reading, few_seeds) || adopt_first(with_witness(draft()), 0);
-    if (needs_wrong_answer_) simplify(few_seeds);
+    if (adopt_first({best_.scenario})) return;
+    if (adopt_first(reading, 0) || adopt_first(reading, few_seeds)) return simplify(0);
+    if (adopt_first(with_witness(draft()), 0)) return simplify(few_seeds);
+    needs_wrong_answer_ = false;
 }
 
 void Shrinker::prefer_small_seed() {

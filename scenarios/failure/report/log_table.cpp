@@ -21,8 +21,14 @@ class LogTable {
   public:
     LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
         kv::ObservationDecoder decoder(trace);
-        for (sim::Seq seq = 1; seq <= last; ++seq) {
-            const sim::Record& event = trace.records[seq - 1];
+        // The entries that a server recovers follow as events of their own, so it must finish that.
+        const sim::Record* start = nullptr;
+        for (const sim::Record& event : trace.records) {
+            const bool is_starting =
+                start != nullptr && event.time == start->time &&
+                (event.node == start->node || has_kind(event, kv::TraceKind::violation));
+            if (event.seq > last && !is_starting) break;
+            if (has_kind(event, kv::TraceKind::recovered)) start = &event;
             if (const auto said = decoder.observation(event)) views_.follow(*said);
             follow(event);
         }
