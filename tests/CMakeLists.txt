@@ -105,6 +105,9 @@ whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewa
 # Correct Rafts of other families pass, and the bugs that look like them fail.
 whitewater_script(judge tools COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
 
+# The explanations of stalls and panics name the wrong decision.
+whitewater_script(decisions tools COMMAND ${tests}/kv/decisions/check ${whitewater})
+
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Debugger Sanitizers)
   whitewater_script(failure/${part} tools

@@ -1,10 +1,14 @@
 // Builds the steps, checks their claims, and puts them into words.
 #include "kv/explanation/explanation.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "kv/explanation/builder/decisions/decisions.hpp"
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/explanation/checker/statements.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "kv/observe/membership.hpp"
 
@@ -46,28 +50,63 @@ bool shows_the_failure(const Claim& claim) {
            std::holds_alternative<TriggerClaim>(claim) || std::holds_alternative<WaitClaim>(claim);
 }
 
-void find_cause(const std::vector<Step>& steps, Explanation& explanation) {
-    const auto has = [](const Step& step, bool (*is_it)(const Claim&)) {
+// Returns a step that has a wrong decision in few words: the input, the deed, and the rule.
+std::string decision_in(const Step& step) {
+    std::string input;
+    std::string rule;
+    std::string text;
+    for (const Claim& claim : step.claims) {
+        const auto* message = std::get_if<MessageClaim>(&claim);
+        const auto* trigger = std::get_if<TriggerClaim>(&claim);
+        if (const auto* violation = std::get_if<ViolationClaim>(&claim)) {
+            const auto check = raft::check_named(violation->check);
+            if (!rule.empty() || !check) continue;
+            // Advice says why it was harmless at that moment. Harm may have followed since.
+            text += violation->sentence.substr(0, violation->sentence.find(" That is harmless"));
+            text += text.ends_with('.') ? " " : ". ";
+            rule = fmt::format("The rule: {}. ", raft::check_row(*check).meaning);
+        } else if (message != nullptr) {
+            const sim::Record& sent = message->sent;
+            input = fmt::format("{} had received {} from {}. {}", name_of(sent.peer),
+                                message_phrase({{sent, {}, {}}, message->details, message->text}),
+                                name_of(sent.node), input);
+        } else if (trigger != nullptr) {
+            input = fmt::format("That message was of term {}{}. ", trigger->term.value,
+                                trigger->first_arrival != 0  ? ", and a duplicate"
+                                : trigger->overtaken_by != 0 ? ", and a later one had overtaken it"
+                                                             : "");
+        } else if (!std::holds_alternative<ScenarioStepClaim>(claim) &&
+                   !std::holds_alternative<KnowledgeClaim>(claim)) {
+            text += words_of(claim) + " ";
+        }
+    }
+    text = input + text + rule;
+    return text.substr(0, text.size() - 1);
+}
+
+// Violations before the event `grave` are only advice.
+void find_cause(const std::vector<Step>& steps, sim::Seq grave, Explanation& explanation) {
+    const auto has = [](const Step& step, const auto& is_it) {
         return std::any_of(step.claims.begin(), step.claims.end(), is_it);
     };
+    const auto is_wrong = [&](const Claim& claim) {
+        const auto* violation = std::get_if<ViolationClaim>(&claim);
+        return violation != nullptr ? violation->seq >= grave : is_wrong_decision(claim);
+    };
     auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
-        return has(step, is_wrong_decision) || has(step, is_lease);
+        return has(step, is_wrong) || has(step, is_lease);
     });
-    explanation.is_decision = cause != steps.end() && has(*cause, is_wrong_decision);
-    if (explanation.is_decision)
-        explanation.decision =
-            explanation.sentences[static_cast<std::size_t>(cause - steps.begin())].text;
+    explanation.is_decision = cause != steps.end() && has(*cause, is_wrong);
+    if (explanation.is_decision) explanation.decision = decision_in(*cause);
     if (cause == steps.end())
         cause = std::find_if(steps.begin(), steps.end(),
                              [&](const Step& step) { return has(step, shows_the_failure); });
     if (!steps.empty()) explanation.cause = seq_of(cause == steps.end() ? steps.back() : *cause);
 }
 
-}  // namespace
-
-Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
+Explanation confirmed_steps(const std::vector<Step>& steps, const sim::Trace& trace,
+                            sim::Seq grave) {
     ClaimChecker check(trace);
-    GuestLog log(trace);
     Explanation explanation;
     std::vector<Step> confirmed;
     for (const Step& step : steps) {
@@ -77,19 +116,94 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
         }
         confirmed.push_back(step);
         explanation.sentences.push_back(sentence_of(step));
-        if (!std::holds_alternative<RefusedStartClaim>(step.claims.front()))
-            explanation.sentences.back().log = log.take_lines_of(seq_of(step));
     }
-    const raft::Traits traits = traits_in(trace);
-    for (Sentence& each : explanation.sentences)
-        each.text = in_terms_of(traits, std::move(each.text));
-    find_cause(confirmed, explanation);
+    find_cause(confirmed, grave, explanation);
     return explanation;
+}
+
+// Adds what the Raft logged at the cause, and writes terms as the Raft does.
+Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trace) {
+    GuestLog log(trace);
+    const raft::Traits traits = traits_in(trace);
+    for (Sentence& each : explanation.sentences) {
+        each.text = in_terms_of(traits, std::move(each.text));
+        const sim::Seq seq = each.events.front();
+        // The sentence about a refused start quotes these lines already.
+        if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot)
+            each.log = log.take_lines_of(seq);
+    }
+    explanation.decision = in_terms_of(traits, std::move(explanation.decision));
+    return explanation;
+}
+
+// Returns a wrong decision that precedes the one that `told` has, if any. A wrong message explains
+// a later decision only if that is made by one of its two servers.
+decisions::Decision unreported_decision(const decisions::Inquiry& run, const Explanation& told) {
+    const sim::TraceFinding* finding = run.index().finding();
+    if (finding == nullptr) return {};
+    const bool is_stall = finding->name == "recovery";
+    decisions::Decision last;
+    if (!told.is_decision) last = is_stall ? omission(run) : decision_behind_stop(run);
+    if (!last && !told.is_decision) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
+    const sim::Record& later = run[last ? last->seq : told.cause];
+    decisions::Decision wrong = wrong_message(run, later.seq + 1);
+    if (wrong && (run[wrong->seq].node == later.node || run[wrong->seq].peer == later.node))
+        return wrong;
+    return last;
+}
+
+// The decision says what matters about the servers' states and messages. Of the loop at the end,
+// only what its two servers keep sending remains.
+void drop_circumstances(std::vector<Step>& steps, const sim::Record& decision) {
+    for (Step& step : steps) {
+        std::erase_if(step.claims, [&](const Claim& claim) {
+            if (const auto* wait = std::get_if<WaitClaim>(&claim))
+                return wait->requests.empty() ||
+                       (wait->node != decision.node && wait->node != decision.peer);
+            if (const auto* message = std::get_if<MessageClaim>(&claim))
+                return message->use == MessageClaim::Use::sent || message->sent.seq == decision.msg;
+            return std::holds_alternative<KnowledgeClaim>(claim) ||
+                   std::holds_alternative<BeliefClaim>(claim) ||
+                   std::holds_alternative<RepliesClaim>(claim);
+        });
+    }
+    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+}
+
+void insert_decision(const Statement& decision, Explanation& explanation) {
+    explanation.cause = decision.seq;
+    explanation.is_decision = true;
+    explanation.decision = words_of(decision);
+    std::vector<Sentence>& all = explanation.sentences;
+    const auto later = std::find_if(all.begin(), all.end(), [&](const Sentence& each) {
+        return each.events.front() >= decision.seq;
+    });
+    all.insert(later, {explanation.decision, events_in(decision)});
+}
+
+}  // namespace
+
+Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
+    return in_words_of_the_raft(confirmed_steps(steps, trace, 0), trace);
 }
 
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
-    return checked(ExplanationBuilder(index, detected).build(), trace);
+    std::vector<Step> steps = ExplanationBuilder(index, detected).build();
+    const raft::Violation* grave = first_grave(detected.findings);
+    Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
+    const decisions::Decision decision =
+        unreported_decision({trace, index, detected.findings}, explanation);
+    if (decision && !is_confirmed(*decision, trace)) {
+        explanation.refuted.push_back("the trace does not confirm this: " + words_of(*decision));
+    } else if (decision) {
+        if (!explanation.is_decision) {
+            drop_circumstances(steps, index.event(decision->seq));
+            explanation = confirmed_steps(steps, trace, 0);
+        }
+        insert_decision(*decision, explanation);
+    }
+    return in_words_of_the_raft(std::move(explanation), trace);
 }
 
 }  // namespace whitewater::kv

@@ -17,7 +17,7 @@ struct Sentence {
     std::vector<raft::EntryId> entries{};  // that the step is about
     std::vector<Remark> remarks{};
     std::string check{};             // that the step reports as violated; empty: none
-    std::vector<std::string> log{};  // the lines that another Raft logged in the call of that event
+    std::vector<std::string> log{};  // what another Raft logged in that call; only for the cause
 };
 
 struct Explanation {
@@ -30,7 +30,7 @@ struct Explanation {
     sim::Seq cause = 0;
     bool is_decision = false;  // the trace shows that a server decided wrongly at `cause`
     // That decision in a few sentences that stand alone: which server did or omitted what, on which
-    // input, and what a correct Raft does. One of `sentences` has the same text. Empty unless
+    // input, and what a correct Raft does. The sentence about `cause` may say more. Empty unless
     // `is_decision`.
     std::string decision{};
 };

@@ -81,8 +81,14 @@ bool has_stopped_unexplained(const RecordedRun& run) {
     return has_stopped_itself(run) && !run.explanation.is_decision;
 }
 
+bool is_last_call_to_blame(const RecordedRun& run) {
+    if (!has_stopped_itself(run)) return false;
+    return !run.explanation.is_decision ||
+           run.trace.records[run.explanation.cause - 1].time == run.trace.records.back().time;
+}
+
 std::optional<std::size_t> call_of_cause(const RecordedRun& run) {
-    if (run.explanation.cause != 0 && !has_stopped_unexplained(run))
+    if (run.explanation.cause != 0 && !is_last_call_to_blame(run))
         return call_of_event(run, run.explanation.cause);
     return last_call(run, [](const CallPart&) { return true; });
 }

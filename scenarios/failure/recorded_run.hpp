@@ -40,6 +40,8 @@ std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
 bool has_stopped_itself(const RecordedRun& run);
 // Returns whether it did, and the explanation has found no wrong decision behind that.
 bool has_stopped_unexplained(const RecordedRun& run);
+// Returns whether it did, and no earlier call is to blame. The fatal call may have left no event.
+bool is_last_call_to_blame(const RecordedRun& run);
 
 // Returns the call in which it did that, or else the one with the explanation's cause.
 std::optional<std::size_t> call_of_cause(const RecordedRun& run);

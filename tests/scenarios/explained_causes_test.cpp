@@ -3,7 +3,9 @@
 
 #include <set>
 
+#include "kv/explanation/builder/decisions/decisions.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/explanation/checker/statements.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "tests/kv/changed_circumstances.hpp"
 #include "tests/scenarios/explained_run.hpp"
@@ -71,10 +73,75 @@ TEST(ExplainedStep, HasItsOwnCrashIfAnotherFollowsAtOnce) {
 }
 
 TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
-    const std::string text = run_of("learner_never_stands").text();
-    EXPECT_PRED_FORMAT2(IsSubstring, "refused, because the candidate's log was behind", text);
-    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes. At that point, n4 was a learner",
-                        text);
+    const ExplainedRun& run = run_of("learner_never_stands");
+    EXPECT_PRED_FORMAT2(IsSubstring, "refused, because the candidate's log was behind", run.text());
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4, a learner in term 2, refused its vote", cause_of(run));
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes", run.explanation.decision);
+}
+
+TEST(ExplainedWait, EndsBeforeTheLaterWritesThatGotTheClusterGoing) {
+    EXPECT_PRED_FORMAT2(IsSubstring, "which was lost. It had no acknowledgment of entry 3",
+                        run_of("lost_append_not_resent").explanation.decision);
+}
+
+TEST(ExplainedCause, IsNotCalledHarmlessIfSomethingGraverFollows) {
+    std::size_t both = 0;
+    for (const ExplainedRun& run : all_runs()) {
+        const auto& all = run.trace.findings;
+        if (std::all_of(all.begin(), all.end(),
+                        [](const auto& f) { return f.gravity == "advice"; }))
+            continue;
+        if (run.text().find("harmless") != std::string::npos) ++both;
+        EXPECT_EQ(run.explanation.decision.find("harmless"), std::string::npos) << run.name;
+    }
+    EXPECT_GE(both, 1U);
+}
+
+TEST(ExplainedDecision, BlamesNobodyInAHealthyRunThatIsCalledAStall) {
+    const Scenario scenario = scenario_of(
+        "nodes 5\n"
+        "clients 2\n"
+        "liveness off\n"
+        "network loss 3%\n"
+        "raft snapshot-every 10\n"
+        "load c1 c2 put 50% get 50% on 2 keys every 100ms for 12s\n"
+        "chaos for 2s\n"
+        "    partition any every 300ms for 200ms\n"
+        "    crash majority every 500ms for 200ms\n"
+        "wait 10s\n");
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        sim::Trace trace = TracedRun(scenario, seed).trace;
+        trace.verdict = "a stall";
+        trace.findings = {
+            {.verdict = "liveness", .name = "recovery", .at = trace.records.back().time}};
+        const kv::Explanation explanation =
+            kv::explain(trace, {raft::Findings{}, linearizability::Verdict{}});
+        EXPECT_EQ(explanation.decision, "") << seed;
+        EXPECT_EQ(explanation.refuted, std::vector<std::string>{}) << seed;
+    }
+}
+
+TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
+    const sim::Trace& trace = run_of("lost_append_not_resent").trace;
+    kv::TraceIndex index(trace);
+    const raft::Findings findings;
+    const kv::decisions::Inquiry run(trace, index, findings);
+    const kv::Statement decision = kv::decisions::omission(run).value();
+    EXPECT_TRUE(is_confirmed(decision, trace));
+    for (std::size_t i = 0; i < decision.grounds.size(); ++i) {
+        kv::Statement altered = decision;
+        kv::Ground* ground = &altered.grounds[i];
+        if (auto* cited = std::get_if<kv::CitedEvent>(ground)) ++cited->details.at(0).value;
+        if (auto* state = std::get_if<kv::KnowledgeClaim>(ground)) ++state->term.value;
+        if (auto* counted = std::get_if<kv::EventCount>(ground)) ++counted->count;
+        EXPECT_FALSE(is_confirmed(altered, trace)) << i;
+    }
+    const auto appends =
+        kv::decisions::sends(run[decision.seq].node, raft::MessageKind::append_entries);
+    for (const kv::Ground& wrong :
+         {run.never(appends, 1), run.majority(appends, decision.seq, decision.seq),
+          kv::Ground{kv::LastWords{"panic"}}})
+        EXPECT_FALSE(is_confirmed(kv::Statement{1, "", {wrong}}, trace));
 }
 
 TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {

@@ -40,7 +40,7 @@ ExplainedRun explained(const Scenario& scenario, std::uint64_t seed) {
     const kv::DetectedViolations detected{offline.findings, verdict};
     kv::TraceIndex index(made.trace);
     made.steps = kv::ExplanationBuilder(index, detected).build();
-    made.explanation = kv::checked(made.steps, made.trace);
+    made.explanation = kv::explain(made.trace, detected);
     return made;
 }
 

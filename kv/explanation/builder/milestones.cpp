@@ -120,6 +120,7 @@ class Milestones {
     }
 
     void add_lost_bytes(const Record& crash) {
+        if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;  // that says it all
         for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
             const Record& each = trace_.event(seq);
             if (each.kind != Kind::disk_lost || each.cause != crash.seq) return;

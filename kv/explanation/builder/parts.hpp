@@ -30,6 +30,9 @@ inline bool is_success(const Record& result) {
     return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
 }
 
+// violations.cpp: returns the first violation that is more than advice; null if there is none.
+const raft::Violation* first_grave(const raft::Findings& findings);
+
 // circumstances.cpp: what a server knew when it acted
 
 // Returns the last step of the scenario up to the event; 0 if there is none.

@@ -26,6 +26,12 @@ const Violation& earliest_of(const raft::Findings& findings) {
 
 }  // namespace
 
+const Violation* first_grave(const raft::Findings& findings) {
+    for (const Violation& found : findings.all())
+        if (found.gravity != raft::Gravity::advice) return &found;
+    return nullptr;
+}
+
 bool ExplanationBuilder::is_about(const Violation& found, EntryId entry) {
     return std::find(found.entries.begin(), found.entries.end(), entry) != found.entries.end();
 }
@@ -36,6 +42,16 @@ void ExplanationBuilder::add_violations() {
     const Violation& earliest = earliest_of(detected_.findings);
     const Violation* property = detected_.findings.first_property();
     if (&earliest != property) add_violation(earliest, ViolationClaim::Place::first_rule);
+    // Advice calls itself harmless, so it can't be the decision behind anything graver.
+    const Violation* grave = first_grave(detected_.findings);
+    if (grave != nullptr && grave->event > earliest.event &&
+        grave->severity == Violation::rule_broken) {
+        std::vector<Claim> claims = trigger_of(trace_, grave->event);
+        claims.insert(claims.begin(),
+                      ViolationClaim{grave->event, ViolationClaim::Place::further, grave->property,
+                                     grave->sentence, grave->entries});
+        steps_.add(essential, std::move(claims));
+    }
     if (property == nullptr) return;
     add_violation(*property, ViolationClaim::Place::first_property);
     add_later_violations(*property);

@@ -1,6 +1,7 @@
 // Sums up the requests of the last part of a run.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "kv/explanation/builder/parts.hpp"
@@ -36,7 +37,12 @@ class Requests {
             answer.peer = event.peer;
             ++answer.sent;
         }
-        if (event.kind == Kind::drop && event.node == sender_)
+        // A network that loses 4% doesn't explain why none of 200 requests was answered.
+        if (event.kind == Kind::deliver && event.peer == sender_ &&
+            answers_.contains({kind, event.node}) && reached_.insert({kind, event.node}).second)
+            note(kind, event.node, Answer::Fate::silent, 0);
+        if (event.kind == Kind::drop && event.node == sender_ &&
+            !reached_.contains({kind, event.peer}))
             note(kind, event.peer, Answer::Fate::lost, event.b);
         if (event.kind == Kind::deliver && event.node == sender_) follow_reply(event);
         if (trace_.is(event.seq, TraceKind::ignored) && event.peer == sender_ && event.cause != 0)
@@ -75,6 +81,7 @@ class Requests {
     const TraceIndex& trace_;
     NodeId sender_;
     std::map<std::pair<MessageKind, NodeId>, Answer> answers_;
+    std::set<std::pair<MessageKind, NodeId>> reached_;
 };
 
 WaitClaim wait_of(TraceIndex& trace, NodeId node, Seq since) {

@@ -19,6 +19,7 @@ using Answer = WaitClaim::Answer;
 Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind kind, NodeId peer) {
     Answer answer{peer, 0, Answer::Fate::silent, 0};
     bool has_reply = false;
+    bool has_arrived = false;
     for (const Record& each : trace.records) {
         const auto label = static_cast<MessageKind>(each.label);
         const bool is_own = each.node == claim.node && each.peer == peer;
@@ -35,7 +36,12 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
             has_reply = true;
         }
         if (has_reply) continue;
-        if (is_own && each.kind == Kind::drop && label == kind) set(Answer::Fate::lost, each.b);
+        const bool arrives = each.kind == Kind::deliver && each.node == peer &&
+                             each.peer == claim.node && label == kind;
+        if (arrives && !has_arrived) set(Answer::Fate::silent, 0);
+        has_arrived = has_arrived || arrives;
+        if (is_own && each.kind == Kind::drop && label == kind && !has_arrived)
+            set(Answer::Fate::lost, each.b);
         const bool is_ignored = has_kind(each, TraceKind::ignored) && each.node == peer &&
                                 each.peer == claim.node && each.cause != 0;
         if (is_ignored && trace.records[each.cause - 1].label == static_cast<std::uint8_t>(kind))

@@ -7,6 +7,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "kv/explanation/claims/statement.hpp"
 
 namespace whitewater::kv {
 
@@ -16,19 +17,6 @@ std::string end_of_log(raft::EntryId last) {
     return last.index == raft::Index{} ? "was empty" : "ended with " + name(last);
 }
 
-// Returns "held entries 1 to 3 (term 1) and 4 (term 2)".
-std::string contents_of(const std::vector<KnowledgeClaim::Run>& log) {
-    if (log.empty()) return "was empty";
-    std::vector<std::string> runs;
-    for (const auto& [first, last] : log) {
-        const std::string from = first == last.index ? "" : fmt::format("{} to ", first.value);
-        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term.value));
-    }
-    return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
-                       log.front().first == log.back().last.index ? "entry" : "entries",
-                       joined(runs));
-}
-
 std::string acknowledgments(const RepliesClaim& claim) {
     std::vector<std::string> parts;
     std::map<raft::Index, NodeSet, std::greater<>> peers;
@@ -36,7 +24,9 @@ std::string acknowledgments(const RepliesClaim& claim) {
         peers[reply.acknowledged].insert(reply.peer);
     parts.reserve(peers.size() + 1);
     for (const auto& [index, nodes] : peers)
-        parts.push_back(fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
+        parts.push_back(index == raft::Index{}
+                            ? "of no entry from " + list_of(nodes)
+                            : fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
     if (!claim.silent.is_empty()) parts.push_back("none from " + list_of(claim.silent));
     if (claim.replies.empty())
         return fmt::format("{} had received no acknowledgment in term {}.", name_of(claim.leader),
@@ -67,6 +57,25 @@ std::string confirmations(const RepliesClaim& claim) {
 
 }  // namespace
 
+std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log) {
+    if (log.empty()) return "was empty";
+    std::vector<std::string> runs;
+    for (const auto& [first, last] : log) {
+        const std::string from = first == last.index ? "" : fmt::format("{} to ", first.value);
+        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term.value));
+    }
+    return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
+                       log.front().first == log.back().last.index ? "entry" : "entries",
+                       joined(runs));
+}
+
+// libraft starts with commit index 1, but a trace has only the commits that follow. So 0 is
+// unknown.
+std::string commit_clause(raft::Index committed) {
+    if (committed == raft::Index{}) return {};
+    return fmt::format(", and its commit index was {}", committed.value);
+}
+
 std::string sentence(const ScenarioStepClaim& claim) {
     return steps_phrase({claim}) + ".";
 }
@@ -94,13 +103,13 @@ std::string sentence(const KnowledgeClaim& claim) {
     std::string text = fmt::format("{} {} term {}{}. Its log {}",
                                    claim.at == claim.seq ? "At that point, " + node + " was"
                                                          : "Until then, " + node + " had been",
-                                   role, claim.term.value, vote, contents_of(claim.log));
+                                   role, claim.term.value, vote, log_phrase(claim.log));
     if (!claim.log.empty()) {
         const bool is_durable = claim.durable == claim.log.back().last.index;
         text +=
             is_durable ? ", all durable" : fmt::format(", durable up to {}", claim.durable.value);
     }
-    text += fmt::format(", and its commit index was {}.", claim.committed.value);
+    text += commit_clause(claim.committed) + ".";
     if (claim.snapshot != raft::Index{})
         text += fmt::format(" Its snapshot reached up to entry {}.", claim.snapshot.value);
     if (!claim.members.empty()) text += fmt::format(" Its members were \"{}\".", claim.members);

@@ -3,6 +3,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "kv/explanation/claims/statement.hpp"
 
 namespace whitewater::kv {
 
@@ -126,8 +127,7 @@ std::string sentence(const BeliefClaim& claim) {
     const std::string log = claim.last == raft::Index{}
                                 ? std::string("was empty")
                                 : fmt::format("ended at entry {}", claim.last.value);
-    return fmt::format("{}. Its log {}, and its commit index was {}.", belief, log,
-                       claim.committed.value);
+    return fmt::format("{}. Its log {}{}.", belief, log, commit_clause(claim.committed));
 }
 
 std::string sentence(const DeposedClaim& claim) {

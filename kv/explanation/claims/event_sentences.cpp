@@ -3,7 +3,6 @@
 
 #include <utility>
 
-#include "kv/explanation/claims/links.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
 #include "kv/observe/trace_words.hpp"
@@ -150,7 +149,7 @@ const char* meaning_of(const FaultRow& fault) {
     };
     const char* const usual =
         fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
-    return form_in(meanings, fault.label, fate_under(fault) ? "It met no message" : usual);
+    return form_in(meanings, fault.label, usual);
 }
 
 }  // namespace

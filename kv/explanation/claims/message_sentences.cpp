@@ -65,7 +65,8 @@ std::string entries_in(const Record& sent, sim::Details details) {
 std::string answer_in(const Record& sent, sim::Details details) {
     const bool is_ack = static_cast<MessageKind>(sent.label) == MessageKind::append_entries_reply;
     if (!is_refusal(details))
-        return is_ack ? fmt::format("accepted the log up to entry {}", sent.a) : "said yes";
+        return is_ack && sent.a != 0 ? fmt::format("accepted the log up to entry {}", sent.a)
+                                     : "said yes";
     const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
     return fmt::format("{}{}{}", is_ack ? "was a rejection" : "said no",
                        reason_of_refusal(details.find(TraceDetail::reason).value_or(0)),
@@ -138,10 +139,10 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
         fates += (fates.empty() ? "" : "; ") + fate_of(requests.kind, answer, alike);
         told = told | alike;
     }
-    const char* deed = word_at(
-        std::array{"asked for votes", "", "asked for pre-votes", "", "sent entries or heartbeats",
-                   "", "sent a snapshot", "", "", "sent its request"},
-        static_cast<std::uint64_t>(requests.kind));
+    const char* deed = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
+                                          "sent entries or heartbeats", "", "sent a snapshot", "",
+                                          "", "sent its request", "", "", "asked for a read index"},
+                               static_cast<std::uint64_t>(requests.kind));
     return fmt::format("{} {}: {}", deed, count == 1 ? "once" : fmt::format("{} times", count),
                        fates);
 }
@@ -153,7 +154,7 @@ std::string sentence(const MessageClaim& claim) {
     if (!claim.text.empty())
         said +=
             fmt::format("{} \"{}\"", said.empty() ? "read" : ", or in its own words,", claim.text);
-    if (said.empty() && claim.use != MessageClaim::Use::trigger) said = "is known only by its kind";
+    if (said.empty() && claim.use != MessageClaim::Use::trigger) said = "named no entry";
     std::string text = said.empty() ? "" : fmt::format("{} {}.", subject_of(claim), said);
     if (claim.sender_crashed != 0)
         text += fmt::format("{}{} had crashed since it sent it.", text.empty() ? "" : " ",

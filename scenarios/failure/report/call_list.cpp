@@ -249,7 +249,7 @@ std::string call_list(const RecordedRun& run) {
                                "A crash during a save prevents the later actions of that call."
                              : "`<-` is a message that arrives, and `->` one that leaves.";
     const char* mark =
-        has_stopped_unexplained(run) ? "the server fails here" : kv::mark_of(run.explanation);
+        is_last_call_to_blame(run) ? "the server fails here" : kv::mark_of(run.explanation);
     std::string text = fmt::format(
         "A line with a server is a call to its Raft, and the indented lines say what that did.\n"
         "Lines with `--` happen outside of the Raft.\n"

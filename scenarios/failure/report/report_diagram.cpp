@@ -161,14 +161,22 @@ class SmallDiagram {
     std::size_t words_ = 0;
 };
 
+// An omission or a panic has no event, so its cause is the lawful input that came before it.
+const char* label_of_cause(const RecordedRun& run) {
+    if (!run.explanation.is_decision) return "START HERE";
+    const sim::Kind kind = run.trace.records[run.explanation.cause - 1].kind;
+    if (kind == sim::Kind::deliver) return "MISHANDLED";
+    const bool is_stall = run.result.verdict == Verdict::liveness;
+    return is_stall || is_last_call_to_blame(run) ? "FAILS AFTER" : "WRONG";
+}
+
 }  // namespace
 
 std::string report_diagram(const RecordedRun& run) {
     const sim::Seq cause = run.explanation.cause;
     if (cause == 0) return {};
     SmallDiagram diagram(run.trace);
-    if (!has_stopped_unexplained(run))
-        diagram.add_cause(cause, run.explanation.is_decision ? "WRONG" : "START HERE");
+    if (!has_stopped_unexplained(run)) diagram.add_cause(cause, label_of_cause(run));
     diagram.add_messages_before(cause, 2);
     // The harm comes next, and then the story from the cause outward.
     std::vector<std::pair<sim::Seq, const kv::Sentence*>> order;

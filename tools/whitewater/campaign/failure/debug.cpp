@@ -95,7 +95,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
         return report_errors(
             {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
-    if (!event) event = has_stopped_unexplained(first) ? 0 : first.explanation.cause;
+    if (!event) event = is_last_call_to_blame(first) ? 0 : first.explanation.cause;
 
     sim::Trace trace;
     scenarios::RunOptions here = run_options(options);

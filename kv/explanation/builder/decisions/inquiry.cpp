@@ -1,0 +1,93 @@
+// Each question is one pass over the trace.
+#include "kv/explanation/builder/decisions/inquiry.hpp"
+
+namespace whitewater::kv::decisions {
+
+EventPattern sends(NodeId server, MessageKind kind) {
+    return EventPattern{Kind::send, server}.labeled(kind);
+}
+
+EventPattern gets(NodeId server, MessageKind kind) {
+    return EventPattern{Kind::deliver, server}.labeled(kind);
+}
+
+EventPattern does(NodeId server, TraceKind kind) {
+    return {static_cast<Kind>(kind), server};
+}
+
+Inquiry::Inquiry(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings)
+    : trace_(trace), index_(index), findings_(findings), end_(index.last()) {
+    const sim::TraceFinding* finding = index.finding();
+    if (finding == nullptr || finding->name != "recovery") return;
+    while (end_ > 0 && index.event(end_).time > finding->at) --end_;
+}
+
+Seq Inquiry::first(const EventPattern& pattern, Seq after) const {
+    for (Seq seq = after + 1; seq <= end(); ++seq)
+        if (pattern.matches(trace_, index_.event(seq))) return seq;
+    return 0;
+}
+
+Seq Inquiry::last(const EventPattern& pattern, Seq until) const {
+    while (until > 0 && !pattern.matches(trace_, index_.event(until))) --until;
+    return until;
+}
+
+Seq Inquiry::last_of(NodeId server, Seq until) const {
+    return index_.previous(server, until, [](const Record&) { return true; });
+}
+
+Seq Inquiry::first_majority(const EventPattern& arrivals, Seq after) const {
+    const raft::Configuration members = index_.members(after);
+    NodeSet heard = NodeSet::of(arrivals.node);
+    Seq seq = after;
+    while (seq != 0 && !members.is_met_by(heard)) {
+        seq = first(arrivals, seq);
+        if (is_node(index_.event(seq).peer)) heard.insert(index_.event(seq).peer);
+    }
+    const bool counts_majorities =
+        sees({raft::Evidence::members}) && quorum_sizes_in(trace_).empty();
+    return counts_majorities && index_.members(seq) == members ? seq : 0;
+}
+
+std::uint64_t Inquiry::detail(Seq seq, TraceDetail key) const {
+    return index_.details(index_.event(seq).msg).find(key).value_or(0);
+}
+
+Ground Inquiry::cite(Seq seq) const {
+    const Seq sent = index_.event(seq).msg;
+    const sim::Details details = index_.details(sent);
+    return CitedEvent{
+        index_.claim_about(seq), {details.begin(), details.end()}, std::string(index_.text(sent))};
+}
+
+Ground Inquiry::state(NodeId server, Seq at) const {
+    const Seq own = last_of(server, at);
+    return knowledge_of(index_, own, own);
+}
+
+Ground Inquiry::never(const EventPattern& pattern, Seq after) const {
+    return EventCount{pattern, after, end(), index_.event(end()).time - index_.event(after).time};
+}
+
+Ground Inquiry::majority(const EventPattern& arrivals, Seq after, Seq until) const {
+    EventCount counted = count(arrivals, after, until);
+    counted.is_majority = true;
+    return counted;
+}
+
+EventCount Inquiry::count(const EventPattern& pattern, Seq after, Seq until) const {
+    EventCount counted{pattern, after, until, index_.event(until).time - index_.event(after).time};
+    for (Seq seq = first(pattern, after); seq != 0 && seq <= until; seq = first(pattern, seq)) {
+        ++counted.count;
+        if (is_node(index_.event(seq).peer)) counted.peers.insert(index_.event(seq).peer);
+    }
+    return counted;
+}
+
+Statement Inquiry::on_arrival(Seq arrival) const {
+    return Statement{arrival}.add("{0.node}, {1.role}, received {0.message} from {0.peer}.",
+                                  {cite(arrival), state(index_.event(arrival).node, arrival)});
+}
+
+}  // namespace whitewater::kv::decisions

@@ -1,0 +1,115 @@
+// Decides whether a stall can be blamed on a server, and examines the duties of every role.
+#include "kv/explanation/builder/decisions/stall.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+// Returns the last event with which the scenario interfered. Returns 0 if a server is still paused
+// or has a bad disk or clock, or if messages are still damaged: then it may be unable to act.
+Seq last_interference(const Inquiry& run) {
+    using enum FaultRow::Course;
+    Seq last = 0;
+    std::set<std::uint64_t> hindrances;
+    for (const Record& event : run.trace().records) {
+        if (of_kind(Kind::fault_on, Kind::fault_off, Kind::crash, Kind::boot,
+                    TraceKind::step)(event) &&
+            event.time < run[run.end()].time)
+            last = event.seq;
+        if (step_kind(event) == StepKind::closing) hindrances.clear();
+        if (event.kind == Kind::fault_off) hindrances.erase(event.a);
+        if (event.kind != Kind::fault_on) continue;
+        const FaultRow& fault = sim::row_of(event);
+        const bool hinders = std::holds_alternative<MachineFault>(fault.what)
+                                 ? fault.verb != "crash"
+                                 : fault.verb == "damage";
+        if (hinders && (fault.course == lasts || fault.course == awaits_io))
+            hindrances.insert(event.a);
+    }
+    return hindrances.empty() ? last : 0;
+}
+
+// Requests for votes don't count, because a server that hears from a leader may ignore them.
+void find_ignored_term(Stall& stall, NodeId server) {
+    const Inquiry& run = stall.run;
+    const std::uint64_t later = stall.finally[server].term.value + 1;
+    const auto news = gets(server, append_entries)
+                          .labeled(append_entries_reply)
+                          .where(&EventPattern::min_term, later);
+    const auto adopts = does(server, TraceKind::term_changed).where(&EventPattern::min_term, later);
+    if (!stall.repeats(news) || run.first(news, stall.since(adopts)) > stall.middle) return;
+    const Seq arrival = run.first(news, stall.since(adopts));
+    if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
+    stall.blame(run.on_arrival(arrival).add(
+        " That message had term {0.term}, but {0.node} never entered that term. A correct server "
+        "adopts a later term at once, as a follower (§3.3).",
+        {run.cite(arrival), run.never(adopts, arrival)}));
+}
+
+}  // namespace
+
+bool Stall::repeats(const EventPattern& pattern) const {
+    // A sender may back off, so that few of its attempts fall into the second half.
+    return run.count(pattern, middle).count > 1 && run.count(pattern, calm).count >= repetitions;
+}
+
+bool Stall::lacks(const EventPattern& pattern) const {
+    return run.first(pattern, middle) == 0;
+}
+
+Seq Stall::since(const EventPattern& pattern) const {
+    return std::max(run.last(pattern), run.last(does(pattern.node, TraceKind::recovered)));
+}
+
+raft::Configuration Stall::members_of(NodeId server) const {
+    return run.index().members(run.last_of(server, run.end()));
+}
+
+void Stall::blame(const Statement& decision) {
+    if (!found || decision.seq < found->seq) found = decision;
+}
+
+void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
+    const Inquiry& run = stall.run;
+    if (!stall.repeats(requests) || !stall.lacks(replies)) return;
+    const Seq arrival = run.first(requests, stall.since(replies));
+    if (arrival == 0 || arrival > stall.middle) return;
+    stall.blame(run.on_arrival(arrival).add(
+        " Such requests arrived {0.times} in {0.span}: {0.node} received them and never answered. "
+        "A correct server answers each one, with yes or no (Figure 3.1).",
+        {run.count(requests, arrival - 1), run.never(replies, arrival)}));
+}
+
+// The liveness phase waits as long as the settings demand. A step's own deadline may be too short
+// for any Raft, so it proves no omission.
+Decision omission(const Inquiry& run) {
+    using enum raft::Evidence;
+    if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
+    Stall stall{run, last_interference(run)};
+    const Duration quiet = run[run.end()].time - run[stall.calm].time;
+    if (stall.calm == 0 || quiet < seconds(2)) return {};
+    stall.middle = stall.calm;
+    while (run[stall.middle + 1].time < run[stall.calm].time + quiet / 2) ++stall.middle;
+    for (const NodeId server : run.index().servers())
+        stall.halfway[server] = run.index().server(server, stall.middle);
+    Seq election = 0;
+    for (const NodeId server : run.index().servers()) {
+        const ServerView& view = stall.finally[server] = run.index().server(server, run.end());
+        if (view.is_up && stall.halfway[server].is_up) stall.running.insert(server);
+        if (view.role == Role::leader && view.term.value > run[election].term)
+            election = run.last(does(server, TraceKind::role_changed).labeled(Role::leader));
+    }
+    if (election == 0 || election > stall.middle) {
+        examine_elections(stall);
+        return stall.found;
+    }
+    examine_replication(stall, run[election]);
+    for (const NodeId server : stall.running) find_ignored_term(stall, server);
+    if (!stall.found) examine_requests(stall, run[election]);
+    return stall.found;
+}
+
+}  // namespace whitewater::kv::decisions

@@ -1,0 +1,245 @@
+// Follows an election from the timeout over requests and votes to the leader's heartbeats.
+#include <algorithm>
+
+#include "kv/explanation/builder/decisions/stall.hpp"
+#include "kv/explanation/claims/requests.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+constexpr int max_rounds = 20;  // that are examined for each server
+
+EventPattern wins(NodeId server) {
+    return does(server, TraceKind::role_changed).labeled(Role::leader);
+}
+
+EventPattern stands(NodeId server) {
+    return does(server, TraceKind::voted).with(server);
+}
+
+EventPattern asks(NodeId server) {
+    return sends(server, request_vote).labeled(pre_vote);
+}
+
+// Returns the end of the server's log.
+EntryId end_of(const ServerView& view) {
+    return {view.term_at(view.last), view.last};
+}
+
+// Returns true if nothing between the two events allowed the candidate to give up its round.
+bool is_undisturbed(const Inquiry& run, const Record& begin, Seq end) {
+    for (Seq seq = begin.seq + 1; seq < end; ++seq) {
+        const Record& event = run[seq];
+        if (event.node != begin.node) continue;
+        const auto kind = static_cast<MessageKind>(event.label);
+        if (has_kind(event, TraceKind::term_changed)) return false;
+        if (event.kind == Kind::deliver && is_replication(kind)) return false;
+        if (event.kind == Kind::send && kind == pre_vote && event.time != begin.time) return false;
+    }
+    return true;
+}
+
+// A round begins with the candidate's own vote, or with its first request for a pre-vote.
+void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
+    const Inquiry& run = stall.run;
+    const bool is_real = kind == request_vote;
+    const EventPattern rounds = is_real ? stands(server) : sends(server, pre_vote);
+    const EventPattern success = is_real ? wins(server) : stands(server);
+    if (!stall.lacks(success)) return;
+    Seq begin = stall.since(success);
+    for (int round = 0; round < max_rounds; ++round) {
+        begin = run.first(rounds, begin);
+        if (begin == 0 || begin > stall.middle) return;
+        EventPattern votes = gets(server, reply_to(kind)).saying(yes);
+        if (is_real) votes = votes.in_term(run[begin].term);
+        const Seq won = run.first_majority(votes, begin);
+        if (won == 0 || !is_undisturbed(run, run[begin], won)) continue;
+        // In a slow network, a vote may answer an earlier round.
+        if (won != begin && run[won].msg < begin) continue;
+        Statement said{won};
+        if (won == begin) {
+            said.add("{0.node} stood for election in term {0.term}.", {run.cite(begin)});
+            const Seq quit =
+                run.first(does(server, TraceKind::role_changed).labeled(Role::follower), won);
+            if (quit != 0 && run[quit].term == run[begin].term)
+                said.add(" It went back to being a follower in that term.", {run.cite(quit)}).seq =
+                    quit;
+        } else {
+            said = run.on_arrival(won);
+            if (run.index().server(server, won).role == Role::follower)
+                said.add(" It had asked at {0.time}, and was no candidate when the answer came.",
+                         {run.cite(begin)});
+        }
+        said.add(is_real
+                     ? " It had the votes of a majority ({0.servers}), but never acted as leader "
+                       "in the next {1.span}. A correct candidate waits for the votes, leads "
+                       "once it has a majority, and appends an entry (§3.4)."
+                     : " It had the pre-votes of a majority ({0.servers}), but never began the "
+                       "real election in the next {1.span}. A correct server waits for the "
+                       "pre-votes, and with a majority votes for itself in a new term (§9.6).",
+                 {run.majority(votes, begin, won), run.never(success, won)});
+        return stall.blame(said);
+    }
+}
+
+// Without a leader, a voter has only two reasons to refuse: its term and vote, or its log.
+void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
+    const Inquiry& run = stall.run;
+    if (!stall.repeats(replies.saying(no)) || !stall.lacks(replies.saying(yes))) return;
+    const EntryId offered = end_of(stall.halfway[requests.peer]);
+    if (offered < end_of(stall.finally[requests.node])) return;
+    // Until its own timeout, a voter may still believe in the last leader.
+    const Seq heard = run.last(gets(requests.node, append_entries));
+    const Seq timeout = heard == 0 ? stall.calm : run.first(asks(requests.node), heard);
+    Seq arrival = std::max(stall.since(replies.saying(yes)), timeout == 0 ? stall.middle : timeout);
+    for (int round = 0; round < max_rounds; ++round) {
+        arrival = run.first(requests, arrival);
+        const Seq refusal = run.first(replies, arrival);
+        if (arrival == 0 || refusal == 0) return;
+        if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
+        const Seq sent = run[arrival].msg;
+        const EntryId told{Term{run.detail(sent, TraceDetail::last_term)}, Index{run[sent].a}};
+        const Ground own_log = run.state(requests.peer, sent);
+        if (!run.index().details(sent).is_empty() &&
+            told < last_entry(run.index(), requests.peer, sent))
+            return stall.blame(Statement{sent}.add(
+                "{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct candidate "
+                "names its last entry (§3.6.1).",
+                {run.cite(sent), own_log}));
+        return stall.blame(run.on_arrival(arrival).add(
+            " It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s {2.log}. "
+            "Without "
+            "a leader, a correct voter says yes to a later term and a log as good as its own "
+            "(§3.6.1).",
+            {run.count(replies.saying(no), arrival), run.state(requests.node, arrival), own_log}));
+    }
+}
+
+void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
+    const Inquiry& run = stall.run;
+    const EventPattern requests = sends(candidate, request_vote).with(voter);
+    const Seq stood = run.first(stands(candidate), stall.since(requests));
+    if (stood != 0 && stall.repeats(stands(candidate)) && stall.lacks(requests))
+        stall.blame(
+            Statement{stood}.add("{0.node} stood for election in term {0.term}, but never asked "
+                                 "{1.peer} for its vote. A "
+                                 "correct candidate asks every voter (§3.4).",
+                                 {run.cite(stood), run.never(requests, stood)}));
+    // Many Rafts ignore strangers, and outdated requests.
+    if (!stall.members_of(voter).voters().contains(candidate)) return;
+    for (const MessageKind kind : {pre_vote, request_vote}) {
+        const EventPattern arrivals = gets(voter, kind).with(candidate);
+        const EventPattern replies = sends(voter, reply_to(kind)).with(candidate);
+        if (stall.repeats(arrivals.where(&EventPattern::min_term, stall.halfway[voter].term.value)))
+            find_silence(stall, arrivals, replies);
+        find_wrong_refusal(stall, arrivals, replies);
+    }
+}
+
+bool can_win(Stall& stall, NodeId server) {
+    const raft::Configuration members = stall.members_of(server);
+    NodeSet supporters;
+    for (const NodeId voter : stall.running)
+        if (end_of(stall.finally[voter]) <= end_of(stall.finally[server])) supporters.insert(voter);
+    return members.voters().contains(server) && members.is_met_by(supporters);
+}
+
+// n4 is a learner in its own log, but a voter in n2's shorter one. So n2 needs a vote that n4 must
+// refuse. REQUIRES: no voter can win.
+void find_blocking_learner(Stall& stall, NodeId server) {
+    const Inquiry& run = stall.run;
+    const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).saying(no);
+    if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
+    for (const NodeId rival : stall.running)
+        if (end_of(stall.finally[server]) < end_of(stall.finally[rival])) return;
+    const Seq refusal = run.first(refusals, std::max(stall.calm, run.last(asks(server))));
+    if (refusal == 0 || refusal > stall.middle) return;
+    stall.blame(Statement{refusal}.add(
+        "{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and {0.peer}'s "
+        "{2.log}. But {0.node} never asked for votes itself in the next {3.span}. A correct server "
+        "stands while others need its log, even if it is no voter in its own configuration "
+        "(§4.2.2).",
+        {run.cite(refusal), run.state(server, refusal), run.state(run[refusal].peer, refusal),
+         run.never(asks(server), refusal)}));
+}
+
+void find_missing_candidate(Stall& stall, NodeId server) {
+    const Inquiry& run = stall.run;
+    const EventPattern heartbeats = gets(server, append_entries);
+    const Seq last =
+        std::max({stall.since(heartbeats), run.last(asks(server)), run.last(stands(server))});
+    // Each vote that a server grants puts off its own election.
+    if (last > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
+    stall.blame(Statement{last}.add(
+        "From here on, {0.node} heard from no leader for {1.span}. It remained {0.role}, and never "
+        "asked for a vote. A correct voter starts an election whenever its timeout passes (§3.4).",
+        {run.state(server, run.end()), run.never(heartbeats, last), run.never(asks(server), last),
+         run.never(stands(server), last)}));
+}
+
+// Leaders come and go. Examines how the first one after the last fault lost its office.
+void find_lost_leadership(Stall& stall) {
+    const Inquiry& run = stall.run;
+    const Record& won = run[run.first(wins(nobody), stall.calm)];
+    const Record& lost = run[run.first(does(won.node, TraceKind::role_changed), won.seq)];
+    if (lost.seq == 0) return;
+    Statement said{lost.seq};
+    said.add("{0.node} became leader of term {0.term} at {0.time}", {run.cite(won.seq)});
+    Seq half = won.seq;
+    while (run[half + 1].time < won.time + (lost.time - won.time) / 2) ++half;
+    const EventPattern acks = gets(won.node, append_entries_reply).in_term(won.term);
+    const Seq recently = run.last_of(won.node, half);
+    const Seq confirmed = run.first_majority(acks, recently);
+    const EventCount sent = run.count(sends(won.node, append_entries), half, lost.seq);
+    const EventPattern news =
+        EventPattern{Kind::deliver, won.node}.where(&EventPattern::min_term, won.term + 1);
+    const Seq later = run.last(news.labeled(append_entries_reply), lost.seq);
+    if (lost.term == won.term && later > won.seq) {
+        said.add(
+            ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
+            "stayed in term {1.term}. A correct server adopts the later term (§3.3).",
+            {run.cite(later), run.cite(lost.seq)});
+    } else if (lost.term == won.term && run.last(news, lost.seq) < won.seq && confirmed != 0 &&
+               confirmed < lost.seq) {
+        said.add(
+            ", and stepped down in that term, although it had heard from a majority "
+            "({1.servers}) in the last {1.span}. A correct leader stays while a majority answers "
+            "(§6.2).",
+            {run.cite(lost.seq), run.majority(acks, recently, lost.seq)});
+    } else if (sent.count == 0 &&
+               stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
+        said.add(
+            ", but sent no heartbeat in the {0.span} before it lost that role. A correct leader "
+            "sends heartbeats more often than followers time out (§3.4).",
+            {sent, run.cite(lost.seq)});
+    } else {
+        return;
+    }
+    stall.blame(said.add(" After that, a leader was elected {0.times}.",
+                         {run.count(wins(nobody), lost.seq)}));
+}
+
+}  // namespace
+
+void examine_elections(Stall& stall) {
+    using enum raft::Evidence;
+    if (!stall.run.sees({votes, votes_sent, acks_sent, members})) return;
+    if (stall.repeats(wins(nobody))) find_lost_leadership(stall);
+    if (!stall.lacks(wins(nobody)) || !stall.lacks(sends(nobody, append_entries))) return;
+    for (const NodeId server : stall.running) {
+        find_unused_majority(stall, server, request_vote);
+        find_unused_majority(stall, server, pre_vote);
+        for (const NodeId voter : stall.members_of(server).voters() & stall.running)
+            if (voter != server) examine_voter(stall, server, voter);
+    }
+    if (stall.found) return;
+    NodeSet eligible;
+    for (const NodeId server : stall.running)
+        if (can_win(stall, server)) eligible.insert(server);
+    for (const NodeId server : eligible) find_missing_candidate(stall, server);
+    if (!eligible.is_empty()) return;
+    for (const NodeId server : stall.running) find_blocking_learner(stall, server);
+}
+
+}  // namespace whitewater::kv::decisions

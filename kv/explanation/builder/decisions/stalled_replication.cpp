@@ -1,0 +1,283 @@
+// Follows the first entry that is stuck: to each follower and back, to its commit, and to the
+// store.
+#include <algorithm>
+
+#include "kv/explanation/builder/decisions/stall.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+// The exchange between the leader and one follower.
+class Exchange {
+  public:
+    Exchange(Stall& stall, const Record& election, NodeId follower)
+        : stall_(stall),
+          run_(stall.run),
+          election_(election),
+          leader_(election.node),
+          follower_(follower) {}
+
+    void examine() {
+        // If followers fetch, their messages say neither yes nor no, and the duties are others.
+        const Seq answer = run_.last(sends(nobody, append_entries_reply));
+        if (answer != 0 && run_.index().details(answer).is_empty()) return;
+        find_silence(stall_, arrivals(), answers());
+        if (stall_.finally[follower_].term.value > election_.term) return;
+        if (stall_.lacks(appends())) return find_missing_heartbeats();
+        if (stall_.lacks(replies().saying(yes)) && stall_.lacks(replies().saying(no))) return;
+        std::uint64_t needed = 1;
+        for (Seq ack = election_.seq; ack != 0;) {
+            ack = run_.first(replies().saying(yes).reaching(needed), ack);
+            needed = std::max(needed, run_[ack].a + 1);
+        }
+        // n2 has lost entries that it had acknowledged, and the leader need not expect that.
+        if (needed > stall_.finally[follower_].last.value + 1) return;
+        find_unknown_commit(needed - 1);
+        if (needed > stall_.halfway[leader_].last.value || find_unused_snapshot()) return;
+        if (stall_.repeats(replies().saying(no))) return find_unheeded_rejection();
+        if (stall_.lacks(appends().reaching(needed))) return find_missing_append(needed);
+        find_missing_acknowledgment(needed);
+    }
+
+  private:
+    // These four are the stations of a round trip.
+    EventPattern appends() const {
+        return sends(leader_, append_entries).labeled(install_snapshot).with(follower_);
+    }
+    EventPattern arrivals() const {
+        return gets(follower_, append_entries)
+            .labeled(install_snapshot)
+            .with(leader_)
+            .in_term(election_.term);
+    }
+    EventPattern answers() const {
+        return sends(follower_, append_entries_reply).labeled(install_snapshot_reply).with(leader_);
+    }
+    EventPattern replies() const {
+        return gets(leader_, append_entries_reply)
+            .labeled(install_snapshot_reply)
+            .with(follower_)
+            .in_term(election_.term);
+    }
+
+    // A leader may leave a follower alone that has everything.
+    void find_missing_heartbeats() {
+        const ServerView& has = stall_.finally[follower_];
+        const ServerView& due = stall_.halfway[leader_];
+        if (has.last >= due.last && has.committed >= due.committed) return;
+        const Seq last = std::max({run_.last(appends()), election_.seq,
+                                   run_.last(does(leader_, TraceKind::configured), stall_.middle)});
+        stall_.blame(Statement{last}.add(
+            "From here on, {0.node}, {1.role}, sent the member {0.peer} neither entries nor a "
+            "heartbeat for {0.span}. In the end, its log {1.log}, and {0.peer}'s {2.log}. A "
+            "correct "
+            "leader keeps sending to every member (§3.5).",
+            {run_.never(appends(), last), run_.state(leader_, run_.end()),
+             run_.state(follower_, run_.end())}));
+    }
+
+    void find_missing_append(std::uint64_t needed) {
+        const EventPattern useful = appends().reaching(needed);
+        const Seq sent = run_.last(useful.in_term(election_.term));
+        Seq fate = sent == 0 ? 0 : sent + 1;
+        while (fate != 0 && run_[fate].msg != sent) fate = fate < run_.end() ? fate + 1 : 0;
+        const Seq made =
+            run_.first(does(leader_, TraceKind::appended).reaching(needed), election_.seq);
+        const Seq due = run_[made].a == needed ? made : election_.seq;
+        const Seq progress = run_.first(replies().saying(yes).reaching(needed - 1), election_.seq);
+        const Seq reply =
+            run_.first(replies(), std::max({sent + 1, fate + 1, due + 1, progress}) - 1);
+        if (reply == 0) return;
+        Statement said = run_.on_arrival(reply);
+        if (fate != 0)
+            said.add(run_[fate].kind == Kind::drop
+                         ? " At {0.time}, it had sent {0.peer} {0.message}, which was lost."
+                         : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
+                     {run_.cite(sent), run_.cite(fate)});
+        said.add(
+            " It had no acknowledgment of entry {0.index}, but did not send it to {0.peer}, then "
+            "or in the next {0.span}, although {0.peer} answered {1.times}.",
+            {run_.never(useful, reply), run_.count(replies(), reply),
+             run_.never(replies().saying(yes).reaching(needed), election_.seq)});
+        if (stall_.repeats(appends().reaching(1)))
+            said.add(" Instead, it sent {0.message}.",
+                     {run_.cite(run_.first(appends().reaching(1), reply))});
+        stall_.blame(
+            said.add(" A correct leader goes on after what a follower has acknowledged, "
+                     "and retries until it has every entry (§3.5)."));
+    }
+
+    void find_missing_acknowledgment(std::uint64_t needed) {
+        const EventPattern useful = arrivals().reaching(needed);
+        const EventPattern acks = answers().reaching(needed);
+        const EventPattern rejections = answers().saying(no);
+        if (!stall_.repeats(useful)) return;
+        if (!stall_.lacks(acks)) return find_repeated_snapshot();
+        const Seq arrival = run_.first(useful, std::max(stall_.since(acks), run_.last(rejections)));
+        if (arrival == 0 || arrival > stall_.middle) return;
+        stall_.blame(run_.on_arrival(arrival).add(
+            " It neither acknowledged entry {0.index} nor sent a rejection, although such messages "
+            "arrived {0.times} in {0.span}. In the end, its log {1.log}. A correct follower "
+            "acknowledges what it has stored, and rejects what doesn't fit (§3.5).",
+            {run_.count(useful, arrival - 1), run_.state(follower_, run_.end()),
+             run_.never(acks, arrival), run_.never(rejections, arrival)}));
+    }
+
+    void find_unheeded_rejection() {
+        const EventPattern probes = sends(leader_, append_entries).with(follower_).reaching(1);
+        const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
+        const ServerView& has = stall_.finally[follower_];
+        if (has.term_at(Index{previous}) == stall_.finally[leader_].term_at(Index{previous}))
+            return;
+        const std::uint64_t gap = std::min(previous, has.last.value + 1);
+        const EventPattern earlier =
+            appends().reaching(1).where(&EventPattern::previous_below, gap);
+        if (!stall_.lacks(earlier)) return find_repeated_snapshot();
+        const Seq rejection = run_.first(replies().saying(no), run_.last(earlier));
+        const Seq next = run_.first(probes, rejection);
+        if (next == 0) return;
+        stall_.blame(run_.on_arrival(rejection).add(
+            " {0.node}'s log {0.log}, but {1.node} next sent {1.message}. It never went back far "
+            "enough, and was rejected {2.times} more. A correct leader answers a rejection with "
+            "earlier entries, or with its snapshot (§3.5).",
+            {run_.state(follower_, rejection), run_.cite(next),
+             run_.count(replies().saying(no), rejection), run_.never(earlier, rejection)}));
+    }
+
+    void find_repeated_snapshot() {
+        const EventPattern snapshots = sends(leader_, install_snapshot).with(follower_);
+        const auto receipts = gets(leader_, install_snapshot_reply).with(follower_);
+        const Seq loaded = run_.first(
+            does(follower_, TraceKind::snapshot_loaded).reaching(run_[run_.last(snapshots)].a),
+            election_.seq);
+        const Seq receipt = run_.first(receipts, loaded);
+        if (loaded == 0 || receipt == 0 || receipt > stall_.middle) return;
+        if (!stall_.repeats(snapshots) || !stall_.lacks(replies().saying(no))) return;
+        stall_.blame(run_.on_arrival(receipt).add(
+            " {0.node} had loaded the snapshot up to entry {0.index}, but {1.node} sent a snapshot "
+            "{1.times} more. A correct leader goes on with the entries after it (§5.1).",
+            {run_.cite(loaded), run_.count(snapshots, receipt)}));
+    }
+
+    // A snapshot in chunks has details, and may never have arrived in full.
+    bool find_unused_snapshot() {
+        const auto snapshots = gets(follower_, install_snapshot)
+                                   .in_term(election_.term)
+                                   .reaching(stall_.finally[follower_].last.value + 1);
+        const EventPattern loads = does(follower_, TraceKind::snapshot_loaded);
+        const Seq arrival = run_.first(snapshots, stall_.since(loads));
+        if (arrival == 0 || arrival > stall_.middle || !stall_.repeats(snapshots)) return false;
+        if (!run_.index().details(run_[arrival].msg).is_empty()) return true;
+        stall_.blame(run_.on_arrival(arrival).add(
+            " Its log {0.log}, but it never installed a snapshot, although one arrived {1.times}. "
+            "A "
+            "correct follower replaces its log with a snapshot that reaches further (§5.1).",
+            {run_.state(follower_, arrival), run_.count(snapshots, arrival - 1),
+             run_.never(loads, arrival)}));
+        return true;
+    }
+
+    void find_unknown_commit(std::uint64_t acknowledged) {
+        const ServerView& has = stall_.finally[follower_];
+        const std::uint64_t due = std::min(acknowledged, stall_.halfway[leader_].committed.value);
+        const std::uint64_t next = std::max(has.committed, has.applied).value + 1;
+        if (next > due || stall_.halfway[leader_].term_at(Index{due}).value != election_.term)
+            return;
+        const EventPattern commits = does(follower_, TraceKind::committed).reaching(next);
+        const Seq acked =
+            run_.first(answers().saying(yes).in_term(election_.term).reaching(next), 0);
+        const EventPattern news = arrivals().where(&EventPattern::min_commit, next);
+        const Seq told = run_.first(news, std::max(acked, stall_.since(commits)));
+        if (told != 0 && told < stall_.middle && stall_.repeats(news))
+            return stall_.blame(run_.on_arrival(told).add(
+                " It had acknowledged entry {1.index}, but never committed it in the next "
+                "{1.span}. A "
+                "correct follower adopts the leader's commit index for such entries (§3.5).",
+                {run_.cite(acked), run_.never(commits, told)}));
+        const EventPattern tells = appends().where(&EventPattern::min_commit, next);
+        const Seq known =
+            run_.first(does(leader_, TraceKind::committed).reaching(next), election_.seq);
+        const Seq heard = run_.first(replies().saying(yes).reaching(next), election_.seq);
+        const Seq sent = run_.first(appends(), std::max({known, heard, run_.last(tells)}));
+        const bool has_contents =
+            !run_.index().details(run_.last(appends().reaching(1))).is_empty();
+        if (sent == 0 || sent > stall_.middle || !has_contents) return;
+        stall_.blame(Statement{sent}.add(
+            "{0.node}, {1.role}, had commit index {1.commit}, and {0.peer} had acknowledged entry "
+            "{2.index}. But it sent {0.peer} {0.message}, and did not tell it of the commit in the "
+            "next {3.span}. A correct leader keeps sending its commit index (§3.5).",
+            {run_.cite(sent), run_.state(leader_, sent), run_.cite(heard),
+             run_.never(tells, sent)}));
+    }
+
+    Stall& stall_;
+    const Inquiry& run_;
+    const Record& election_;
+    NodeId leader_;
+    NodeId follower_;
+};
+
+void find_missing_commit(Stall& stall, const Record& election) {
+    const Inquiry& run = stall.run;
+    const NodeId leader = election.node;
+    const ServerView& view = stall.finally[leader];
+    const EventPattern own = does(leader, TraceKind::appended).in_term(election.term);
+    if (run.last(own) == 0 && view.committed < view.last)
+        return stall.blame(Statement{election.seq}.add(
+            "{0.node} became {0.role}, but appended no entry in the next {1.span}. A correct "
+            "leader "
+            "appends one of its own term, because only that can commit earlier ones (§3.6.2).",
+            {run.state(leader, election.seq), run.never(own, election.seq)}));
+    const Record& entry = run[run.first(own.reaching(view.committed.value + 1), 0)];
+    if (entry.seq == 0 || stall.halfway[leader].durable.value < entry.a) return;
+    const auto acks =
+        gets(leader, append_entries_reply).in_term(election.term).saying(yes).reaching(entry.a);
+    const Seq begin =
+        std::max({entry.seq, election.seq, run.last(does(leader, TraceKind::configured))});
+    const Seq enough = run.first_majority(acks, begin);
+    if (enough == 0 || enough > stall.middle) return;
+    Statement said = enough != begin ? run.on_arrival(enough)
+                                     : Statement{begin}.add("{0.node} was {0.role}.",
+                                                            {run.state(leader, begin)});
+    stall.blame(said.add(
+        " A majority ({0.servers}) stored entry {0.index}, but {0.node} never committed it in the "
+        "next {1.span}. A correct leader counts each stored copy, also its own, and commits an "
+        "entry of its term once a majority has it (§3.5).",
+        {run.majority(acks, begin, enough),
+         run.never(does(leader, TraceKind::committed).reaching(entry.a), enough),
+         run.cite(entry.seq), run.state(leader, stall.middle)}));
+}
+
+// Only commands count, because a Raft may keep other entries from its state machine.
+void find_missing_apply(Stall& stall, NodeId server) {
+    const Inquiry& run = stall.run;
+    const ServerView& view = stall.halfway[server];
+    const auto commands = does(server, TraceKind::appended).labeled(raft::EntryKind::command);
+    const Seq start = run.last(does(server, TraceKind::recovered));
+    const Record& entry =
+        run[run.first(commands.reaching(stall.finally[server].applied.value + 1), start)];
+    if (entry.seq == 0 || view.term_at(Index{entry.a}).value != entry.term) return;
+    const Seq commit = run.first(does(server, TraceKind::committed).reaching(entry.a), start);
+    const EventPattern applies = does(server, TraceKind::applied).reaching(entry.a);
+    if (commit == 0 || commit > stall.middle || run.first(applies, commit) != 0) return;
+    stall.blame(Statement{commit}.add(
+        "{0.node}, {1.role}, advanced its commit index to {0.index}, but never applied entry "
+        "{2.index} in the next {2.span}. A correct server hands each committed command to its "
+        "state machine (Figure 3.1).",
+        {run.cite(commit), run.state(server, commit), run.never(applies, commit)}));
+}
+
+}  // namespace
+
+void examine_replication(Stall& stall, const Record& election) {
+    using enum raft::Evidence;
+    if (!stall.run.sees({commits, acks_sent, members})) return;
+    find_missing_commit(stall, election);
+    for (const NodeId server : stall.members_of(election.node).members() & stall.running) {
+        if (server != election.node) Exchange(stall, election, server).examine();
+        if (stall.run.sees({states})) find_missing_apply(stall, server);
+    }
+}
+
+}  // namespace whitewater::kv::decisions

@@ -1,0 +1,142 @@
+// Finds the first request that a working leader or one of its followers never served.
+#include <algorithm>
+
+#include "kv/explanation/builder/decisions/stall.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+enum class Access : std::uint8_t { read, write };
+
+// Returns the arrival of the first such request since the server last did this for one. Returns 0
+// unless that is early, and more of them arrive later.
+Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves, Seq after) {
+    const Inquiry& run = stall.run;
+    Seq first = 0;
+    std::uint64_t count = 0;
+    for (Seq seq = after + 1; seq <= run.end(); ++seq) {
+        const Call* call = run.index().call(run[seq].op);
+        if (call == nullptr) continue;
+        const auto kind = static_cast<OperationKind>(run[call->invoke].label);
+        if ((kind == OperationKind::get) != (access == Access::read)) continue;
+        if (serves.matches(run.trace(), run[seq])) count = 0;
+        if (gets(serves.node, request).matches(run.trace(), run[seq]) && ++count == 1) first = seq;
+    }
+    return count >= Stall::repetitions && first < stall.middle ? first : 0;
+}
+
+void find_unserved_client(Stall& stall, const Record& election, Access access) {
+    const Inquiry& run = stall.run;
+    const NodeId leader = election.node;
+    // A new leader may put requests off until it has committed an entry.
+    const Seq ready =
+        std::max(election.seq, run.first(does(leader, TraceKind::committed), election.seq));
+    const Seq arrival = first_unserved(stall, access, sends(leader, reply).saying(yes), ready);
+    if (arrival == 0) return;
+    const auto of_it = [&](const EventPattern& pattern) {
+        return pattern.where(&EventPattern::operation, run[arrival].op.value);
+    };
+    const EventPattern acks = gets(leader, append_entries_reply).in_term(election.term);
+    const Seq confirmed = run.first_majority(acks, arrival);
+    if (confirmed == 0) return;
+    Statement said = run.on_arrival(arrival);
+    if (const Seq refusal = run.first(of_it(sends(leader, reply).saying(no)), arrival);
+        refusal != 0)
+        said.add(" It refused at {0.time}.", {run.cite(refusal)});
+    const Seq transfer = run.last(does(leader, TraceKind::transferring));
+    if (transfer > election.seq && transfer < arrival && run[transfer].peer != nobody)
+        said.add(" It never gave up the transfer to {0.peer} that it had begun at {0.time}.",
+                 {run.cite(transfer), run.never(does(leader, TraceKind::transferring), transfer)});
+    const Ground unserved = run.never(of_it(sends(leader, reply).saying(yes)), arrival);
+    const EventPattern proposes = of_it(does(leader, TraceKind::proposed));
+    if (const Seq proposed = run.first(proposes, arrival); proposed != 0) {
+        const Seq applied =
+            run.first(does(leader, TraceKind::applied).reaching(run[proposed].a), proposed);
+        if (applied == 0) return;
+        said.add(
+            " It appended it as entry {0.index} and applied that, but never returned the "
+            "result. A correct leader answers when it has applied the entry (Figure 3.1).",
+            {run.cite(proposed), run.cite(applied), unserved});
+    } else if (access == Access::write) {
+        said.add(
+            " It never appended the write to its log in the next {0.span}. A correct leader "
+            "appends "
+            "a client's write, and replicates it (§3.5).",
+            {run.never(proposes, arrival)});
+    } else {
+        said.add(
+            " It still heard from a majority ({0.servers}), but never served the read "
+            "in the next {1.span}. A correct leader has a majority confirm that it still "
+            "leads, and then answers at its commit index (§6.4).",
+            {run.majority(acks, arrival, confirmed), unserved});
+    }
+    stall.blame(said);
+}
+
+void find_unfinished_change(Stall& stall, const Record& election) {
+    const Inquiry& run = stall.run;
+    const NodeId leader = election.node;
+    const auto changes = does(leader, TraceKind::appended).labeled(raft::EntryKind::configuration);
+    const EventPattern switches = does(leader, TraceKind::configured);
+    const Seq used = run.last(switches);
+    const Seq change = run.last(changes);
+    const Seq asked = run.last(does(nobody, TraceKind::requested));
+    const Seq unused = run.first(changes.reaching(run[used].a + 1), std::max(asked, election.seq));
+    if (asked == 0 || !stall.lacks(switches)) return;
+    const Seq commit =
+        run.first(does(leader, TraceKind::committed).reaching(run[unused].a), unused);
+    if (unused != 0 && commit > used && commit < stall.middle)
+        return stall.blame(Statement{commit}.add(
+            "After the request {0.text}, the leader {1.node} committed entry {1.index}, a change "
+            "of "
+            "members. But its configuration stayed the same for {2.span}. A correct server uses "
+            "the "
+            "new one when it applies the entry, at the latest (§4.1).",
+            {run.cite(asked), run.cite(unused), run.never(switches, commit), run.cite(commit)}));
+    const Seq due = std::max({used, change, election.seq});
+    if (due > stall.middle || stall.halfway[leader].committed.value < run[change].a) return;
+    if (used != 0 && stall.members_of(leader).is_joint())
+        return stall.blame(Statement{due}.add(
+            "The leader {0.node} used the joint configuration {0.text}, but appended no other in "
+            "the "
+            "next {1.span}. A correct leader leaves it once it is committed (§4.3).",
+            {run.cite(used), run.never(changes, due)}));
+    const auto kind = static_cast<RequestKind>(run[asked].label);
+    const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
+    if (kind == RequestKind::transfer || kind == RequestKind::snapshot) return;
+    if (!is_only && change > asked) return;
+    // A leader may wait for a new server to catch up.
+    for (const NodeId member : stall.members_of(leader).members())
+        if (stall.finally[member].last < stall.halfway[leader].last) return;
+    const Seq idle = std::max(due, asked);
+    stall.blame(
+        Statement{idle}.add("The administrator had asked for {0.text}. {1.node}, {1.role}, "
+                            "appended no change of members "
+                            "in the next {2.span}. A correct leader begins one when all earlier "
+                            "ones are committed (§4.1).",
+                            {run.cite(asked), run.state(leader, idle), run.never(changes, idle)}));
+}
+
+}  // namespace
+
+void examine_requests(Stall& stall, const Record& election) {
+    const Inquiry& run = stall.run;
+    const NodeId leader = election.node;
+    // Whatever keeps entries from being committed also holds up requests.
+    if (stall.finally[leader].committed < stall.halfway[leader].last) return;
+    find_unserved_client(stall, election, Access::write);
+    find_unserved_client(stall, election, Access::read);
+    if (stall.found) return;
+    if (run.index().finding()->id == "recovery.open_request" && run.sees({raft::Evidence::members}))
+        return find_unfinished_change(stall, election);
+    for (const NodeId server : stall.running) {
+        const EventPattern forwarded = gets(leader, read_index).with(server);
+        find_silence(stall, forwarded, sends(leader, read_index_reply).with(server));
+        // If a follower passes requests on, the trace doesn't say which of the two drops them.
+        if (!stall.lacks(sends(server, other).labeled(read_index))) continue;
+        find_silence(stall, gets(server, request), sends(server, reply));
+    }
+}
+
+}  // namespace whitewater::kv::decisions

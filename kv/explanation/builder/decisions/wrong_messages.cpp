@@ -1,0 +1,139 @@
+// Compares what each server says with its own log.
+#include <map>
+#include <utility>
+
+#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "kv/explanation/claims/requests.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+class MessageReader {
+  public:
+    explicit MessageReader(const Inquiry& run) : run_(run) {}
+
+    // REQUIRES: it is called for each event in turn.
+    Decision read(const Record& event) {
+        if (event.kind == Kind::fault_on && sim::row_of(event).verb == "disk")
+            bad_disks_ = bad_disks_ | run_.index().details(event.seq).nodes(sim::DetailKey::nodes);
+        if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
+        if (has_kind(event, TraceKind::snapshot_loaded)) compacted_[event.node] = event.a;
+        if (has_kind(event, TraceKind::appended)) return wrong_acceptance(event);
+        const auto kind = static_cast<MessageKind>(event.label);
+        if (event.kind == Kind::deliver && kind == append_entries && !must_accept(event))
+            ++may_reject_[{event.node, event.peer}];
+        const sim::Details details = run_.index().details(event.seq);
+        if (event.kind != Kind::send || details.is_empty() || bad_disks_.contains(event.node))
+            return {};
+        if (kind == append_entries) return wrong_append(event);
+        if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
+        if (kind == append_entries_reply && is_refusal(details)) return wrong_rejection(event);
+        return {};
+    }
+
+  private:
+    const ServerView& view_at(const Record& event) const {
+        return run_.index().server(event.node, event.seq);
+    }
+
+    bool must_accept(const Record& arrival) {
+        const ServerView& view = view_at(arrival);
+
+        if (arrival.term < view.term.value) return false;
+        if (arrival.a == 0) return true;
+        const Index previous{run_.detail(arrival.seq, TraceDetail::prev_index)};
+        return !run_.index().details(arrival.msg).is_empty() && previous <= view.last &&
+               previous.value >= compacted_[arrival.node] &&
+               view.term_at(previous).value == run_.detail(arrival.seq, TraceDetail::prev_term);
+    }
+
+    // A reply doesn't say which request it answers. n2 gets an append with a gap, and then the one
+    // that fills it. Its rejection of the first may leave only now. So a rejection is wrong only if
+    // n2 has already sent one for each append that deserved it.
+    Decision wrong_rejection(const Record& reply) {
+        std::uint64_t& deserved = may_reject_[{reply.node, reply.peer}];
+        if (deserved > 0) {
+            --deserved;
+            return {};
+        }
+        const Record& arrival = run_[reply.cause];
+        const auto appends = gets(reply.node, append_entries).with(reply.peer).in_term(reply.term);
+        if (!appends.reaching(1).matches(run_.trace(), arrival) || !must_accept(arrival)) return {};
+        // An adapter may let one write fail, which no trace shows. So new entries count only if the
+        // follower keeps rejecting, and never stores any.
+        if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
+            if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
+            if (run_.count(sends(reply.node, append_entries_reply).saying(no), reply.seq).count < 2)
+                return {};
+        }
+        return run_.on_arrival(arrival.seq)
+            .add(
+                " It answered with {0.message}, although its log {1.log}. A correct follower "
+                "accepts an append if it has the entry before it (§3.5).",
+                {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)});
+    }
+
+    // The entry must come from this append: one call may also save what an earlier one has brought.
+    Decision wrong_acceptance(const Record& entry) const {
+        const Record& arrival = run_[entry.cause];
+        const Index previous{run_.detail(arrival.seq, TraceDetail::prev_index)};
+        if (!gets(entry.node, append_entries).reaching(entry.a).matches(run_.trace(), arrival))
+            return {};
+        const Term named{run_.detail(arrival.seq, TraceDetail::prev_term)};
+        if (entry.a != previous.value + 1 || named == Term{}) return {};
+        if (view_at(entry).term_at(previous) == named) return {};
+        if (run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a}).value !=
+            entry.term)
+            return {};
+        return run_.on_arrival(arrival.seq)
+            .add(
+                " It appended entry {0.index}, although its log {1.log}. A correct follower "
+                "rejects an append unless it has the entry before it, with the same term (§3.5).",
+                {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)});
+    }
+
+    Decision unasked_vote(const Record& vote) const {
+        const EventPattern requests = gets(vote.node, request_vote).with(vote.peer);
+        const Seq arrival = run_.last(requests, vote.seq);
+        if (vote.term == 0 || run_[arrival].term == 0) return {};
+        if (run_.last(requests.in_term(vote.term), vote.seq) != 0) return {};
+        return run_.on_arrival(arrival).add(
+            " It answered with {0.message}. A correct voter grants a vote only in the term of the "
+            "request (§3.4).",
+            {run_.cite(vote.seq)});
+    }
+
+    Decision wrong_append(const Record& sent) const {
+        const ServerView& view = view_at(sent);
+        const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
+        const Term own = view.term_at(previous);
+        if (view.role != Role::leader || view.term.value != sent.term || own == Term{}) return {};
+        // A snapshot's entries have only the terms that the trace suggests.
+        const auto snapshot = compacted_.find(sent.node);
+        if (snapshot != compacted_.end() && previous.value < snapshot->second) return {};
+        if (own.value == run_.detail(sent.seq, TraceDetail::prev_term)) return {};
+        return Statement{sent.seq}.add(
+            "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
+            "correct "
+            "leader names the term that the preceding entry has in its log (§3.5).",
+            {run_.cite(sent.seq), run_.state(sent.node, sent.seq)});
+    }
+
+    const Inquiry& run_;
+    NodeSet bad_disks_;  // a server that can't write may reject anything
+    std::map<NodeId, std::uint64_t> compacted_;
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;  // by follower and leader
+};
+
+}  // namespace
+
+Decision wrong_message(const Inquiry& run, Seq before) {
+    if (!run.sees({raft::Evidence::log, raft::Evidence::roles})) return {};
+    MessageReader reader(run);
+    for (Seq seq = 1; seq < before; ++seq)
+        if (Decision wrong = reader.read(run[seq])) return wrong;
+    return {};
+}
+
+}  // namespace whitewater::kv::decisions

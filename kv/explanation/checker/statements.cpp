@@ -1,0 +1,56 @@
+// Counts events again, and leaves single events and states to the ClaimChecker.
+#include "kv/explanation/checker/statements.hpp"
+
+#include <algorithm>
+
+#include "kv/explanation/checker/claim_checker.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+bool confirms(const sim::Trace& trace, const CitedEvent& cited) {
+    const sim::Seq sent = cited.event.record.msg;
+    const sim::Details details = trace.details_of(sent);
+    return !ClaimChecker(trace).problem(Claim{cited.event}) && trace.text_of(sent) == cited.words &&
+           std::equal(details.begin(), details.end(), cited.details.begin(), cited.details.end());
+}
+
+bool confirms(const sim::Trace& trace, const KnowledgeClaim& state) {
+    return !ClaimChecker(trace).problem(Claim{state});
+}
+
+bool confirms(const sim::Trace& trace, const EventCount& counted) {
+    std::uint64_t count = 0;
+    NodeSet peers;
+    Time begin;
+    Time end;
+    for (const sim::Record& each : trace.records) {
+        if (each.seq == counted.after) begin = each.time;
+        if (each.seq == counted.until) end = each.time;
+        if (each.seq <= counted.after || each.seq > counted.until) continue;
+        if (!counted.pattern.matches(trace, each)) continue;
+        ++count;
+        if (is_node(each.peer)) peers.insert(each.peer);
+    }
+    if (counted.until > trace.records.size() || end - begin != counted.span) return false;
+    if (count != counted.count || peers != counted.peers) return false;
+    return !counted.is_majority || configuration_at(trace, counted.until)
+                                       .is_met_by(peers | NodeSet::of(counted.pattern.node));
+}
+
+bool confirms(const sim::Trace& trace, const LastWords& words) {
+    return !trace.findings.empty() &&
+           trace.findings.front().sentence.find(words.text) != std::string::npos;
+}
+
+}  // namespace
+
+bool is_confirmed(const Statement& statement, const sim::Trace& trace) {
+    if (statement.seq == 0 || statement.seq > trace.records.size()) return false;
+    return std::all_of(statement.grounds.begin(), statement.grounds.end(), [&](const Ground& each) {
+        return std::visit([&](const auto& ground) { return confirms(trace, ground); }, each);
+    });
+}
+
+}  // namespace whitewater::kv

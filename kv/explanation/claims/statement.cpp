@@ -1,0 +1,177 @@
+// Matches patterns, and fills in the forms of statements.
+#include "kv/explanation/claims/statement.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/claims/requests.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+std::string append_phrase(std::uint64_t last, sim::Details details) {
+    if (details.is_empty())
+        return last == 0 ? "a heartbeat" : fmt::format("an append up to entry {}", last);
+    const std::uint64_t previous = details.find(TraceDetail::prev_index).value_or(0);
+    const std::uint64_t commit = details.find(TraceDetail::commit).value_or(0);
+    if (last == 0 && previous == 0) return fmt::format("a heartbeat with commit index {}", commit);
+    std::string text = "an empty append (";
+    if (last == previous + 1) text = fmt::format("an append of entry {} (", last);
+    if (last > previous + 1)
+        text = fmt::format("an append of entries {} to {} (", previous + 1, last);
+    if (previous != 0)
+        text += fmt::format("after entry {} of term {}, ", previous,
+                            details.find(TraceDetail::prev_term).value_or(0));
+    return text + fmt::format("commit index {})", commit);
+}
+
+std::string vote_phrase(const sim::Record& message, sim::Details details) {
+    const auto kind = static_cast<raft::MessageKind>(message.label);
+    const char* vote = kind < raft::MessageKind::pre_vote ? "vote" : "pre-vote";
+    if (!is_request(kind)) {
+        if (details.is_empty()) return fmt::format("a reply about a {}", vote);
+        return fmt::format("a {} {} in term {}", is_refusal(details) ? "refused" : "granted", vote,
+                           message.term);
+    }
+    std::string text = fmt::format("a request for a {} in term {}", vote, message.term);
+    if (const auto term = details.find(TraceDetail::last_term))
+        text += fmt::format(" (last entry {} of term {})", message.a, *term);
+    return text;
+}
+
+std::string field_of(const CitedEvent& cited, std::string_view field) {
+    const sim::Record& event = cited.event.record;
+    if (field == "node") return name_of(event.node);
+    if (field == "peer") return name_of(event.peer);
+    if (field == "index") return std::to_string(event.a);
+    if (field == "term") return std::to_string(event.term);
+    if (field == "time") return to_text(event.time);
+    if (field == "text") return '"' + cited.event.text + '"';
+    if (field == "request") return '"' + shortened(cited.event.request) + '"';
+    CHECK(field == "message");
+    return message_phrase(cited);
+}
+
+std::string field_of(const KnowledgeClaim& state, std::string_view field) {
+    if (field == "node") return name_of(state.node);
+    if (field == "commit") return std::to_string(state.committed.value);
+    if (field == "log") return log_phrase(state.log);
+    CHECK(field == "role");
+    if (state.role == raft::Role::leader)
+        return fmt::format("the leader of term {}", state.term.value);
+    return fmt::format("a {} in term {}", spaced(raft::name_of(state.role)), state.term.value);
+}
+
+std::string field_of(const EventCount& counted, std::string_view field) {
+    if (field == "node") return name_of(counted.pattern.node);
+    if (field == "peer") return name_of(counted.pattern.peer);
+    if (field == "index") return std::to_string(counted.pattern.min_index);
+    if (field == "span") return span_text(counted.span);
+    if (field == "servers") return list_of(counted.peers | NodeSet::of(counted.pattern.node));
+    CHECK(field == "times");
+    return counted.count == 1 ? "once" : fmt::format("{} times", counted.count);
+}
+
+std::string field_of(const LastWords& words, std::string_view /*field*/) {
+    return '"' + words.text + '"';
+}
+
+}  // namespace
+
+EventPattern EventPattern::where(std::uint64_t EventPattern::*field, std::uint64_t value) const {
+    EventPattern narrower = *this;
+    narrower.*field = value;
+    return narrower;
+}
+
+EventPattern EventPattern::with(NodeId other) const {
+    EventPattern narrower = *this;
+    narrower.peer = other;
+    return narrower;
+}
+
+EventPattern EventPattern::saying(Answer said) const {
+    EventPattern narrower = *this;
+    narrower.answer = said;
+    return narrower;
+}
+
+EventPattern EventPattern::in_term(std::uint64_t term) const {
+    return where(&EventPattern::min_term, term).where(&EventPattern::max_term, term);
+}
+
+EventPattern EventPattern::reaching(std::uint64_t index) const {
+    return where(&EventPattern::min_index, index);
+}
+
+bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) const {
+    if (event.kind != kind || (node != nobody && event.node != node)) return false;
+    if (peer != nobody && event.peer != peer) return false;
+    if (labels != 0 && (event.label >= 64 || (labels >> event.label & 1U) == 0)) return false;
+    if (operation != 0 && event.op.value != operation) return false;
+    if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
+    const sim::Details details = trace.details_of(event.msg);
+    if (answer != Answer::any &&
+        (!details.find(TraceDetail::outcome) || is_refusal(details) != (answer == Answer::no)))
+        return false;
+    return details.find(TraceDetail::commit).value_or(0) >= min_commit &&
+           details.find(TraceDetail::prev_index).value_or(0) < previous_below;
+}
+
+// A ground's number is one character, which goes on beyond '9'.
+Statement& Statement::add(const char* more, std::initializer_list<Ground> its_grounds) {
+    for (const char c : std::string_view(more))
+        form += form.ends_with('{') ? static_cast<char>(c + static_cast<int>(grounds.size())) : c;
+    for (const Ground& ground : its_grounds) grounds.push_back(ground);
+    return *this;
+}
+
+std::string message_phrase(const CitedEvent& message) {
+    using enum raft::MessageKind;
+    const sim::Record& event = message.event.record;
+    const sim::Details details{std::span(message.details)};
+    const auto kind = static_cast<raft::MessageKind>(event.label);
+    if (kind <= pre_vote_reply) return vote_phrase(event, details);
+    if (kind == append_entries) return append_phrase(event.a, details);
+    if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
+    if (kind == request) return fmt::format("the request \"{}\"", shortened(message.event.request));
+    if (kind == append_entries_reply && !details.is_empty()) {
+        if (is_refusal(details)) return "a rejection";
+        return event.a == 0 ? "a reply to a heartbeat"
+                            : fmt::format("an acknowledgment up to entry {}", event.a);
+    }
+    return fmt::format("the message \"{}\"", message.words.empty() ? spaced(raft::name_of(kind))
+                                                                   : shortened(message.words));
+}
+
+std::string words_of(const Statement& statement) {
+    std::string text;
+    std::string_view rest = statement.form;
+    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
+        const std::size_t close = rest.find('}', open);
+        const std::string_view field = rest.substr(open + 3, close - open - 3);
+        text += rest.substr(0, open);
+        text += std::visit([&](const auto& ground) { return field_of(ground, field); },
+                           statement.grounds.at(static_cast<std::size_t>(rest[open + 1] - '0')));
+        rest.remove_prefix(close + 1);
+    }
+    return text.append(rest);
+}
+
+std::vector<sim::Seq> events_in(const Statement& statement) {
+    std::vector<sim::Seq> events{statement.seq};
+    for (const Ground& ground : statement.grounds) {
+        const auto* cited = std::get_if<CitedEvent>(&ground);
+        if (cited == nullptr) continue;
+        const sim::Seq seq = cited->event.record.seq;
+        if (std::find(events.begin(), events.end(), seq) == events.end()) events.push_back(seq);
+    }
+    return events;
+}
+
+}  // namespace whitewater::kv

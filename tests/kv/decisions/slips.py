@@ -1,0 +1,120 @@
+"""The Python example with bugs that make it stall or panic.
+
+usage: slips.py CLASS
+"""
+import sys
+from unittest import mock
+
+import pipe
+
+with mock.patch("pipe.serve"):
+    from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, FOLLOWER, LEADER, REJECTED,
+                      REQUEST_VOTE_REPLY, Server)
+
+
+class Deaf(Server):
+    def receive(self, peer, m):
+        if self.id == 3:
+            return self.become(FOLLOWER)
+        super().receive(peer, m)
+
+
+class SendsOnce(Server):
+    """Its heartbeats name no entry, as those of etcd's raft, so no follower rejects them."""
+
+    def send_entries(self, peer):
+        if self.next_index[peer] <= len(self.log):
+            return super().send_entries(peer)
+        pipe.send(peer, APPEND_ENTRIES, term=self.term, index=0, prev_index=0, prev_term=0,
+                  entries=[], commit=self.commit_for(peer))
+
+    def commit_for(self, peer):
+        return min(self.commit_index, self.match_index[peer])
+
+    def append(self, kind, data):
+        # Only one append may be in flight.
+        self.next_index = {peer: index if index == self.match_index[peer] + 1 else 10**6
+                           for peer, index in self.next_index.items()}
+        super().append(kind, data)
+
+    def accept(self, m):
+        super().accept(m)
+        assert m.commit <= len(self.log), "commit out of range"
+        self.commit(m.commit)
+
+
+class CommitsForAll(SendsOnce):
+    def commit_for(self, peer):
+        return self.commit_index
+
+
+class NeverBacksUp(Server):
+    def update_progress(self, peer, m):
+        if m.accepted == ACCEPTED:
+            super().update_progress(peer, m)
+
+
+class RejectsAll(NeverBacksUp):
+    def answer_leader(self, peer, m):
+        self.become(FOLLOWER, leader=peer)
+        pipe.send(peer, APPEND_ENTRIES_REPLY, REJECTED, term=self.term)
+
+
+class ForgetsAFollower(Server):
+    def send_entries(self, peer):
+        if peer != 3:
+            super().send_entries(peer)
+
+    def tick(self):
+        return self.become(FOLLOWER) if self.id == 3 else super().tick()
+
+
+class NeverCommits(Server):
+    def advance_commit_index(self):
+        pass
+
+
+class OnlyLeaderCommits(Server):
+    def commit(self, index):
+        if self.role == LEADER:
+            super().commit(index)
+
+
+class NeverApplies(Server):
+    def commit(self, index):
+        self.commit_index = max(self.commit_index, index)
+
+
+class DropsWrites(Server):
+    def propose(self, id, command):
+        pipe.refuse(id, 0)
+
+
+class NeverStands(Server):
+    def tick(self):
+        self.become(FOLLOWER)
+
+
+class NeverVotes(Server):
+    def answer_candidate(self, peer, m):
+        pipe.send(peer, REQUEST_VOTE_REPLY, REJECTED, term=self.term)
+
+
+class NeverCounts(Server):
+    def count_vote(self, peer, m):
+        pass
+
+
+class PanicsAtAGap(Server):
+    def answer_leader(self, peer, m):
+        assert m.prev_index <= len(self.log), "a gap {0.node}"
+        super().answer_leader(peer, m)
+
+
+class PanicsAtRestart(Server):
+    def __init__(self, start):
+        assert not start.entries, "old entries"
+        super().__init__(start)
+
+
+pipe.serve(sys.argv[1], "1", globals()[sys.argv[1]])
