@@ -99,6 +99,11 @@ whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater}
 # On a terminal, the commands have colors and fit its width.
 whitewater_script(terminal tools COMMAND ${tests}/tools/terminal/check ${whitewater})
 
+# A project keeps its failures, and knows them by their causes.
+foreach(part File Memory Search)
+  whitewater_script(project/${part} tools COMMAND ${tests}/tools/project/check ${whitewater} ${part})
+endforeach()
+
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 

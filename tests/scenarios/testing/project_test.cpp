@@ -1,0 +1,63 @@
+// The tests of a C++ program honor whitewater.toml.
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "scenarios/testing/scenario_test.hpp"
+
+namespace whitewater::testing::project_test {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Each test gets a copy of the stored project, which keeps a failure of the bug no_dedup.
+class ProjectOfTests : public ::testing::Test {
+  protected:
+    void SetUp() override {
+        fs::remove_all(folder);
+        fs::copy(WHITEWATER_SOURCE_DIR "/tests/stored/project", folder, fs::copy_options::recursive);
+        ::setenv("WHITEWATER_PROJECT", file.c_str(), 1);
+        ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
+    }
+    void TearDown() override {
+        ::unsetenv("WHITEWATER_PROJECT");
+        ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
+        run_options().known.clear();
+        take_exemptions();
+        fs::remove_all(folder);
+    }
+    static std::string failure_of(const std::string& text) {
+        return first_real_failure(scenarios::parse(text, "text").value(), 1, 3, "project");
+    }
+
+    const fs::path folder = fs::path(::testing::TempDir()) /
+                            ::testing::UnitTest::GetInstance()->current_test_info()->name();
+    const fs::path file = folder / "whitewater.toml";
+    const std::string retries =
+        "nodes 3\nmutation no_dedup\nelect n1\ndrop reply from n1 to c1 for 100ms\n"
+        "c1 append x a -> ok\n";
+};
+
+TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
+    EXPECT_EQ(failure_of(retries), "");
+    EXPECT_NE(take_exemptions().find("failures/duplicate-write"), std::string::npos);
+    EXPECT_NE(failure_of("nodes 1\nexpect n1 is down\n"), "");
+    EXPECT_EQ(kept_failures(), "");
+    EXPECT_EQ(swarm().base.setup.mutation, "no_dedup");
+}
+
+TEST_F(ProjectOfTests, FailsForAKeptFailureThatIsNotKnown) {
+    std::ofstream(file) << "\n";
+    EXPECT_NE(kept_failures().find("exactly_once.executed_again"), std::string::npos);
+    EXPECT_NE(failure_of(retries), "");
+}
+
+TEST_F(ProjectOfTests, FailsEachTestIfItsFileHasAMistake) {
+    std::ofstream(file) << "\nsenarios = []\n";
+    EXPECT_NE(failure_of("wait 1s\n").find("whitewater.toml:2:1:"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace whitewater::testing::project_test
