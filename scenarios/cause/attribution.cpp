@@ -10,6 +10,24 @@ namespace {
 
 constexpr Rise rise_of_same{.factor = 2.5, .chance = 1e-4};
 constexpr Rise rise_of_similar{.factor = 1, .chance = 2e-3};
+constexpr Rise rise_of_extra{.factor = 2, .chance = 1e-4};
+
+// Removes the runs with an ingredient that has become common. A known bug counts a majority
+// wrongly, and 3 of its 60 runs happened to have a joint configuration. Now 30 of 90 have one, so
+// there is a second bug, which needs it.
+void remove_unusual(RunList& runs, const Cause& cause) {
+    std::map<std::string, std::uint64_t> extras;
+    for (const FailedRun* run : runs)
+        for (const std::string& name : extras_of(run->signs, cause)) extras[name] += run->count;
+    const std::uint64_t all = count_of(runs);
+    for (const auto& each : extras) {
+        const std::string& name = each.first;
+        const Rate before{cause.extras.contains(name) ? cause.extras.at(name) : 0, cause.rate.runs};
+        if (has_risen(before, {each.second, all}, rise_of_extra))
+            std::erase_if(runs,
+                          [&](const auto* run) { return run->signs.ingredients.contains(name); });
+    }
+}
 
 }  // namespace
 
@@ -29,10 +47,13 @@ std::map<const FailedRun*, std::size_t> attribute(const RunList& runs,
                 found.push_back(run);
         return found;
     };
-    // A rare cause may seem frequent until another one has taken its own runs, hence two rounds.
+    // A rare cause may seem frequent until another one has taken its own runs. So each chooses
+    // twice.
     for (int round = 0; round < 2; ++round)
         for (const std::size_t i : order) {
-            const RunList same = free_runs(known[i], Likeness::same);
+            std::erase_if(owners, [i](const auto& each) { return each.second == i; });
+            RunList same = free_runs(known[i], Likeness::same);
+            remove_unusual(same, known[i]);
             if (has_risen(known[i].rate, {count_of(same), total}, rise_of_same)) continue;
             for (const FailedRun* run : same) owners[run] = i;
         }

@@ -3,7 +3,8 @@
 // A run that lacks a feature of the cause is new at once. Other differences need numbers: 234 of
 // 236 stale reads of hashicorp/raft came from a leader, and two from a server that had just stepped
 // down. So such runs are new only if they are too frequent for the first search to have missed
-// them. Runs that don't differ at all are new if they have become several times as frequent.
+// them. Runs with all that the cause needs are new if they have become several times as frequent,
+// or if they share something that its runs seldom had.
 #pragma once
 
 #include <map>

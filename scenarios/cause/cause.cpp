@@ -13,11 +13,6 @@ namespace {
 // After fewer runs, some of a cause's features may be there by chance.
 constexpr std::uint64_t runs_to_trust_each_feature = 8;
 
-std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
-    return std::count_if(ingredients.begin(), ingredients.end(),
-                         [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
-}
-
 // Returns the number of those that decide which code runs.
 std::ptrdiff_t count_of_decisive(const Ingredients& ingredients) {
     return std::ssize(ingredients) - count_of_kind(ingredients, IngredientKind::circumstance);
@@ -35,6 +30,16 @@ Ingredients lacking(const Signs& run, const Cause& cause) {
     Ingredients missing = cause.needs;
     std::erase_if(missing, [&run](const auto& name) { return run.ingredients.contains(name); });
     return missing;
+}
+
+Ingredients extras_of(const Signs& run, const Cause& cause) {
+    Ingredients extras = run.ingredients;
+    std::erase_if(extras, [&cause](const std::string& name) {
+        const IngredientKind kind = kind_of_ingredient(name);
+        return cause.needs.contains(name) || kind == IngredientKind::option ||
+               kind == IngredientKind::default_option;
+    });
+    return extras;
 }
 
 Likeness likeness_of(const Signs& run, const Cause& cause) {
@@ -63,7 +68,8 @@ std::string to_json(const Cause& cause) {
                           {"companions", cause.companions},
                           {"needs", cause.needs},
                           {"runs", cause.rate.runs},
-                          {"of", cause.rate.of}});
+                          {"of", cause.rate.of},
+                          {"extras", cause.extras}});
 }
 
 Result<Cause> parse_cause(std::string_view text, const std::string& file) {
@@ -75,6 +81,8 @@ Result<Cause> parse_cause(std::string_view text, const std::string& file) {
         cause.rate = {count_in(json.at("runs")), count_in(json.at("of"))};
         if (cause.symptoms.empty()) throw std::invalid_argument("it has no symptom");
         if (cause.rate.runs > cause.rate.of) throw std::invalid_argument("'runs' is above 'of'");
+        for (const auto& each : json.at("extras").items())
+            cause.extras[each.key()] = std::min(count_in(each.value()), cause.rate.runs);
     });
     if (!errors.empty()) return errors;
     return cause;

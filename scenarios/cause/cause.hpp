@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
@@ -19,6 +20,8 @@ struct Cause {
     std::set<std::string> companions{};  // IDs that came with them, and may also come alone
     Ingredients needs{};                 // each of its runs had them, and so had the shrunk one
     Rate rate{};                         // in the search that found it
+    // How many of its runs had each feature or circumstance that it doesn't need.
+    std::map<std::string, std::uint64_t> extras{};
     friend bool operator==(const Cause&, const Cause&) = default;
 };
 
@@ -32,6 +35,9 @@ Likeness likeness_of(const Signs& run, const Cause& cause);
 
 // Returns what the cause needs, and the run lacks.
 Ingredients lacking(const Signs& run, const Cause& cause);
+
+// Returns the features and circumstances of the run that the cause doesn't need.
+Ingredients extras_of(const Signs& run, const Cause& cause);
 
 // Returns the cause as far as a single shrunk run shows it.
 Cause cause_of(const Signs& shrunk);

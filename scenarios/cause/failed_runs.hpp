@@ -33,27 +33,36 @@ class FailedRuns {
             if (relevant_.contains(name) || kind_of_ingredient(name) == IngredientKind::feature)
                 sort += ' ' + name;
         const RunId run = failed.run;
-        std::map<RunId, FailedRun>& alike = sorts_[{run.scenario, sort}];
-        if (const auto [earlier, is_new] = alike.emplace(run, std::move(failed)); !is_new)
-            ++earlier->second.count;
-        if (alike.size() <= enough) return true;
+        Sort& alike = sorts_[{run.scenario, sort}];
+        ++alike.count;
+        alike.first.emplace(run, std::move(failed));
         // The runs of shards come in any order.
-        const auto last = alike.extract(std::prev(alike.end()));
-        alike.rbegin()->second.count += last.mapped().count;
-        return last.key() != run;
+        if (alike.first.size() > enough) alike.first.erase(std::prev(alike.first.end()));
+        return alike.first.contains(run);
     }
 
+    // Returns the kept runs, of which each stands for an equal part of its sort.
     // The pointers are valid until the next call of add().
-    std::vector<const FailedRun*> all() const {
+    std::vector<const FailedRun*> all() {
         std::vector<const FailedRun*> runs;
-        for (const auto& sort : sorts_)
-            for (const auto& each : sort.second) runs.push_back(&each.second);
+        for (auto& [key, sort] : sorts_) {
+            std::uint64_t position = 0;
+            for (auto& [id, run] : sort.first) {
+                run.count = (sort.count + position++) / sort.first.size();
+                runs.push_back(&run);
+            }
+        }
         return runs;
     }
 
   private:
+    struct Sort {
+        std::map<RunId, FailedRun> first;
+        std::uint64_t count = 0;
+    };
+
     Ingredients relevant_;
-    std::map<std::pair<std::size_t, std::string>, std::map<RunId, FailedRun>> sorts_;
+    std::map<std::pair<std::size_t, std::string>, Sort> sorts_;
 };
 
 using RunList = std::vector<const FailedRun*>;

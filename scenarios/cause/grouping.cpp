@@ -67,6 +67,9 @@ void describe(CauseGroup& group) {
         cause.symptoms.insert(run->signs.symptom);
         cause.companions.insert(run->signs.later.begin(), run->signs.later.end());
     }
+    for (const FailedRun* run : group.runs)
+        for (const std::string& name : extras_of(run->signs, cause))
+            cause.extras[name] += run->count;
     // Some advice is so frequent that it comes before a few runs of any bug.
     for (const std::string& id : group.example->signs.earlier) {
         const auto has_it = [&id](const FailedRun* run) { return run->signs.earlier.contains(id); };

@@ -107,6 +107,11 @@ IngredientKind kind_of_ingredient(std::string_view name) {
     return row == nullptr ? IngredientKind::circumstance : row->kind;
 }
 
+std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
+    return std::count_if(ingredients.begin(), ingredients.end(),
+                         [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
+}
+
 std::string ingredient_words(std::string_view name) {
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
     if (name.starts_with("on ")) return fmt::format("a decision up{}", name);

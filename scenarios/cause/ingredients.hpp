@@ -30,6 +30,7 @@ enum class IngredientKind : std::uint8_t {
     circumstance,    // anything else; many runs have it by chance
 };
 IngredientKind kind_of_ingredient(std::string_view name);
+std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind);
 
 // Returns "a crash during a save".
 std::string ingredient_words(std::string_view name);

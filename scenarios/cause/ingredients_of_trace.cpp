@@ -129,7 +129,8 @@ class IngredientReader {
         note(server.term < last_term_led_ ? "in_old_term" : "in_latest_term");
         for (sim::Seq seq = first_.event; seq != 0; seq = event(seq).cause) {
             const sim::Record& cause = event(seq);
-            if (cause.kind == sim::Kind::timer_fired || cause.kind == sim::Kind::boot) return;
+            if (cause.kind == sim::Kind::timer_fired) return note("on timeout");
+            if (cause.kind == sim::Kind::boot) return note("on start");
             if (cause.kind != sim::Kind::deliver) continue;
             trigger_ = name_of(raft::MessageKind{cause.label});
             if (cause.term != 0 && cause.term < server.term) note("on_old_message");

@@ -48,7 +48,8 @@ TEST(Ingredients, AreWhatRaftWentThrough) {
              {"remove n3\nwait 1s\n", "members"},
              {"elect n2\n", "second_leader"}}) {
         EXPECT_TRUE(ingredients_in(steps).contains(name)) << steps;
-        EXPECT_FALSE(ingredients_in("c1 put x 1 -> ok\nwait 1s\ncrash n3\n").contains(name)) << name;
+        EXPECT_FALSE(ingredients_in("c1 put x 1 -> ok\nwait 1s\ncrash n3\n").contains(name))
+            << name;
     }
 }
 
@@ -94,7 +95,8 @@ class Causes : public ::testing::Test {
     std::deque<FailedRun> kept;
     RunList runs;
     int shrunk = 0;
-    const Cause snapshot_stall{{stall}, {}, {"snapshot", "restart"}, {20, 1'000}};
+    const Cause snapshot_stall{
+        {stall}, {}, {"snapshot", "restart"}, {20, 1'000}, {{"transfer", 15}}};
 };
 
 TEST_F(Causes, WithOneSymptomAreSplitByTheirFeatures) {
@@ -103,8 +105,9 @@ TEST_F(Causes, WithOneSymptomAreSplitByTheirFeatures) {
     add(4, {stall, {}, {}, {"snapshot", "learner"}});
     const std::vector<CauseGroup> found = groups();
     ASSERT_EQ(found.size(), 2U);
-    EXPECT_EQ(found[0].cause, (Cause{{stall}, {}, {"snapshot"}, {6}}));
-    EXPECT_EQ(found[1].cause, (Cause{{stall}, {}, {"transfer"}, {3}}));
+    EXPECT_EQ(found[0].cause,
+              (Cause{{stall}, {}, {"snapshot"}, {6}, {{"learner", 6}, {"restart", 2}}}));
+    EXPECT_EQ(found[1].cause, (Cause{{stall}, {}, {"transfer"}, {3}, {{"learner", 3}}}));
     EXPECT_EQ(shrunk, 2);
 }
 
@@ -141,7 +144,17 @@ TEST_F(Causes, ThatAreKnownExplainOnlyAFewRunsInOtherCircumstances) {
 TEST_F(Causes, ThatAreKnownDoNotExplainManyMoreRuns) {
     add(80, {stall, {}, {}, {"snapshot", "restart"}});
     EXPECT_EQ(new_runs({snapshot_stall}), 80U);
-    EXPECT_EQ(new_runs({snapshot_stall, {{stall}, {}, {"snapshot"}, {80, 1'000}}}), 0U);
+    EXPECT_EQ(
+        new_runs({snapshot_stall, {{stall}, {}, {"snapshot"}, {80, 1'000}, {{"restart", 80}}}}),
+        0U);
+}
+
+TEST_F(Causes, ThatAreKnownDoNotExplainManyRunsWithAFeatureThatTheyNeverHad) {
+    add(15, {stall, {}, {}, {"snapshot", "restart", "transfer"}});
+    add(3, {stall, {}, {}, {"snapshot", "restart", "joint"}});
+    EXPECT_EQ(new_runs({snapshot_stall}), 0U);
+    add(17, {stall, {}, {}, {"snapshot", "restart", "joint"}});
+    EXPECT_EQ(new_runs({snapshot_stall}), 20U);
 }
 
 TEST(FailedRuns, AreAllCountedButOnlyTheFirstOfEachSortAreKept) {
@@ -162,11 +175,12 @@ TEST(SameCauseExecutor, LetsOtherSymptomsAndKnownCausesPass) {
     const std::string id = run_here(failing(""), {}).findings.at(0).id;
     SameCauseExecutor executor(inner, nullptr, {{{id}, {}, {"command"}}});
     std::vector<bool> fails;
-    executor.run({failing(""), failing("", "n2"), failing("c1 put x 1 -> ok\n"), failing("wait 1s\n")},
-                 {}, [&fails](const RunResult& result) {
-                     fails.push_back(!result.findings.empty());
-                     return true;
-                 });
+    executor.run(
+        {failing(""), failing("", "n2"), failing("c1 put x 1 -> ok\n"), failing("wait 1s\n")}, {},
+        [&fails](const RunResult& result) {
+            fails.push_back(!result.findings.empty());
+            return true;
+        });
     EXPECT_EQ(fails, (std::vector<bool>{true, false, false, true}));
 }
 

@@ -51,7 +51,7 @@ class Summary {
 
     const Plan& plan() const { return plan_; }
     // Returns those that were added with their folder.
-    scenarios::RunList failed_runs() const { return failed_runs_.all(); }
+    scenarios::RunList failed_runs() { return failed_runs_.all(); }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }

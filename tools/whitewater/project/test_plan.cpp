@@ -151,7 +151,7 @@ class TestPlanner {
 
     // Standard output may be JSON, so the build prints to standard error.
     bool build() const {
-        print_err("{}\n", project_.build.text);
+        print_err_lines(project_.build.text + "\n");
         const std::string script = fmt::format("export {}; exec >&2 </dev/null; set -e\n{}",
                                                variables_of_builds(), project_.build.text);
         return std::system(script.c_str()) == 0;

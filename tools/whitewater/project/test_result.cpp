@@ -52,9 +52,15 @@ ListedFailure entry_for(const KeptFailure& kept, Status status) {
 std::string difference_to(const LivingExample& kept, const FoundCause& found) {
     const scenarios::Ingredients missing = lacking(found.example->signs, kept.cause);
     const std::string name = name_of_kept(*kept.kept);
-    if (missing.empty())
-        return fmt::format("It looks like {}, but that failed only {} of {} runs.", name,
-                           kept.cause.rate.runs, kept.cause.rate.of);
+    if (missing.empty()) {
+        for (const std::string& extra : extras_of({.ingredients = found.cause.needs}, kept.cause))
+            if (!kept.cause.extras.contains(extra) ||
+                kept.cause.extras.at(extra) * 2 < kept.cause.rate.runs)
+                return fmt::format("Unlike {}, it always has {}.", name,
+                                   scenarios::ingredient_words(extra));
+        return fmt::format("It resembles {}, which had {} of {} runs.", name, kept.cause.rate.runs,
+                           kept.cause.rate.of);
+    }
     const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
         return scenarios::kind_of_ingredient(a) < scenarios::kind_of_ingredient(b);
     });
@@ -112,7 +118,7 @@ class FailureSorter {
             save_cause(found[i]);
             ListedFailure& entry = entries_[i];
             entry.status = Status::is_new;
-            entry.command.clear();  // the report has it
+            entry.command = runs_.command_for(found[i].example->run);
             if (const LivingExample* kept = nearest_kept(found[i].example->signs))
                 entry.notes.push_back(difference_to(*kept, found[i]));
         }

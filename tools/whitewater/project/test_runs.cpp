@@ -199,14 +199,19 @@ void TestRuns::settle(const scenarios::FailedRun& failed, const KeptFailure* own
 void TestRuns::count_in_summary(RunRecord record, const KeptFailure* owner) {
     const RunId run = record.run;
     if (owner != nullptr && owner->entry) excuse_as_known(record.result, *owner);
-    if (run.scenario >= first_search_) {
-        Plan search = test_.search;
-        search.options = options_of(run);
-        return summary_.add(record, Words{command_to_repeat(search, {run.seed, 0})});
-    }
-    const std::string file = scenario_of(run).source.file;
-    summary_.add(run.scenario, record.result,
-                 {command_to_run(test_.options, file, {run.seed, run.seed})});
+    const Words leads{command_for(run)};
+    if (run.scenario >= first_search_)
+        summary_.add(record, leads);
+    else
+        summary_.add(run.scenario, record.result, leads);
+}
+
+std::string TestRuns::command_for(const RunId& run) const {
+    if (run.scenario < first_search_)
+        return command_to_run(test_.options, scenario_of(run).source.file, {run.seed, run.seed});
+    Plan search = test_.search;
+    search.options = options_of(run);
+    return command_to_repeat(search, {run.seed, 0});
 }
 
 Scenario TestRuns::scenario_of(const RunId& run) const {

@@ -35,13 +35,14 @@ class TestRuns {
     const std::vector<const scenarios::KeptFailure*>& gone() const { return gone_; }
     std::uint64_t count() const { return count_; }
 
-    scenarios::RunList waiting() const { return failed_.all(); }
+    scenarios::RunList waiting() { return failed_.all(); }
     // Counts a waiting run. `owner` has its cause, and is null if that is new.
     void settle(const scenarios::FailedRun& failed, const scenarios::KeptFailure* owner);
 
     // These return how to repeat a waiting run.
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
+    std::string command_for(const RunId& run) const;
 
   private:
     void retry(const scenarios::KeptFailure& kept, std::size_t position);

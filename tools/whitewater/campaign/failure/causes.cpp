@@ -19,12 +19,6 @@ bool is_saved_by_id(const FailedRun& run, const Summary& summary) {
     return !run.campaign.empty() && summary.total().failures.at(run.finding.id).first == run.run;
 }
 
-std::ptrdiff_t count_of_features(const Ingredients& all) {
-    return std::count_if(all.begin(), all.end(), [](const std::string& name) {
-        return scenarios::kind_of_ingredient(name) == scenarios::IngredientKind::feature;
-    });
-}
-
 // Returns nullopt if the folder has no shrunk run with this symptom.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
@@ -52,7 +46,8 @@ std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summ
                                     const ExampleFolder& folder_of) {
     const auto rank = [&summary](const FailedRun* run) {
         return std::tuple(!is_saved_by_id(*run, summary), urgency_of(run->finding),
-                          count_of_features(run->signs.ingredients), run->run);
+                          count_of_kind(run->signs.ingredients, scenarios::IngredientKind::feature),
+                          run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
     for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
