@@ -15,7 +15,7 @@ struct FailedRun {
     RunId run{};
     Finding finding{};  // that sets the verdict
     Signs signs{};
-    std::string campaign{};   // its folder
+    std::string folder{};     // that it has, or would have as an example; may be empty
     std::uint64_t count = 1;  // of the runs that it stands for
 };
 

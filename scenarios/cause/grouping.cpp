@@ -14,6 +14,9 @@ constexpr std::size_t most_causes_per_symptom = 5;
 // chance.
 constexpr std::size_t runs_to_trust_a_default = 16;
 
+// No bug needs more. If more are left, the shrinker has reached its limit before it got to them.
+constexpr std::ptrdiff_t most_needed_options = 3;
+
 bool has_ingredient(const FailedRun* run, const std::string& name) {
     return run->signs.ingredients.contains(name);
 }
@@ -67,6 +70,10 @@ void describe(CauseGroup& group) {
         cause.symptoms.insert(run->signs.symptom);
         cause.companions.insert(run->signs.later.begin(), run->signs.later.end());
     }
+    if (count_of_kind(cause.needs, IngredientKind::option) > most_needed_options)
+        std::erase_if(cause.needs, [](const std::string& name) {
+            return kind_of_ingredient(name) == IngredientKind::option;
+        });
     for (const FailedRun* run : group.runs)
         for (const std::string& name : extras_of(run->signs, cause))
             cause.extras[name] += run->count;

@@ -46,9 +46,9 @@ constexpr auto ingredient_rows = [] {
         {"late_message", circumstance, "a held or delayed message"},
         {"conflict", circumstance, "removed entries"},
         {"second_leader", circumstance, "a second election"},
-        {"lost_message", circumstance, "a lost message"},
         // The rest only tells causes apart.
         {"command", circumstance, "a command"},
+        {"lost_message", circumstance, "a lost message"},
         {"reordered_message", circumstance, "a reordered message"},
         {"old_message", circumstance, "a message of an old term"},
         {"on_old_message", circumstance, "a decision upon a message of an old term"},

@@ -48,7 +48,9 @@ bool is_broken_rule(const std::string& symptom) {
 
 Signs signs_of(const RunResult& result, Ingredients ingredients) {
     const Finding& first = first_finding(result);
-    Signs signs{.symptom = symptom_of(first.id), .ingredients = std::move(ingredients)};
+    Signs signs{.symptom = symptom_of(first.id),
+                .ingredients = std::move(ingredients),
+                .events = result.figures.records};
     for (const Finding& each : result.advice)
         if (each.id != first.id && each.event <= first.event && may_lead_to(each, first))
             signs.earlier.insert(each.id);

@@ -16,6 +16,7 @@ struct Signs {
     std::set<std::string> earlier{};  // the IDs of related advice before the first finding
     std::set<std::string> later{};    // those of the hazards that followed from it
     Ingredients ingredients{};
+    std::uint64_t events = 0;  // of the run; a short one is quick to shrink
 };
 
 // Returns the earliest finding that can have led to the one that sets the verdict.

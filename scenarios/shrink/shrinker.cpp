@@ -99,6 +99,10 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
     write_phase(0);
+    // Each run of a stall simulates a minute, so its shrinking often ends at the limit. An option
+    // that is left then would look like a part of the cause, so the options go first.
+    while (adopt_first(with_fewer_options(draft()), 1)) {
+    }
     // The run still has many faults that can take the place of these.
     while (adopt_first(with_everyday_causes(draft()), few_seeds)) {
     }

@@ -13,6 +13,8 @@ namespace whitewater::scenarios {
 
 // Fewer servers, fewer clients. An odd number of servers is simpler than the even one below it.
 std::vector<Draft> with_fewer_machines(const Draft& draft);
+// The defaults of all options of the adapter, and of each one.
+std::vector<Draft> with_fewer_options(const Draft& draft);
 // The default of each setting that has another value.
 std::vector<Draft> with_default_settings(const Draft& draft);
 // Faults without options and with fewer nodes, loads with less variety.

@@ -90,6 +90,14 @@ std::vector<Draft> with_fewer_machines(const Draft& draft) {
     return drafts;
 }
 
+std::vector<Draft> with_fewer_options(const Draft& draft) {
+    std::vector<Draft> drafts;
+    if (draft.setup.options.size() > 1) drafts.emplace_back(draft).setup.options.clear();
+    for (const auto& each : draft.setup.options)
+        drafts.emplace_back(draft).setup.options.erase(each.first);
+    return drafts;
+}
+
 std::vector<Draft> with_default_settings(const Draft& draft) {
     std::vector<Draft> drafts;
     const SettingRows& defaults = setting_rows();
@@ -99,8 +107,7 @@ std::vector<Draft> with_default_settings(const Draft& draft) {
         copy_value(defaults[i], setting_rows(setup)[i]);
         if (setup != draft.setup) drafts.emplace_back(draft).setup = setup;
     }
-    for (const auto& option : draft.setup.options)
-        drafts.emplace_back(draft).setup.options.erase(option.first);
+    for (Draft& each : with_fewer_options(draft)) drafts.push_back(std::move(each));
     if (draft.setup.seed != Setup().seed) drafts.emplace_back(draft).setup.seed = Setup().seed;
     return drafts;
 }

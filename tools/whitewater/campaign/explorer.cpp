@@ -106,7 +106,7 @@ struct Explorer {
     // A second cause with the same ID gets a folder, too.
     void tell_causes_apart() {
         const auto folder_of = [this](const scenarios::FailedRun& failed) {
-            FailureFolder example = folder_in_campaign(failed, summary);
+            FailureFolder example(failed.folder);
             const bool is_first = example.path() == folder.failure(failed.finding.id).path();
             if (is_first || example.has(failure_files::shrunk) || !progress.is_complete(plan))
                 return example;

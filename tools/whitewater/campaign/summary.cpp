@@ -28,8 +28,13 @@ bool Summary::add(std::size_t scenario, const RunResult& result, const Words& le
 void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
     if (!record.has_failed()) return add(record, Words());
     const scenarios::Finding& finding = record.result.findings.front();
-    add(record, Words{command_to_repeat(plan_, record.run), folder.failure(finding.id).path()});
-    failed_runs_.add({record.run, finding, record.signs, folder.path()});
+    std::string path = folder.failure(finding.id).path();
+    add(record, Words{command_to_repeat(plan_, record.run), path});
+    // The folder of the ID belongs to the shard's first run with it.
+    if (!taken_folders_.insert(path).second)
+        path += fmt::format("-seed-{}", record.run.seed) +
+                (record.run.scenario == 0 ? "" : fmt::format("-{}", record.run.scenario));
+    failed_runs_.add({record.run, finding, record.signs, path});
 }
 
 void Summary::add(const RunRecord& record, const Words& leads) {

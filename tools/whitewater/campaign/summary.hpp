@@ -113,6 +113,7 @@ class Summary {
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
     std::map<RunId, Words> leads_;                                          // of the first failures
     scenarios::FailedRuns failed_runs_;
+    std::set<std::string> taken_folders_;
     std::optional<std::vector<ListedFailure>> causes_;
     std::vector<Problem> others_;
     std::optional<Problem> gap_;

@@ -99,7 +99,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     if (!missing.empty())
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
-    const auto folder_of = [&summary](const auto& run) { return folder_in_campaign(run, summary); };
+    const auto folder_of = [](const auto& run) { return FailureFolder(run.folder); };
     summary.list_causes(
         listed_causes(find_causes(summary.failed_runs(), summary, folder_of), summary));
     const std::string html_file = text_of(parsed, "html");

@@ -142,9 +142,7 @@ void TestRuns::run_scenarios() {
         return Next::run;
     };
     const ScenarioTask task{.options = run_options(test_.options), .has_ingredients = true};
-    carry_out({work, task_of(all, task), [this](const RunId& run) { return scenario_of(run); },
-               take, [](const Activity&) {}},
-              test_.options, summary_);
+    run_part({work, task_of(all, task), {}, take, {}}, test_.options);
 }
 
 void TestRuns::search(std::size_t position, std::optional<Duration> lasting) {
@@ -169,16 +167,17 @@ void TestRuns::search(std::size_t position, std::optional<Duration> lasting) {
                       plan_.name_of_scenario(position));
         return Next::run;
     };
-    carry_out({{{0, 0, plan.size() - 1}},
-               runs.task(),
-               [this](const RunId& run) { return scenario_of(run); },
-               take,
-               [](const Activity&) {},
-               [&](RunId number) {
-                   return RunId{plan.at(number.seed).seed, position};
-               }},
-              options, summary_);
-    if (options.crew) options.crew->set_task({});  // its task refers to `runs`
+    const auto run_of = [&](RunId number) { return RunId{plan.at(number.seed).seed, position}; };
+    run_part({{{0, 0, plan.size() - 1}}, runs.task(), {}, take, {}, run_of}, options);
+}
+
+// Fills in what the parts have in common, and runs this one.
+void TestRuns::run_part(Campaign part, const SimulationOptions& options) {
+    part.scenario_of = [this](const RunId& run) { return scenario_of(run); };
+    part.show_progress = [](const Activity&) {};
+    part.patience = std::chrono::minutes(1);
+    carry_out(part, options, summary_);
+    if (options.crew) options.crew->set_task({});  // it refers to variables of the caller
 }
 
 void TestRuns::hold(const RunRecord& record) {

@@ -48,6 +48,7 @@ class TestRuns {
     void retry(const scenarios::KeptFailure& kept, std::size_t position);
     void run_scenarios();
     void search(std::size_t position, std::optional<Duration> lasting);
+    void run_part(Campaign part, const SimulationOptions& options);
     void hold(const RunRecord& record);
     void count_in_summary(RunRecord record, const scenarios::KeptFailure* owner);
     void show_progress(double done, const std::string& part);

@@ -14,11 +14,6 @@ using scenarios::Ingredients;
 
 namespace {
 
-// A campaign saves the first run with each ID as soon as it has failed.
-bool is_saved_by_id(const FailedRun& run, const Summary& summary) {
-    return !run.campaign.empty() && summary.total().failures.at(run.finding.id).first == run.run;
-}
-
 // Returns nullopt if the folder has no shrunk run with this symptom.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
@@ -45,8 +40,11 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
 std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
                                     const ExampleFolder& folder_of) {
     const auto rank = [&summary](const FailedRun* run) {
-        return std::tuple(!is_saved_by_id(*run, summary), urgency_of(run->finding),
-                          count_of_kind(run->signs.ingredients, scenarios::IngredientKind::feature),
+        const bool is_saved = !run->folder.empty() && FailureFolder(run->folder).has(".");
+        // Of the examples of several shards, this is the one that a single machine would have.
+        const bool is_first =
+            is_saved && summary.total().failures.at(run->finding.id).first == run->run;
+        return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
                           run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
@@ -64,13 +62,6 @@ std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summ
         causes.push_back({group, folders.at(group.example)});
     }
     return causes;
-}
-
-FailureFolder folder_in_campaign(const FailedRun& run, const Summary& summary) {
-    const std::string path = scenarios::failure_in(run.campaign, run.finding.id).path();
-    if (is_saved_by_id(run, summary)) return FailureFolder(path);
-    const std::string scenario = run.run.scenario == 0 ? "" : fmt::format("-{}", run.run.scenario);
-    return FailureFolder(fmt::format("{}-seed-{}{}", path, run.run.seed, scenario));
 }
 
 void save_cause(const FoundCause& found) {

@@ -16,13 +16,10 @@ struct FoundCause : scenarios::CauseGroup {
 // Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
 using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 
-// Takes the gravest runs as examples, and of those the ones with the fewest features. A run with
-// a folder in the summary's campaign goes first.
+// Takes the gravest runs as examples, and of those the shortest. A run with
+// a folder goes first.
 std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
                                     const ExampleFolder& folder_of);
-
-// Returns the folder that a run has in its campaign, or would have.
-FailureFolder folder_in_campaign(const scenarios::FailedRun& run, const Summary& summary);
 
 // Saves the cause in its folder, from where `keep` takes it.
 void save_cause(const FoundCause& found);

@@ -100,7 +100,8 @@ Json json_of_signs(const scenarios::Signs& signs) {
     return {{"symptom", signs.symptom},
             {"earlier", signs.earlier},
             {"later", signs.later},
-            {"ingredients", signs.ingredients}};
+            {"ingredients", signs.ingredients},
+            {"events", signs.events}};
 }
 
 // An older record has only the ID.
@@ -111,6 +112,7 @@ scenarios::Signs signs_in(const Json& json, const std::string& id) {
     json["signs"].at("earlier").get_to(signs.earlier);
     json["signs"].at("later").get_to(signs.later);
     json["signs"].at("ingredients").get_to(signs.ingredients);
+    signs.events = count_in(json["signs"].at("events"));
     return signs;
 }
 
