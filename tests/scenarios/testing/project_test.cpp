@@ -17,7 +17,8 @@ class ProjectOfTests : public ::testing::Test {
   protected:
     void SetUp() override {
         fs::remove_all(folder);
-        fs::copy(WHITEWATER_SOURCE_DIR "/tests/stored/project", folder, fs::copy_options::recursive);
+        fs::copy(WHITEWATER_SOURCE_DIR "/tests/stored/project", folder,
+                 fs::copy_options::recursive);
         ::setenv("WHITEWATER_PROJECT", file.c_str(), 1);
         ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
     }

@@ -46,8 +46,8 @@ Json source_in_project(const scenarios::Project& project, const std::string& fol
         std::filesystem::proximate(project.path_of("."), std::filesystem::absolute(folder))
             .string();
     json["needs"] = Words{scenarios::project_file};
-for (const scenarios::ProjectValue& path : {project.raft, project.source})
- if (path && !path.text.starts_with('@')) json["needs"].push_back(path.text);
+    for (const scenarios::ProjectValue& path : {project.raft, project.source})
+        if (path && !path.text.starts_with('@')) json["needs"].push_back(path.text);
     return json;
 }
 
