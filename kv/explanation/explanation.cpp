@@ -64,7 +64,11 @@ std::string decision_in(const Step& step) {
             // Advice says why it was harmless at that moment. Harm may have followed since.
             text += violation->sentence.substr(0, violation->sentence.find(" That is harmless"));
             text += text.ends_with('.') ? " " : ". ";
-            rule = fmt::format("The rule: {}. ", raft::check_row(*check).meaning);
+            std::string_view meaning = raft::check_row(*check).meaning;
+            // The words before a colon are about the check, and not about Raft.
+            if (const std::size_t colon = meaning.find(": "); colon != std::string_view::npos)
+                meaning.remove_prefix(colon + 2);
+            rule = fmt::format("In a correct Raft, {}. ", meaning);
         } else if (message != nullptr) {
             const sim::Record& sent = message->sent;
             input = fmt::format("{} had received {} from {}. {}", name_of(sent.peer),
@@ -170,6 +174,13 @@ void drop_circumstances(std::vector<Step>& steps, const sim::Record& decision) {
     std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
 }
 
+bool names_a_message(const std::vector<Step>& steps, sim::Seq event) {
+    for (const Step& step : steps)
+        for (const Claim& claim : step.claims)
+            if (std::holds_alternative<MessageClaim>(claim) && seq_of(step) == event) return true;
+    return false;
+}
+
 void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.cause = decision.seq;
     explanation.is_decision = true;
@@ -192,8 +203,11 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
     std::vector<Step> steps = ExplanationBuilder(index, detected).build();
     const raft::Violation* grave = first_grave(detected.findings);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
-    const decisions::Decision decision =
-        unreported_decision({trace, index, detected.findings}, explanation);
+    const decisions::Inquiry run(trace, index, detected.findings);
+    if (explanation.is_decision && !names_a_message(steps, explanation.cause))
+        if (const Statement input = run.occasion_of(explanation.cause); is_confirmed(input, trace))
+            explanation.decision.insert(0, words_of(input));
+    const decisions::Decision decision = unreported_decision(run, explanation);
     if (decision && !is_confirmed(*decision, trace)) {
         explanation.refuted.push_back("the trace does not confirm this: " + words_of(*decision));
     } else if (decision) {

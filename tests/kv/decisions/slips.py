@@ -105,6 +105,14 @@ class NeverCounts(Server):
         pass
 
 
+class StaysLeader(Server):
+    def receive(self, peer, m):
+        if self.role == LEADER and m.kind == APPEND_ENTRIES and m.term > self.term:
+            self.term, self.voted_for = m.term, 0
+            return pipe.save(self.term, self.voted_for)
+        super().receive(peer, m)
+
+
 class PanicsAtAGap(Server):
     def answer_leader(self, peer, m):
         assert m.prev_index <= len(self.log), "a gap {0.node}"

@@ -50,6 +50,13 @@ Seq Inquiry::first_majority(const EventPattern& arrivals, Seq after) const {
     return counts_majorities && index_.members(seq) == members ? seq : 0;
 }
 
+Seq Inquiry::input_behind(Seq seq) const {
+    const NodeId server = index_.event(seq).node;
+    for (; seq != 0 && index_.event(seq).node == server; seq = index_.event(seq).cause)
+        if (of_kind(Kind::deliver, Kind::timer_fired, Kind::boot)(index_.event(seq))) return seq;
+    return 0;
+}
+
 std::uint64_t Inquiry::detail(Seq seq, TraceDetail key) const {
     return index_.details(index_.event(seq).msg).find(key).value_or(0);
 }
@@ -83,6 +90,15 @@ EventCount Inquiry::count(const EventPattern& pattern, Seq after, Seq until) con
         if (is_node(index_.event(seq).peer)) counted.peers.insert(index_.event(seq).peer);
     }
     return counted;
+}
+
+Statement Inquiry::occasion_of(Seq seq) const {
+    const Record& input = index_.event(input_behind(seq));
+    if (input.seq == 0 || !is_node(input.node)) return {};
+    const char* form = "At {0.time}, {0.node} had received {0.message} from {0.peer}. ";
+    if (input.kind == Kind::boot) form = "At {0.time}, {0.node} had started from its disk. ";
+    if (input.kind == Kind::timer_fired) form = "At {0.time}, {0.node}'s timer had fired. ";
+    return Statement{seq}.add(form, {cite(input.seq)});
 }
 
 Statement Inquiry::on_arrival(Seq arrival) const {

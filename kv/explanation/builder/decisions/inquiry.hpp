@@ -39,6 +39,9 @@ class Inquiry {
     // Returns the first arrival after `after` with which the senders and the receiver are a
     // majority. That is `after` if the receiver alone is one. REQUIRES: it is the receiver's event.
     Seq first_majority(const EventPattern& arrivals, Seq after) const;
+    // Returns the arrival, timer, or start that led to the server's event, perhaps over writes to
+    // its disk; 0 if there is none.
+    Seq input_behind(Seq seq) const;
     // Returns a detail of the event's message; 0 if there is none.
     std::uint64_t detail(Seq seq, TraceDetail key) const;
 
@@ -54,6 +57,8 @@ class Inquiry {
 
     // Returns the beginning of a statement: "n2, a follower in term 1, received ... from n1."
     Statement on_arrival(Seq arrival) const;
+    // Returns a sentence about input_behind(seq), with a space after it; or an empty statement.
+    Statement occasion_of(Seq seq) const;
 
   private:
     const sim::Trace& trace_;

@@ -71,13 +71,13 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                 said.add(" It had asked at {0.time}, and was no candidate when the answer came.",
                          {run.cite(begin)});
         }
-        said.add(is_real
-                     ? " It had the votes of a majority ({0.servers}), but never acted as leader "
-                       "in the next {1.span}. A correct candidate waits for the votes, leads "
-                       "once it has a majority, and appends an entry (§3.4)."
-                     : " It had the pre-votes of a majority ({0.servers}), but never began the "
-                       "real election in the next {1.span}. A correct server waits for the "
-                       "pre-votes, and with a majority votes for itself in a new term (§9.6).",
+        said.add(is_real ? " It had the votes of a majority ({0.servers}), but never showed the "
+                           "role of leader "
+                           "in the next {1.span}. A correct candidate waits for the votes, leads "
+                           "once it has a majority, and appends an entry (§3.4)."
+                         : " It had the pre-votes of a majority ({0.servers}), but never began the "
+                           "real election in the next {1.span}. A correct server waits for the "
+                           "pre-votes, and with a majority votes for itself in a new term (§9.6).",
                  {run.majority(votes, begin, won), run.never(success, won)});
         return stall.blame(said);
     }

@@ -108,9 +108,10 @@ const char* duty_at(const Inquiry& run, const Record& event) {
         return "goes on with what waited for the write, and applies each committed entry once";
     if (event.kind != Kind::timer_fired) return "carries out a request or refuses it";
     return run.index().server(event.node, event.seq).role == Role::leader
-               ? "sends the heartbeats that are due, and waits for its next input"
-               : "starts an election if one is due, saves a new term and vote, and waits for its "
-                 "next input";
+               ? "sends the heartbeats that are due, answers each pending call, and then comes to "
+                 "rest"
+               : "starts an election if one is due, saves a new term and vote, answers each "
+                 "pending call, and then comes to rest";
 }
 
 // Returns the administrator's last request for a transfer or for other members; 0 if there is none.
@@ -179,7 +180,8 @@ Decision failed_call(const Inquiry& run, const Record& event, const LastWords& w
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
         return {};
     const Ground state = run.state(event.node, event.seq);
-    Statement said{event.seq};
+    Statement said = event.kind == Kind::sync_done ? run.occasion_of(event.seq) : Statement{};
+    said.seq = event.seq;
     if (event.kind == Kind::deliver)
         said = run.on_arrival(event.seq).add(" It failed on that message");
     else if (run[event.cause].kind == Kind::deliver && !is_input)
@@ -212,7 +214,9 @@ bool had_bad_disk(const Inquiry& run, NodeId server) {
 Decision decision_behind_stop(const Inquiry& run) {
     const sim::TraceFinding& finding = *run.index().finding();
     const std::string& name = finding.name;
-    if (name != "exit" && name != "failure" && name != "exception") return {};
+    if (name != "exit" && name != "failure" && name != "exception" &&
+        finding.id != "adapter.receiver")
+        return {};
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))
@@ -220,11 +224,12 @@ Decision decision_behind_stop(const Inquiry& run) {
     const LastWords words = last_words(finding);
     if (has_kind(event, TraceKind::requested))
         return Statement{event.seq}.add(
-            "The administrator asked the leader for {0.text}, and the Raft failed at once with "
-            "{1.words}. A correct leader carries out such a request or refuses it.",
+            "The administrator asked for {0.text}, and the Raft failed at once with "
+            "{1.words}. A correct server carries out such a request or refuses it.",
             {run.cite(event.seq), words});
     if (had_bad_disk(run, event.node)) return {};
-    if (event.kind == Kind::boot) return failed_start(run, event, words);
+    const Record& input = run[run.input_behind(event.seq)];
+    if (input.kind == Kind::boot) return failed_start(run, input, words);
     if (!run.index().server(event.node, event.seq).is_up || !run.sees({raft::Evidence::log}))
         return {};
     return failed_call(run, event, words);

@@ -20,6 +20,7 @@ class MessageReader {
         if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::snapshot_loaded)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::appended)) return wrong_acceptance(event);
+        if (run_.index().is_election(event.seq)) return unheeded_leader(event);
         const auto kind = static_cast<MessageKind>(event.label);
         if (event.kind == Kind::deliver && kind == append_entries && !must_accept(event))
             ++may_reject_[{event.node, event.peer}];
@@ -91,6 +92,21 @@ class MessageReader {
                 " It appended entry {0.index}, although its log {1.log}. A correct follower "
                 "rejects an append unless it has the entry before it, with the same term (§3.5).",
                 {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)});
+    }
+
+    // A leader that adopts a later term but keeps its role looks as if it had won that term.
+    Decision unheeded_leader(const Record& role) const {
+        const Record& arrival = run_[run_.input_behind(role.seq)];
+        const auto appends = gets(role.node, append_entries).labeled(install_snapshot);
+        if (!appends.in_term(role.term).matches(run_.trace(), arrival)) return {};
+        if (run_.last(does(role.node, TraceKind::voted).with(role.node).in_term(role.term)) != 0)
+            return {};
+        return run_.on_arrival(arrival.seq)
+            .add(
+                " That message had term {0.term}, and {0.node} went on as a leader of that term. A "
+                "correct server becomes a follower when it hears from the leader of a later term "
+                "(§3.3).",
+                {run_.cite(role.seq)});
     }
 
     Decision unasked_vote(const Record& vote) const {
