@@ -95,9 +95,9 @@ EventCount Inquiry::count(const EventPattern& pattern, Seq after, Seq until) con
 Statement Inquiry::occasion_of(Seq seq) const {
     const Record& input = index_.event(input_behind(seq));
     if (input.seq == 0 || !is_node(input.node)) return {};
-    const char* form = "At {0.time}, {0.node} had received {0.message} from {0.peer}. ";
-    if (input.kind == Kind::boot) form = "At {0.time}, {0.node} had started from its disk. ";
-    if (input.kind == Kind::timer_fired) form = "At {0.time}, {0.node}'s timer had fired. ";
+    const char* form = "{0.node} had received {0.message} from {0.peer} at {0.time}. ";
+    if (input.kind == Kind::boot) form = "{0.node} had started from its disk at {0.time}. ";
+    if (input.kind == Kind::timer_fired) form = "{0.node}'s timer had fired at {0.time}. ";
     return Statement{seq}.add(form, {cite(input.seq)});
 }
 

@@ -171,8 +171,24 @@ void find_missing_candidate(Stall& stall, NodeId server) {
         std::max({stall.since(heartbeats), run.last(asks(server)), run.last(stands(server))});
     // Each vote that a server grants puts off its own election.
     if (last > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
+    const Seq began =
+        run.first(does(server, TraceKind::role_changed).labeled(Role::pre_candidate), last);
+    if (began != 0 && began < stall.middle) {
+        Statement said{began};
+        said.add(
+            "{0.node} became {0.role}, but neither asked for a vote nor voted for itself in the "
+            "next {1.span}.",
+            {run.state(server, began), run.never(asks(server), began),
+             run.never(stands(server), began)});
+        const EventPattern votes = gets(server, pre_vote_reply);
+        if (run.first_majority(votes, began) == began)
+            said.add(" Its own pre-vote was a majority.", {run.majority(votes, began, began)});
+        return stall.blame(
+            said.add(" A correct pre-candidate asks the other voters, counts its own pre-vote, and "
+                     "with a majority begins the real election (§9.6)."));
+    }
     stall.blame(Statement{last}.add(
-        "From here on, {0.node} heard from no leader for {1.span}. It remained {0.role}, and never "
+        "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and never "
         "asked for a vote. A correct voter starts an election whenever its timeout passes (§3.4).",
         {run.state(server, run.end()), run.never(heartbeats, last), run.never(asks(server), last),
          run.never(stands(server), last)}));
