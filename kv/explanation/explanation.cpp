@@ -181,15 +181,17 @@ bool names_a_message(const std::vector<Step>& steps, sim::Seq event) {
     return false;
 }
 
+// A statement that can't say what a correct server does instead is only the place to start.
 void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.cause = decision.seq;
-    explanation.is_decision = true;
-    explanation.decision = words_of(decision);
+    explanation.is_decision = decision.form.find(" correct ") != std::string::npos;
+    const std::string words = words_of(decision);
+    explanation.decision = explanation.is_decision ? words : "";
     std::vector<Sentence>& all = explanation.sentences;
     const auto later = std::find_if(all.begin(), all.end(), [&](const Sentence& each) {
         return each.events.front() >= decision.seq;
     });
-    all.insert(later, {explanation.decision, events_in(decision)});
+    all.insert(later, {words, events_in(decision)});
 }
 
 }  // namespace

@@ -62,7 +62,7 @@ constexpr CommonName common_name_rows[] = {
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
     // Others
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
-    {"adapter error", "adapter", "the adapter broke a rule of whitewater.h"},
+    {"invalid output", "adapter", "the Raft or its adapter broke a rule of whitewater.h"},
     {"failed expectation", "expect always never outcome must property",
      "something that the scenario or the test demands wasn't so"},
 };

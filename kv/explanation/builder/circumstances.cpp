@@ -91,6 +91,8 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
 
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
     const Record& done = trace.event(action);
+    // The cause of a timer is the call that set it, which may be long ago.
+    if (done.kind == Kind::timer_fired) return {};
     const Record& message = trace.event(done.cause == 0 ? action : done.cause);
     const bool is_from_server = message.kind == Kind::deliver && message.node == done.node &&
                                 trace.servers().contains(message.peer);

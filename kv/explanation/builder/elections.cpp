@@ -61,6 +61,7 @@ void ExplanationBuilder::add_rival_election(Seq election) {
     if (earlier == trace_.elections().end()) return;
     add_election(*earlier, essential);
     const Ballots ballots = trace_.ballots(election);
+    if (ballots.votes.is_empty()) return;  // there may have been no second election
     const Ballots before = trace_.ballots(*earlier);
     steps_.add(essential, {RivalElectionsClaim{election, *earlier, trace_.event(election).node,
                                                trace_.event(*earlier).node, ballots, before}});

@@ -30,7 +30,8 @@ std::string miscount_sentences(NodeId leader, raft::Term term, const Ballots& ba
     std::string messages;
     for (const Miscount& each : ballots.miscounts)
         messages += (messages.empty() ? "" : " and ") + message_text(each);
-    if (messages.empty()) return {};
+    // A guest's own vote is inferred from its role, so it may have counted nothing.
+    if (messages.empty() || miscounted(ballots) == NodeSet::of(leader)) return {};
     return fmt::format(
         " {} also counted {}, but {} had sent it no vote in term {}. The mistake is {}'s.",
         name_of(leader), messages, list_of(miscounted(ballots)), term.value, name_of(leader));

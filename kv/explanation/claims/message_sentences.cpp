@@ -56,6 +56,8 @@ std::string entries_in(const Record& sent, sim::Details details) {
     const std::string entries = sent.a <= previous       ? "no entries"
                                 : sent.a == previous + 1 ? name(last)
                                                          : "the entries up to " + name(last);
+    if (sent.a == 0 && previous == 0)
+        return fmt::format("carried no entries, and commit index {}", number(TraceDetail::commit));
     const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
     return fmt::format("carried {}, {}, and commit index {}", entries,
                        previous == 0 ? "from the start of the log" : "to follow " + name(before),

@@ -60,7 +60,9 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
 std::string field_of(const KnowledgeClaim& state, std::string_view field) {
     if (field == "node") return name_of(state.node);
     if (field == "commit") return std::to_string(state.committed.value);
-    if (field == "log") return log_phrase(state.log);
+    if (field == "log")
+        return log_phrase(state.log) +
+               (state.snapshot.value == 0 ? "" : ", counting those in its snapshot");
     CHECK(field == "role");
     if (state.role == raft::Role::leader)
         return fmt::format("the leader of term {}", state.term.value);

@@ -131,6 +131,9 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
             words = "**The wrong decision**, above.";
         else if (&sentence == cause && !words.empty())
             words = fmt::format("**Start here** (event {}): {}", center, words);
+        else if (words.ends_with(" began to send it to the servers.") ||
+                 words.ends_with(" began to ask the leader for it."))
+            continue;  // the scenario says as much
         if (words.empty()) continue;
         order.emplace_back(
             &sentence == cause ? StoryRank::cause : story_rank(sentence, run.trace, above),

@@ -11,6 +11,8 @@ with mock.patch("pipe.serve"):
     from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, FOLLOWER, LEADER, REJECTED,
                       REQUEST_VOTE_REPLY, Server)
 
+PRE_CANDIDATE = 2
+
 
 class Deaf(Server):
     def receive(self, peer, m):
@@ -95,6 +97,11 @@ class NeverStands(Server):
         self.become(FOLLOWER)
 
 
+class StaysPreCandidate(Server):
+    def tick(self):
+        self.become(PRE_CANDIDATE)
+
+
 class NeverVotes(Server):
     def answer_candidate(self, peer, m):
         pipe.send(peer, REQUEST_VOTE_REPLY, REJECTED, term=self.term)
@@ -117,6 +124,12 @@ class PanicsAtAGap(Server):
     def answer_leader(self, peer, m):
         assert m.prev_index <= len(self.log), "a gap {0.node}"
         super().answer_leader(peer, m)
+
+
+class PanicsInATick(Server):
+    def tick(self):
+        assert self.commit_index == 0, "out of the blue"
+        super().tick()
 
 
 class PanicsAtRestart(Server):

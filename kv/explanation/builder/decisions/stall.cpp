@@ -79,7 +79,7 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
     if (arrival == 0 || arrival > stall.middle) return;
     stall.blame(run.on_arrival(arrival).add(
         " Such requests arrived {0.times} in {0.span}: {0.node} received them and never answered. "
-        "A correct server answers each one, with yes or no (Figure 3.1).",
+        "A correct server answers each one, with yes or no.",
         {run.count(requests, arrival - 1), run.never(replies, arrival)}));
 }
 

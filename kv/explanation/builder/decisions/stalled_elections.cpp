@@ -187,11 +187,16 @@ void find_missing_candidate(Stall& stall, NodeId server) {
             said.add(" A correct pre-candidate asks the other voters, counts its own pre-vote, and "
                      "with a majority begins the real election (§9.6)."));
     }
-    stall.blame(Statement{last}.add(
+    Statement said{last};
+    said.add(
         "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and never "
-        "asked for a vote. A correct voter starts an election whenever its timeout passes (§3.4).",
+        "asked for a vote.",
         {run.state(server, run.end()), run.never(heartbeats, last), run.never(asks(server), last),
-         run.never(stands(server), last)}));
+         run.never(stands(server), last)});
+    // The start itself was lawful, and the trace doesn't show what went wrong after it.
+    if (!has_kind(run[last], TraceKind::recovered))
+        said.add(" A correct voter starts an election whenever its timeout passes (§3.4).");
+    stall.blame(said);
 }
 
 // Leaders come and go. Examines how the first one after the last fault lost its office.

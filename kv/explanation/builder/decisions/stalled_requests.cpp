@@ -41,9 +41,8 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     const Seq confirmed = run.first_majority(acks, arrival);
     if (confirmed == 0) return;
     Statement said = run.on_arrival(arrival);
-    if (const Seq refusal = run.first(of_it(sends(leader, reply).saying(no)), arrival);
-        refusal != 0)
-        said.add(" It refused at {0.time}.", {run.cite(refusal)});
+    const Seq refusal = run.first(of_it(sends(leader, reply).saying(no)), arrival);
+    if (refusal != 0) said.add(" It refused at {0.time}.", {run.cite(refusal)});
     const Seq transfer = run.last(does(leader, TraceKind::transferring));
     if (transfer > election.seq && transfer < arrival && run[transfer].peer != nobody)
         said.add(" It never gave up the transfer to {0.peer} that it had begun at {0.time}.",
@@ -67,9 +66,13 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     } else {
         said.add(
             " It still heard from a majority ({0.servers}), but never served the read "
-            "in the next {1.span}. A correct leader has a majority confirm that it still "
-            "leads, and then answers at its commit index (§6.4).",
+            "in the next {1.span}.",
             {run.majority(acks, arrival, confirmed), unserved});
+        // A refusal may have a good reason that the trace lacks, such as a pending barrier.
+        if (refusal == 0)
+            said.add(
+                " A correct leader has a majority confirm that it still leads, and then answers at "
+                "its commit index (§6.4).");
     }
     stall.blame(said);
 }

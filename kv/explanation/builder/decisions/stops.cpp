@@ -102,18 +102,6 @@ const char* duty_on(const Inquiry& run, const Record& arrival) {
                  "has";
 }
 
-const char* duty_at(const Inquiry& run, const Record& event) {
-    if (event.kind == Kind::deliver) return duty_on(run, event);
-    if (event.kind == Kind::sync_done)
-        return "goes on with what waited for the write, and applies each committed entry once";
-    if (event.kind != Kind::timer_fired) return "carries out a request or refuses it";
-    return run.index().server(event.node, event.seq).role == Role::leader
-               ? "sends the heartbeats that are due, answers each pending call, and then comes to "
-                 "rest"
-               : "starts an election if one is due, saves a new term and vote, answers each "
-                 "pending call, and then comes to rest";
-}
-
 // Returns the administrator's last request for a transfer or for other members; 0 if there is none.
 Seq last_request(const Inquiry& run, Seq until) {
     return run.index().previous(nobody, until, [](const Record& each) {
@@ -187,12 +175,17 @@ Decision failed_call(const Inquiry& run, const Record& event, const LastWords& w
     else if (run[event.cause].kind == Kind::deliver && !is_input)
         said = run.on_arrival(event.cause).add(" Right after that, it failed");
     else
-        said.add("{0.node}, {0.role}, failed", {state, run.cite(event.seq)});
-    if (event.kind == Kind::timer_fired) said.add(" when its timer fired,");
+        said.add("{0.node} failed", {run.cite(event.seq)});
     if (event.kind == Kind::sync_done) said.add(" when a write reached its disk,");
     said.add(" with {0.words}. Its log {1.log}.", {words, state});
     add_background(run, event, said);
-    said.add(" A correct server ").add(duty_at(run, event)).add(".");
+    // A timer only gives the time: in that call, a Raft with threads may be doing anything.
+    if (!of_kind(Kind::deliver, Kind::sync_done)(event)) return said;
+    said.add(" A correct server ")
+        .add(event.kind == Kind::deliver
+                 ? duty_on(run, event)
+                 : "goes on with what waited for the write, and applies each committed entry once")
+        .add(".");
     if (change != 0)
         said.add(" It applies entry {0.index}, a change of members, once that is committed.",
                  {run.cite(change)});
