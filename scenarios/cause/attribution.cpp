@@ -59,7 +59,14 @@ std::map<const FailedRun*, std::size_t> attribute(const RunList& runs,
         }
     for (const std::size_t i : order) {
         const RunList similar = free_runs(known[i], Likeness::similar);
-        if (has_risen({0, known[i].rate.of}, {count_of(similar), total}, rise_of_similar)) continue;
+        const std::uint64_t count = count_of(similar);
+        std::uint64_t same = 0;
+        for (const auto& [run, owner] : owners)
+            if (owner == i) same += run->count;
+        // They may be too many among all runs, or among those of the cause.
+        if (has_risen({0, known[i].rate.of}, {count, total}, rise_of_similar) ||
+            has_risen({0, known[i].rate.runs}, {count, count + same}, rise_of_similar))
+            continue;
         for (const FailedRun* run : similar) owners[run] = i;
     }
     return owners;

@@ -136,6 +136,29 @@ bool belong_to(const RunList& runs, const CauseGroup& group) {
     return runs.size() <= 2 * together;
 }
 
+// Returns true if two broken rules lie in the same corner of the code: their shrunk runs need the
+// same feature with the same option, and no other. With `log-store monotonic`, hashicorp/raft
+// removes its log for a snapshot, which shows as a truncation or as a gap.
+bool share_a_corner(const CauseGroup& first, const CauseGroup& second) {
+    const auto corner_of = [](const CauseGroup& group) {
+        const bool counts = group.shrunk && is_broken_rule(group.example->signs.symptom);
+        return counts ? separating(group.cause.needs, "") : Ingredients();
+    };
+    const Ingredients corner = corner_of(first);
+    return count_of_kind(corner, IngredientKind::feature) > 0 &&
+           count_of_kind(corner, IngredientKind::option) > 0 && corner == corner_of(second);
+}
+
+// Adds the runs to the first group that fits. Returns false if none does.
+template <class Fits>
+bool join_any(std::vector<CauseGroup>& groups, const RunList& runs, const Fits& fits) {
+    const auto owner = std::find_if(groups.begin(), groups.end(), fits);
+    if (owner == groups.end()) return false;
+    owner->runs.insert(owner->runs.end(), runs.begin(), runs.end());
+    describe(*owner);
+    return true;
+}
+
 }  // namespace
 
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
@@ -147,15 +170,14 @@ std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredie
     std::vector<CauseGroup> groups;
     for (const auto& each : by_size) {
         const RunList& alike = each.second;
-        const auto owner = std::find_if(groups.begin(), groups.end(), [&](const CauseGroup& group) {
-            return belong_to(alike, group);
-        });
-        if (owner == groups.end()) {
-            for (CauseGroup& group : split(alike, shrink))
-                describe(groups.emplace_back(std::move(group)));
-        } else {
-            owner->runs.insert(owner->runs.end(), alike.begin(), alike.end());
-            describe(*owner);
+        if (join_any(groups, alike, [&](const auto& group) { return belong_to(alike, group); }))
+            continue;
+        for (CauseGroup& found : split(alike, shrink)) {
+            describe(found);
+            const auto is_beside = [&found](const auto& group) {
+                return share_a_corner(found, group);
+            };
+            if (!join_any(groups, found.runs, is_beside)) groups.push_back(std::move(found));
         }
     }
     return groups;

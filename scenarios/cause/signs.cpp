@@ -1,6 +1,8 @@
 // Relates the findings of a run to each other.
 #include "scenarios/cause/signs.hpp"
 
+#include <tuple>
+
 #include "raft/judge/follows.hpp"
 #include "raft/judge/table.hpp"
 
@@ -27,9 +29,15 @@ bool may_lead_to(const Finding& cause, const Finding& effect) {
 }  // namespace
 
 const Finding& first_finding(const RunResult& result) {
+    // A leader without a majority may lack a committed entry, too. The checks report the property
+    // first, but within one instant, the rule is its cause.
+    const auto order = [](const Finding& each) {
+        return std::tuple(each.at, !is_broken_rule(each.id), each.event);
+    };
     const Finding* first = &result.findings.front();
     for (const Finding& each : result.findings)
-        if (each.event < first->event && may_lead_to(each, result.findings.front())) first = &each;
+        if (order(each) < order(*first) && may_lead_to(each, result.findings.front()))
+            first = &each;
     return *first;
 }
 

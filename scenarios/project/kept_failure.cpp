@@ -27,7 +27,9 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         saved.at("sentence").get_to(finding.sentence);
         saved.at("line").get_to(finding.where.line);
         finding.verdict = verdict_named(saved.value("verdict", "")).value_or(Verdict::safety);
-        finding.gravity = raft::gravity_named(saved.value("gravity", "")).value_or(raft::Gravity{});
+        if (const Json gravity = saved.value("gravity", Json()); gravity.is_string())  // or null
+            finding.gravity =
+                raft::gravity_named(gravity.get<std::string>()).value_or(finding.gravity);
         json.at("options").at("known").get_to(example.known);
     });
 }

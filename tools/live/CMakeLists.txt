@@ -45,7 +45,7 @@ list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, and the audit, which few runs use.
-string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/explain/
+string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/
   /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/old_signatures /kv/trace_schema
   /sim/trace/upgrade/ /sim/trace/header /sim/trace/names)
 set(small ${sources})

@@ -61,6 +61,7 @@ TEST(Ingredients, AreToldWithoutWhatOthersImply) {
 TEST(Symptom, IsTheEarliestFindingThatCanHaveLedToTheVerdict) {
     const Finding lost = finding("durability.at_election", 9);
     EXPECT_EQ(signs_with({lost, finding(unsaved, 5)}).symptom, unsaved);
+    EXPECT_EQ(signs_with({lost, finding(unsaved, 10)}).symptom, unsaved) << "at the same time";
     EXPECT_EQ(signs_with({lost, finding("read_covers_writes.stale_index", 5)}).symptom, lost.id);
     EXPECT_EQ(signs_with({finding("recovery.no_convergence", 9)}).symptom, stall);
 }
@@ -127,6 +128,14 @@ TEST_F(Causes, TakeInARareSymptomThatOftenFollowsThem) {
     EXPECT_EQ(groups().size(), 2U);
 }
 
+TEST_F(Causes, OfTwoRulesAreOneIfTheyNeedTheSameFeatureWithTheSameOption) {
+    add(2, {"keeps_committed.removed", {}, {}, {"snapshot", "option store wal"}});
+    add(1, {"contiguous_log.gap", {}, {}, {"snapshot", "option store wal", "learner"}});
+    EXPECT_EQ(groups().size(), 1U);
+    add(1, {unsaved, {}, {}, {"snapshot"}});
+    EXPECT_EQ(groups().size(), 2U);
+}
+
 TEST_F(Causes, ThatAreKnownDoNotHideOneRunWithoutTheirFeature) {
     add(25, {stall, {}, {}, {"snapshot", "restart", "transfer"}});
     add(1, {stall, {}, {}, {"restart"}});
@@ -135,6 +144,7 @@ TEST_F(Causes, ThatAreKnownDoNotHideOneRunWithoutTheirFeature) {
 }
 
 TEST_F(Causes, ThatAreKnownExplainOnlyAFewRunsInOtherCircumstances) {
+    add(20, {stall, {}, {}, {"snapshot", "restart"}});
     add(2, {stall, {}, {}, {"snapshot"}});
     EXPECT_EQ(new_runs({snapshot_stall}), 0U);
     add(10, {stall, {}, {}, {"snapshot"}});

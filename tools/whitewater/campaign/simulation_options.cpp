@@ -57,7 +57,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
     return errors;
 }
 
-// Whoever forgets --raft tests Whitewater's own Raft, and sees it pass.
+// A user who forgets --raft tests Whitewater's own Raft, and sees it pass.
 void mention_other_raft_of_project(const Guest* guest) {
     const std::optional<std::string> file = scenarios::find_project();
     if (!file) return;

@@ -72,7 +72,7 @@ int keep_command(const Words& words) {
     const Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
 
-    // Of two commands at once, the second would replace the entry of the first.
+    // Without a lock, a second command at the same time would replace the entry of the first.
     const int lock = ::open(project.value().path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
     ::flock(lock, LOCK_EX);
     const std::vector<Diagnostic> errors = keep_each(parsed);

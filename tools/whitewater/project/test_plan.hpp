@@ -1,4 +1,4 @@
-// What `whitewater test` is to run, by the project's file and the command line.
+// The plan of `whitewater test`, by the project's file and the command line.
 #pragma once
 
 #include <optional>
