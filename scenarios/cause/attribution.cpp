@@ -17,9 +17,9 @@ constexpr Rise rise_of_extra{.factor = 2, .chance = 1e-4};
 // there is a second bug, which needs it.
 void remove_unusual(RunList& runs, const Cause& cause) {
     std::map<std::string, std::uint64_t> extras;
-    for (const FailedRun* run : runs)
+    for (const FailedRun* run : drawn_among(runs))
         for (const std::string& name : extras_of(run->signs, cause)) extras[name] += run->count;
-    const std::uint64_t all = count_of(runs);
+    const std::uint64_t all = count_of(drawn_among(runs));
     for (const auto& each : extras) {
         const std::string& name = each.first;
         const Rate before{cause.extras.contains(name) ? cause.extras.at(name) : 0, cause.rate.runs};
@@ -54,15 +54,16 @@ std::map<const FailedRun*, std::size_t> attribute(const RunList& runs,
             std::erase_if(owners, [i](const auto& each) { return each.second == i; });
             RunList same = free_runs(known[i], Likeness::same);
             remove_unusual(same, known[i]);
-            if (has_risen(known[i].rate, {count_of(same), total}, rise_of_same)) continue;
+            if (has_risen(known[i].rate, {count_of(drawn_among(same)), total}, rise_of_same))
+                continue;
             for (const FailedRun* run : same) owners[run] = i;
         }
     for (const std::size_t i : order) {
         const RunList similar = free_runs(known[i], Likeness::similar);
-        const std::uint64_t count = count_of(similar);
+        const std::uint64_t count = count_of(drawn_among(similar));
         std::uint64_t same = 0;
         for (const auto& [run, owner] : owners)
-            if (owner == i) same += run->count;
+            if (owner == i && run->is_drawn) same += run->count;
         // They may be too many among all runs, or among those of the cause.
         if (has_risen({0, known[i].rate.of}, {count, total}, rise_of_similar) ||
             has_risen({0, known[i].rate.runs}, {count, count + same}, rise_of_similar))

@@ -16,7 +16,7 @@
 namespace whitewater::scenarios {
 
 // Returns the position of each run's cause in `known`. The new runs are left out. `total` is the
-// number of all runs of the search.
+// number of all runs that the swarm has drawn.
 std::map<const FailedRun*, std::size_t> attribute(const RunList& runs,
                                                   const std::vector<Cause>& known,
                                                   std::uint64_t total);

@@ -15,6 +15,7 @@ struct FailedRun {
     RunId run{};
     Finding finding{};  // that sets the verdict
     Signs signs{};
+    bool is_drawn = true;     // by the swarm alone
     std::string folder{};     // that it has, or would have as an example; may be empty
     std::uint64_t count = 1;  // of the runs that it stands for
 };
@@ -71,6 +72,12 @@ inline std::uint64_t count_of(const RunList& runs) {
     std::uint64_t count = 0;
     for (const FailedRun* each : runs) count += each->count;
     return count;
+}
+
+// Only these have a rate that another search can compare with its own.
+inline RunList drawn_among(RunList runs) {
+    std::erase_if(runs, [](const FailedRun* run) { return !run->is_drawn; });
+    return runs;
 }
 
 }  // namespace whitewater::scenarios

@@ -59,7 +59,8 @@ int resemblance(const FailedRun* run, const CauseGroup& group) {
 
 // Fills in the cause from the runs.
 void describe(CauseGroup& group) {
-    Cause cause{.needs = group.example->signs.ingredients, .rate = {count_of(group.runs)}};
+    Cause cause{.needs = group.example->signs.ingredients,
+                .rate = {count_of(drawn_among(group.runs))}};
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
             return group.runs.size() < runs_to_trust_a_default;
@@ -74,7 +75,7 @@ void describe(CauseGroup& group) {
         std::erase_if(cause.needs, [](const std::string& name) {
             return kind_of_ingredient(name) == IngredientKind::option;
         });
-    for (const FailedRun* run : group.runs)
+    for (const FailedRun* run : drawn_among(group.runs))
         for (const std::string& name : extras_of(run->signs, cause))
             cause.extras[name] += run->count;
     // Some advice is so frequent that it comes before a few runs of any bug.

@@ -5,6 +5,8 @@
 
 #include "raft/judge/follows.hpp"
 #include "raft/judge/table.hpp"
+#include "scenarios/shrink/draft.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {
 
@@ -13,6 +15,8 @@ namespace {
 std::optional<raft::Check> check_with(const std::string& id) {
     return raft::check_named(raft::check_in(id));
 }
+
+}  // namespace
 
 bool may_lead_to(const Finding& cause, const Finding& effect) {
     const std::optional<raft::Check> from = check_with(cause.id);
@@ -25,8 +29,6 @@ bool may_lead_to(const Finding& cause, const Finding& effect) {
     return !is_property(*to) && !cause.servers.empty() && !effect.servers.empty() &&
            cause.servers.front() == effect.servers.front() && !raft::is_early_warning(cause.name);
 }
-
-}  // namespace
 
 const Finding& first_finding(const RunResult& result) {
     // A leader without a majority may lack a committed entry, too. The checks report the property
@@ -73,6 +75,18 @@ Signs signs_of(const RunResult& result, const sim::Trace& trace, const Setup& se
     Ingredients all = ingredients_of(trace, first_finding(result));
     all.merge(ingredients_of(setup, guest));
     return signs_of(result, std::move(all));
+}
+
+bool is_about_steps(const Finding& finding) {
+    return finding.where.line != 0 || finding.verdict == Verdict::vacuous;
+}
+
+Signs within(const Scenario& scenario, const RunResult& result, Signs signs) {
+    if (!is_about_steps(result.findings.front())) return signs;
+    Draft steps = draft_of(scenario);
+    steps.setup = {};
+    steps.setup.nodes = scenario.setup.nodes;
+    return {fmt::format("{} in {:016x}", signs.symptom, hash_text(print(scenario_of(steps))))};
 }
 
 }  // namespace whitewater::scenarios

@@ -19,6 +19,9 @@ struct Signs {
     std::uint64_t events = 0;  // of the run; a short one is quick to shrink
 };
 
+// Returns true if the first finding can be the reason for the second.
+bool may_lead_to(const Finding& cause, const Finding& effect);
+
 // Returns the earliest finding that can have led to the one that sets the verdict.
 // REQUIRES for this and signs_of(): the run has a finding.
 const Finding& first_finding(const RunResult& result);
@@ -32,5 +35,11 @@ Signs signs_of(const RunResult& result, Ingredients ingredients);
 // Does the same, with the ingredients of the trace and the setup. `guest` is null for our Raft.
 Signs signs_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
                const GuestRaft* guest);
+
+// Returns true if the finding is about what its scenario expects, and not about a check.
+bool is_about_steps(const Finding& finding);
+// `expect leaders = 1` has the same ID in each scenario, but means something else. So for such a
+// finding, this adds the scenario's steps to the symptom.
+Signs within(const Scenario& scenario, const RunResult& result, Signs signs);
 
 }  // namespace whitewater::scenarios

@@ -30,7 +30,11 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         if (const Json gravity = saved.value("gravity", Json()); gravity.is_string())  // or null
             finding.gravity =
                 raft::gravity_named(gravity.get<std::string>()).value_or(finding.gravity);
-        json.at("options").at("known").get_to(example.known);
+        const Json& options = json.at("options");
+        options.at("known").get_to(example.options.known);
+        example.options.strict = options.value("strict", false);
+        example.options.fail_on = raft::gravity_named(options.value("fail_on", ""));
+        example.raft = json.value("raft", "");
     });
 }
 
@@ -71,7 +75,7 @@ Result<KeptExample> read_example(const std::string& folder) {
     if (const auto errors = read_finding(files, example); !errors.empty()) return errors;
     std::vector<const char*> names{failure_files::scenario};
     // Without the steps before it, a step may fail with any Raft.
-    if (files.has(failure_files::shrunk) && example.finding.where.line == 0)
+    if (files.has(failure_files::shrunk) && !is_about_steps(example.finding))
         names.insert(names.begin(), failure_files::shrunk);
     for (const char* name : names) {
         Result<Scenario> form = parse(files.text_of(name), files.file(name));
@@ -79,7 +83,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         form.value().setup.must.reset();
         example.forms.push_back(std::move(form.value()));
     }
-    if (!files.has(cause_file)) return example;
+    if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
     const Result<Cause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
     if (!cause) return cause.errors();
     example.cause = cause.value();

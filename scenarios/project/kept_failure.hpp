@@ -5,7 +5,6 @@
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -20,9 +19,18 @@ inline constexpr const char* kept_failures_folder = "whitewater/failures";
 struct KeptExample {
     std::string folder{};
     Finding finding{};
-    std::set<std::string> known{};  // as for --known, when it was found
+    std::string raft{};             // with which it was found; empty: ours
+    SavedOptions options{};         // only `known`, `strict`, and `fail_on`
     std::vector<Scenario> forms{};  // the shortest first, with the options of the project
     std::optional<Cause> cause{};   // only a search can tell
+
+    // Adds what the example needs to fail, to RunOptions or SavedOptions.
+    template <class Options>
+    void add_options_to(Options& today) const {
+        today.known.insert(options.known.begin(), options.known.end());
+        today.strict |= options.strict;
+        if (options.fail_on) today.fail_on = options.fail_on;
+    }
 };
 
 struct KeptFailure {
@@ -44,7 +52,8 @@ struct Retrial {
     Scenario scenario{};
     RunResult result{};
     Signs signs{};                 // if it has failed, perhaps in another way
-    std::optional<Cause> cause{};  // nullopt: the kept failure is gone
+    std::optional<Cause> cause{};  // nullopt: no run has failed as it did
+    bool has_passed = false;       // in any run; if not, another failure may hide the kept one
 };
 
 // Runs each form, and then the shortest with other seeds, until one fails as the example did. A

@@ -44,19 +44,28 @@ class Retrier {
 
     void take(const Scenario& form, const RunResult& result) {
         const bool is_first = std::exchange(events_, result.figures.records) == 0;
+        // The steps of a shrunk scenario only fit its own run. So it means nothing if one fails.
+        const bool is_real = !result.findings.empty() && !is_about_steps(result.findings.front());
+        if (!is_real && !hides_it(result)) best_.has_passed = true;
         if (result.findings.empty()) {
             if (is_first) best_.result = result;
             return;
         }
-        const Finding& worst = result.findings.front();
-        // The steps of a shrunk scenario only fit its own run. So it means nothing if one fails.
-        const bool is_real = worst.where.line == 0 && worst.verdict != Verdict::vacuous;
         if (!has_symptom(result) && (!is_real || !best_.result.findings.empty())) return;
-        const Signs signs = signs_of(result, executor_.record(form), form.setup, guest_);
-        best_ = {form, result, signs};
+        const Signs signs =
+            within(form, result, signs_of(result, executor_.record(form), form.setup, guest_));
+        best_ = {form, result, signs, std::nullopt, best_.has_passed};
         const Cause cause = example_.cause.value_or(cause_of(signs));
         if (has_symptom(result) && likeness_of(signs, cause) != Likeness::different)
             best_.cause = cause;
+    }
+
+    // Returns true if a word of --known has ended the run, or has excused the kept finding.
+    bool hides_it(const RunResult& result) const {
+        return was_ended_by_known(result) ||
+               std::any_of(result.excused.begin(), result.excused.end(), [this](const auto& each) {
+                   return each.finding.id == example_.finding.id;
+               });
     }
 
     bool has_symptom(const RunResult& result) const {

@@ -76,7 +76,7 @@ const scenarios::Retrial& TestProject::trial_of(const KeptExample& example) {
     if (const auto found = trials_.find(example.folder); found != trials_.end())
         return found->second;
     scenarios::RunOptions options = run_options();
-    options.known.insert(example.known.begin(), example.known.end());
+    example.add_options_to(options);
     scenarios::LocalExecutor executor(options);
     return trials_[example.folder] = try_again(example, executor, options.guest);
 }
@@ -84,7 +84,8 @@ const scenarios::Retrial& TestProject::trial_of(const KeptExample& example) {
 void TestProject::excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result) {
     if (result.findings.empty() || kept_.empty()) return;
     const sim::Trace trace = scenarios::LocalExecutor(run_options()).record(scenario);
-    const scenarios::Signs signs = signs_of(result, trace, scenario.setup, run_options().guest);
+    const scenarios::Signs signs =
+        within(scenario, result, signs_of(result, trace, scenario.setup, run_options().guest));
     const auto explains_it = [&signs](const std::optional<scenarios::Cause>& cause) {
         return cause && likeness_of(signs, *cause) <= scenarios::Likeness::similar;
     };

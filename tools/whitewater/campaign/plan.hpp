@@ -63,6 +63,10 @@ struct Plan {
     // Returns a run of this shard. REQUIRES: position < size().
     RunId at(std::uint64_t position) const;
     bool is_planned_failure(const RunId& run) const { return run.scenario == scenarios.size(); }
+    // Returns true if the swarm draws this scenario without any file.
+    bool is_all_drawn(std::size_t index) const {
+        return index < scenarios.size() && scenarios[index].text.empty();
+    }
     std::string name_of_scenario(std::size_t index) const;
 };
 

@@ -34,7 +34,8 @@ void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
     if (!taken_folders_.insert(path).second)
         path += fmt::format("-seed-{}", record.run.seed) +
                 (record.run.scenario == 0 ? "" : fmt::format("-{}", record.run.scenario));
-    failed_runs_.add({record.run, finding, record.signs, path});
+    failed_runs_.add(
+        {record.run, finding, record.signs, plan_.is_all_drawn(record.run.scenario), path});
 }
 
 void Summary::add(const RunRecord& record, const Words& leads) {

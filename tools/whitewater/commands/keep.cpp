@@ -39,7 +39,8 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
     for (std::string& folder : folders) {
         // `test` prints the path of the report.
         const std::filesystem::path path = folder;
-        if (path.filename() == failure_files::report) folder = path.parent_path();
+        if (path.filename() == failure_files::report)
+            folder = path.has_parent_path() ? path.parent_path() : ".";
         if (const auto example = scenarios::read_example(folder); !example) return example.errors();
     }
     for (const std::string& folder : folders) {

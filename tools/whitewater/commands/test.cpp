@@ -34,7 +34,6 @@ po::options_description test_options() {
 // Makes the project's folder the working directory. The paths of the command line keep their
 // meaning.
 void enter(scenarios::Project& project, Parsed& parsed) {
-    if (project.file == scenarios::project_file) return;
     const auto fix = [](std::string& path) {
         if (!path.empty() && !path.starts_with('@') && path != "-") path = fs::absolute(path);
     };
@@ -61,6 +60,14 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     return output_errors(inputs, outputs);
 }
 
+// Returns true if results would mix with what no test has written. A test leaves its lock.
+bool has_foreign_files(const fs::path& folder) {
+    std::error_code none;
+    return !fs::exists(folder / ".lock", none) &&
+           (fs::exists(folder / "report.txt", none) || fs::exists(folder / "failures", none) ||
+            fs::proximate(folder / "failures", none) == scenarios::kept_failures_folder);
+}
+
 std::string folder_of_results(const Parsed& parsed) {
     if (parsed.options.count("out") != 0) return text_of(parsed, "out");
     const fs::path folder = CampaignFolder::create_numbered();
@@ -84,15 +91,17 @@ int test_command(const Words& words) {
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
-    enter(project.value(), parsed);
+    const bool is_elsewhere = project.value().file != scenarios::project_file;
+    if (is_elsewhere) enter(project.value(), parsed);
 
     TestPlan plan;
     plan.project = std::move(project.value());
     if (const auto code = complete(plan, parsed)) return *code;
-    CampaignFolder folder(folder_of_results(parsed));
-    if (folder.has_plan())
-        return report_errors(
-            {about(folder.path(), "this folder has a campaign; name another one")});
+    // The printed paths must work where the user is.
+    const fs::path results = folder_of_results(parsed);
+    CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results);
+    if (folder.has_plan() || has_foreign_files(results))
+        return report_errors({about(folder.path(), "this folder is in use; name a new one")});
     if (const auto error = folder.lock()) return report_errors({*error});
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
         return report_errors(errors);

@@ -100,6 +100,10 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     if (!example) return example.errors();
     if (example.value().finding.id == scenarios::failed_property)
         return {about(request.folder, "only its test has the property that failed")};
+    if (example.value().raft.empty() && !raft_of(project).is_empty())
+        return {
+            about(request.folder,
+                  "this is a failure of Whitewater's own Raft, but the project has another one")};
     const Result<std::vector<KeptFailure>> all = read_kept_failures(project);
     if (!all) return all.errors();
 

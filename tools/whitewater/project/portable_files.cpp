@@ -57,6 +57,7 @@ std::string without_paths_in_comments(std::string_view scenario) {
     std::string text;
     for (const std::string_view line : scenarios::lines_of(scenario))
         text += (line.starts_with('#') ? without_paths(line) : std::string(line)) + "\n";
+    std::erase(text, '\r');
     return text;
 }
 

@@ -76,7 +76,7 @@ class FailureSorter {
     }
 
     std::vector<ListedFailure> sort() {
-        const auto owners = attribute(runs_.waiting(), causes_, runs_.count());
+        const auto owners = attribute(runs_.waiting(), causes_, runs_.drawn());
         for (const FailedRun* run : runs_.waiting()) {
             const auto owner = owners.find(run);
             const LivingExample* example =
@@ -88,9 +88,7 @@ class FailureSorter {
                 similar_[kept].push_back(run);
         }
         list_new();
-        for (const KeptFailure& kept : plan_.kept) list_living(kept);
-        for (const KeptFailure* kept : runs_.gone())
-            if (kept->entry) entries_.push_back(entry_for(*kept, Status::gone));
+        for (const KeptFailure& kept : plan_.kept) list_kept(kept);
         return entries_;
     }
 
@@ -155,14 +153,18 @@ class FailureSorter {
         return example;
     }
 
-    void list_living(const KeptFailure& kept) {
+    void list_kept(const KeptFailure& kept) {
         ListedFailure entry = entry_for(kept, kept.entry ? Status::known : Status::is_new);
         for (const LivingExample& each : runs_.living()) {
             if (each.kept != &kept || entry.runs++ > 0) continue;
             entry.needs = scenarios::telling_words(each.cause.needs);
             entry.command = "whitewater replay --explain " + shell_word(each.example->folder);
         }
-        if (entry.runs == 0) return;
+        if (entry.runs == 0 && !kept.entry) return;
+        if (std::count(runs_.gone().begin(), runs_.gone().end(), &kept) > 0)
+            entry.status = Status::gone;
+        else if (entry.runs == 0)
+            entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
         add_runs(runs_of_[&kept], runs_.summary().plan(), entry);
         if (!kept.entry) entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
         entries_.push_back(std::move(entry));
@@ -209,6 +211,10 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
 void conclude_test(const TestPlan& plan, Digest& digest) {
     std::map<Status, int> counts;
     digest.next.clear();
+    // The last line says so.
+    std::erase_if(digest.failures, [](const ListedFailure& each) {
+        return each.finding.verdict == scenarios::Verdict::interrupted;
+    });
     for (ListedFailure& each : digest.failures) {
         if (each.status == Status::found) each.status = Status::is_new;
         ++counts[each.status];

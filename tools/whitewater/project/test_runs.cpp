@@ -19,16 +19,26 @@ constexpr Duration time_between_log_lines = seconds(60);
 
 // A run ends soon after it breaks a rule. If each vote is sent before it is saved, no run gets
 // beyond its first election. So a second search ignores such rules, as --known does.
-std::set<std::string> frequent_known_rules(const TestPlan& test) {
-    std::set<std::string> rules;
+std::map<std::string, const KeptFailure*> frequent_known_rules(const TestPlan& test) {
+    std::map<std::string, const KeptFailure*> rules;
     for (const KeptFailure& kept : test.kept)
         for (const KeptExample& example : kept.examples) {
             if (!kept.entry || !example.cause) continue;
             if (example.cause->rate.runs * 4 <= example.cause->rate.of) continue;
             for (const std::string& symptom : example.cause->symptoms)
-                if (scenarios::is_broken_rule(symptom)) rules.insert(symptom);
+                if (scenarios::is_broken_rule(symptom)) rules.emplace(symptom, &kept);
         }
     return rules;
+}
+
+// Returns the known failure whose ignored rule can have led to the run's failure, or null. --known
+// excuses less, because it also asks for the same term or entry.
+const KeptFailure* ignored_cause_of(const RunResult& failed, const TestPlan& test) {
+    for (const scenarios::ExcusedFinding& each : failed.excused)
+        for (const auto& [rule, kept] : frequent_known_rules(test))
+            if (each.finding.id == rule && may_lead_to(each.finding, first_finding(failed)))
+                return kept;
+    return nullptr;
 }
 
 Plan plan_of_test(const TestPlan& test) {
@@ -92,10 +102,14 @@ void TestRuns::run_all() {
 
 void TestRuns::retry(const KeptFailure& kept, std::size_t position) {
     const Stopwatch watch;
-    const std::size_t living_before = living_.size();
+    bool is_gone = true;
     for (const KeptExample& example : kept.examples) {
         SimulationOptions options = options_of({0, position});
-        options.known.insert(example.known.begin(), example.known.end());
+        example.add_options_to(options);
+        // The workers of a crew keep these two from their start.
+        const bool differs =
+            options.strict != test_.options.strict || options.fail_on != test_.options.fail_on;
+        if (options.crew && differs) options.crew = std::make_shared<Crew>();
         PoolExecutor executor(options, [] {});
         const scenarios::Retrial trial = try_again(example, executor, run_options(options).guest);
         if (options.is_interrupted()) return;
@@ -103,13 +117,14 @@ void TestRuns::retry(const KeptFailure& kept, std::size_t position) {
             record_with({trial.result.seed, position}, trial.result, trial.signs);
         ++count_;
         kept_forms_.insert_or_assign(record.run, trial.scenario);
+        is_gone &= trial.has_passed && !trial.cause;
         if (trial.cause) living_.push_back({&kept, &example, *trial.cause});
         if (record.has_failed() && !trial.cause)
             hold(record);
         else
             count_in_summary(record, trial.cause ? &kept : nullptr);
     }
-    if (living_.size() == living_before) gone_.push_back(&kept);
+    if (is_gone) gone_.push_back(&kept);
     summary_.add_time(position, watch.elapsed());
 }
 
@@ -132,7 +147,8 @@ void TestRuns::run_scenarios() {
         if (result.findings.empty() || is_inconclusive(result))
             summary_.add(run.scenario, result, {});
         else
-            hold(record_with(run, result, signs_of(result, answer.ingredients)));
+            hold(record_with(run, result,
+                             within(scenario, result, signs_of(result, answer.ingredients))));
         if (summary_.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return Next::scenario;
         if (scenario.setup.must && run.seed == work[run.scenario].last)
@@ -155,11 +171,14 @@ void TestRuns::search(std::size_t position, std::optional<Duration> lasting) {
         RunRecord record = runs.record_of({run.seed, 0}, answer);
         record.run = run;
         ++count_;
+        ++drawn_;
         advice_.add(record);
-        if (record.has_failed())
-            hold(record);
-        else
+        if (!record.has_failed())
             summary_.add(record, Words());
+        else if (const KeptFailure* known = ignored_cause_of(answer.result, test_))
+            count_in_summary(record, known);
+        else
+            hold(record);
         const auto us = [](Duration time) { return static_cast<std::uint64_t>(time.us); };
         const double of_time = lasting ? share(us(watch.elapsed()), us(*lasting)) : 0;
         if (of_time >= 1 || options.is_interrupted()) return Next::nothing;
@@ -182,7 +201,8 @@ void TestRuns::run_part(Campaign part, const SimulationOptions& options) {
 
 void TestRuns::hold(const RunRecord& record) {
     ++failures_;
-    if (!failed_.add({record.run, record.result.findings.front(), record.signs})) return;
+    const bool is_drawn = record.run.scenario >= first_search_;
+    if (!failed_.add({record.run, record.result.findings.front(), record.signs, is_drawn})) return;
     RunRecord& waiting = records_[record.run] = record;
     waiting.signs = {};
     waiting.result.findings.resize(1);
@@ -225,7 +245,8 @@ Scenario TestRuns::scenario_of(const RunId& run) const {
 SimulationOptions TestRuns::options_of(const RunId& run) const {
     if (run.scenario < first_search_) return static_cast<const SimulationOptions&>(test_.options);
     SimulationOptions options = test_.search_options;
-    if (run.scenario > first_search_) options.known.merge(frequent_known_rules(test_));
+    if (run.scenario > first_search_)
+        for (const auto& rule : frequent_known_rules(test_)) options.known.insert(rule.first);
     return options;
 }
 

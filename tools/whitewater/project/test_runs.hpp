@@ -33,7 +33,7 @@ class TestRuns {
     const Baseline& advice() const { return advice_; }
     const std::vector<LivingExample>& living() const { return living_; }
     const std::vector<const scenarios::KeptFailure*>& gone() const { return gone_; }
-    std::uint64_t count() const { return count_; }
+    std::uint64_t drawn() const { return drawn_; }
 
     scenarios::RunList waiting() { return failed_.all(); }
     // Counts a waiting run. `owner` has its cause, and is null if that is new.
@@ -65,6 +65,7 @@ class TestRuns {
     std::map<RunId, RunRecord> records_;               // of the waiting runs
     std::map<RunId, scenarios::Scenario> kept_forms_;  // that have failed
     std::uint64_t count_ = 0;
+    std::uint64_t drawn_ = 0;  // by the swarm
     std::uint64_t failures_ = 0;
     Stopwatch watch_;
     Duration next_log_line_;

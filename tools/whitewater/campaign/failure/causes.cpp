@@ -58,7 +58,8 @@ std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summ
     };
     std::vector<FoundCause> causes;
     for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
-        group.cause.rate.of = summary.total().runs;
+        for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
+            if (summary.plan().is_all_drawn(i)) group.cause.rate.of += summary.tally(i).runs;
         causes.push_back({group, folders.at(group.example)});
     }
     return causes;
