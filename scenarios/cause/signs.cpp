@@ -24,10 +24,12 @@ bool may_lead_to(const Finding& cause, const Finding& effect) {
     if (!from) return false;
     if (!to) return effect.verdict == Verdict::safety && harms_of(*from).has_liveness();  // a crash
     if (from == to || can_lead_to(*from, *to)) return true;
+    // A wrong answer leaves nothing behind in a server.
+    if (from == raft::Check::linearizability || raft::is_early_warning(cause.name)) return false;
     // One mistake often breaks several rules. n1 falls back from term 5 to term 4, and then
     // acknowledges entries in a term that isn't the one on its disk.
     return !is_property(*to) && !cause.servers.empty() && !effect.servers.empty() &&
-           cause.servers.front() == effect.servers.front() && !raft::is_early_warning(cause.name);
+           cause.servers.front() == effect.servers.front();
 }
 
 const Finding& first_finding(const RunResult& result) {

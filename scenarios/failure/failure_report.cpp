@@ -151,7 +151,9 @@ class ReportText {
             return section("The logs at that decision",
                            log_table(run_, run_.explanation.cause, focus));
         const sim::Seq event = worst().event == 0 ? end : std::min(worst().event, end);
-        return section("The logs at the failure", log_table(run_, event, focus));
+        // A Raft that stops within a call can't report what that call has changed.
+        return section("The logs as last recorded before the failure",
+                       log_table(run_, event, focus));
     }
 
     std::string commands() const {

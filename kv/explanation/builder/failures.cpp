@@ -51,9 +51,9 @@ void ExplanationBuilder::add_scenario_failure() {
     const std::vector<Claim> known = circumstances_of_stop(trace_, *finding);
     claims.insert(claims.end(), known.begin(), known.end());
     // A step that fails lists the states itself, and they can't explain why a planned fault never
-    // happened.
-    if (known.empty() && finding->verdict != "liveness" && finding->verdict != "expectation" &&
-        !is_vacuous()) {
+    // happened. A crash takes the latest changes with it, such as a role that waited for a save.
+    if (known.empty() && finding->name != "crash" && finding->verdict != "liveness" &&
+        finding->verdict != "expectation" && !is_vacuous()) {
         std::size_t added = 0;
         for (const NodeId server : trace_.servers())
             if (trace_.server(server, trace_.last()).is_up && ++added <= max_servers)

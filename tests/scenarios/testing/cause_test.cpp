@@ -63,6 +63,11 @@ TEST(Symptom, IsTheEarliestFindingThatCanHaveLedToTheVerdict) {
     EXPECT_EQ(signs_with({lost, finding(unsaved, 5)}).symptom, unsaved);
     EXPECT_EQ(signs_with({lost, finding(unsaved, 10)}).symptom, unsaved) << "at the same time";
     EXPECT_EQ(signs_with({lost, finding("read_covers_writes.stale_index", 5)}).symptom, lost.id);
+    EXPECT_EQ(signs_with({finding("monotonic_term.decreased", 9),
+                          finding("read_covers_writes.stale_index", 4),
+                          finding("linearizability.no_order", 5)})
+                  .symptom,
+              "monotonic_term.decreased");
     EXPECT_EQ(signs_with({finding("recovery.no_convergence", 9)}).symptom, stall);
 }
 
