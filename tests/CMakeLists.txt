@@ -101,7 +101,8 @@ whitewater_script(terminal tools COMMAND ${tests}/tools/terminal/check ${whitewa
 
 # A project keeps its failures, and knows them by their causes.
 foreach(part File Memory Search)
-  whitewater_script(project/${part} tools COMMAND ${tests}/tools/project/check ${whitewater} ${part})
+  whitewater_script(project/${part} tools
+    COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
 
 # All commands treat advice and known findings alike.

@@ -81,7 +81,8 @@ void describe(CauseGroup& group) {
     // Some advice is so frequent that it comes before a few runs of any bug.
     for (const std::string& id : group.example->signs.earlier) {
         const auto has_it = [&id](const FailedRun* run) { return run->signs.earlier.contains(id); };
-        if (std::all_of(group.runs.begin(), group.runs.end(), has_it)) cause.companions.insert(id);
+        if (group.runs.size() > 2 && std::all_of(group.runs.begin(), group.runs.end(), has_it))
+            cause.companions.insert(id);
     }
     group.cause = std::move(cause);
 }

@@ -41,7 +41,7 @@ std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summ
                                     const ExampleFolder& folder_of) {
     const auto rank = [&summary](const FailedRun* run) {
         const bool is_saved = !run->folder.empty() && FailureFolder(run->folder).has(".");
-        // Of the examples of several shards, this is the one that a single machine would have.
+        // Each shard has saved its own first run. A single machine would have only this one.
         const bool is_first =
             is_saved && summary.total().failures.at(run->finding.id).first == run->run;
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
