@@ -139,16 +139,19 @@ bool belong_to(const RunList& runs, const CauseGroup& group) {
 }
 
 // Returns true if two broken rules lie in the same corner of the code: their shrunk runs need the
-// same feature with the same option, and no other. With `log-store monotonic`, hashicorp/raft
-// removes its log for a snapshot, which shows as a truncation or as a gap.
+// same feature with the same option, and one needs no more. With `log-store monotonic`,
+// hashicorp/raft removes its log for a snapshot, which shows as a truncation or as a gap.
 bool share_a_corner(const CauseGroup& first, const CauseGroup& second) {
     const auto corner_of = [](const CauseGroup& group) {
         const bool counts = group.shrunk && is_broken_rule(group.example->signs.symptom);
         return counts ? separating(group.cause.needs, "") : Ingredients();
     };
-    const Ingredients corner = corner_of(first);
+    Ingredients corner = corner_of(first);
+    Ingredients wider = corner_of(second);
+    if (corner.size() > wider.size()) std::swap(corner, wider);
     return count_of_kind(corner, IngredientKind::feature) > 0 &&
-           count_of_kind(corner, IngredientKind::option) > 0 && corner == corner_of(second);
+           count_of_kind(corner, IngredientKind::option) > 0 &&
+           std::includes(wider.begin(), wider.end(), corner.begin(), corner.end());
 }
 
 // Adds the runs to the first group that fits. Returns false if none does.

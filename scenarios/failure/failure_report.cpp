@@ -163,7 +163,7 @@ class ReportText {
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
         std::string others = fmt::format("whitewater replay {} --explain\n", folder);
         if (!run_.calls.empty()) others += fmt::format("whitewater replay {} --debug\n", folder);
-        const std::string in_folder =
+        std::string in_folder =
             fmt::format("In this report's folder, read every step{}:\n\n{}",
                         run_.calls.empty() ? ""
                                            : fmt::format(", or stop at the call that `{}/{}` marks",

@@ -48,6 +48,13 @@ std::set<std::string> folders_in(const std::string& parent) {
     return folders;
 }
 
+// A known failure that seems gone excuses nothing, so the search would call its runs new. After an
+// unrelated fix, a stall of hashicorp/raft returned with only one seed in 250. So known failures
+// get more seeds, from a supply that they share.
+std::uint64_t patience_with_known(const Project& project) {
+    return std::clamp<std::uint64_t>(150 / project.known.size(), 1, 15);
+}
+
 std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project) {
     std::set<std::string> folders = folders_in(kept.folder);
     folders.insert(kept.folder);
@@ -57,6 +64,7 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
         if (!example) return example.errors();
         for (Scenario& form : example.value().forms)
             for (const auto& [name, value] : project.options) form.setup.options[name] = value.text;
+        if (kept.entry) example.value().patience = patience_with_known(project);
         kept.examples.push_back(std::move(example.value()));
     }
     return {};

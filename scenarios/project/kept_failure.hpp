@@ -23,6 +23,7 @@ struct KeptExample {
     SavedOptions options{};         // only `known`, `strict`, and `fail_on`
     std::vector<Scenario> forms{};  // the shortest first, with the options of the project
     std::optional<Cause> cause{};   // only a search can tell
+    std::uint64_t patience = 1;     // multiplies the number of other seeds that it gets
 
     // Adds what the example needs to fail, to RunOptions or SavedOptions.
     template <class Options>

@@ -25,7 +25,7 @@ class Retrier {
         if (finds_it_in({shortest})) return best_;
         std::vector<Scenario> others(example_.forms.begin() + 1, example_.forms.end());
         const std::uint64_t seeds =
-            std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
+            example_.patience * std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
         for (std::uint64_t step = 1; step <= seeds; ++step)
             others.emplace_back(shortest).setup.seed += step;
         finds_it_in(others);

@@ -135,7 +135,7 @@ TEST_F(Causes, TakeInARareSymptomThatOftenFollowsThem) {
 
 TEST_F(Causes, OfTwoRulesAreOneIfTheyNeedTheSameFeatureWithTheSameOption) {
     add(2, {"keeps_committed.removed", {}, {}, {"snapshot", "option store wal"}});
-    add(1, {"contiguous_log.gap", {}, {}, {"snapshot", "option store wal", "learner"}});
+    add(1, {"contiguous_log.gap", {}, {}, {"snapshot", "option store wal", "expiry"}});
     EXPECT_EQ(groups().size(), 1U);
     add(1, {unsaved, {}, {}, {"snapshot"}});
     EXPECT_EQ(groups().size(), 2U);
