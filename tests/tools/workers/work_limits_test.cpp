@@ -49,6 +49,9 @@ TEST(WorkLimits, OfTimeAreNamedInTheReport) {
     EXPECT_TRUE(late.is_interrupted());
     Shrunk shrunk = shrunk_within({.runs = 5});
     shrunk.cutoff = late.cutoff();
+    // Only a run without harm gets a note about the search for it.
+    shrunk.scenario = scenarios::parse("mutation vote_before_persist\nwait 1s\n", "").value();
+    shrunk.finding = result_alone(shrunk.scenario, options).findings.at(0);
 
     const FailureFolder folder(temporary_file("folder"));
     std::filesystem::create_directories(folder.path());

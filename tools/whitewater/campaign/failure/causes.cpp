@@ -14,6 +14,10 @@ using scenarios::Ingredients;
 
 namespace {
 
+bool is_first_with_its_id(const FailedRun& run, const Summary& summary) {
+    return summary.total().failures.at(run.finding.id).first == run.run;
+}
+
 // Returns nullopt if the folder has no shrunk run with this symptom.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
@@ -42,8 +46,7 @@ std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summ
     const auto rank = [&summary](const FailedRun* run) {
         const bool is_saved = !run->folder.empty() && FailureFolder(run->folder).has(".");
         // Each shard has saved its own first run. A single machine would have only this one.
-        const bool is_first =
-            is_saved && summary.total().failures.at(run->finding.id).first == run->run;
+        const bool is_first = is_saved && is_first_with_its_id(*run, summary);
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
                           run->run);
     };
@@ -93,7 +96,9 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                             .first_run = summary.run_name(run),
                             .command = command_to_repeat(summary.plan(), run),
                             .harm = found.folder.harm_note()};
-        if (found.folder.has(".")) entry.folder = found.folder.path();
+        // If shards have chosen other examples for a further cause, this run never had a folder.
+        if (found.folder.has(".") || is_first_with_its_id(*found.example, summary))
+            entry.folder = found.folder.path();
         if (found.shrunk) entry.needs = scenarios::telling_words(found.cause.needs);
         add_runs(found.runs, summary.plan(), entry);
         std::erase(entry.other_scenarios, summary.plan().name_of_scenario(run.scenario));
