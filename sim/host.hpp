@@ -63,11 +63,15 @@ class SimulatedMachine final : public Machine {
     bool is_dying() const override;
     bool remark(std::string_view lines) override;
     Duration apply_delay() override;
+    OwnDisk own_disk() override;
+    void change_file(const FileChange& change) override;
 
   private:
     World& world_;
     NodeId id_;
 };
+
+struct OwnFiles;
 
 struct Host {
     Host(SimulatedMachine new_machine, World::Program new_program, Disk new_disk)
@@ -92,9 +96,13 @@ struct Host {
     std::vector<DiskFault> disk_faults;
     std::vector<DiskFault> apply_faults;  // each is a DiskSlow of the state machine
     Seq disk_error = 0;  // the fault_on that failed a write or sync since the last start; 0: none
-    bool awaits_repair = false;     // the program has halted after such an error
-    std::optional<Time> backed_up;  // when the disk's backup was made
-    std::optional<Time> restored;   // the same, from a DiskRestore until the next start
+    bool awaits_repair = false;       // the program has halted after such an error
+    std::optional<Time> backed_up;    // when the disk's backup was made
+    std::optional<Time> restored;     // the same, from a DiskRestore until the next start
+    std::shared_ptr<OwnFiles> files;  // null unless the program has asked for them
+    std::shared_ptr<OwnFiles> backup_of_files;
+    std::uint64_t file_syncs = 0;
+    Seq stop = 0;  // the fault_on of a clean shutdown that is under way; 0: none
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

@@ -20,7 +20,10 @@ void flip_a_bit(Packet& packet, Key key) {
 std::optional<PendingCrash> World::State::due_crash(Host& host, CrashAt::IoAction action) {
     std::optional<PendingCrash> due;
     for (PendingCrash& crash : host.pending_crashes) {
-        if (crash.at.action != action || --crash.remaining > 0) continue;
+        const bool counts =
+            crash.at.action == action ||
+            (crash.at.action == CrashAt::IoAction::write && action == CrashAt::IoAction::rename);
+        if (!counts || --crash.remaining > 0) continue;
         const bool is_first = !due || (due->at.moment == CrashAt::Moment::after &&
                                        crash.at.moment == CrashAt::Moment::before);
         if (is_first) due = crash;
@@ -169,6 +172,15 @@ void SimulatedMachine::sync(std::uint8_t file, Ticket ticket) {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     s.perform(host, CrashAt::IoAction::sync, [&] { s.begin_sync(host, file, ticket); });
+}
+
+void SimulatedMachine::change_file(const FileChange& change) {
+    World::State& s = *world_.state_;
+    Host& host = s.host(id_);
+    if (change.kind == FileChange::Kind::read && host.is_up) return s.change_file(host, change);
+    auto action = change.is_sync() ? CrashAt::IoAction::sync : CrashAt::IoAction::write;
+    if (change.kind == FileChange::Kind::rename) action = CrashAt::IoAction::rename;
+    s.perform(host, action, [&] { s.change_file(host, change); });
 }
 
 void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {

@@ -40,6 +40,7 @@ struct World::State::MachineEffect {
 
     void apply(const Crash& crash) const {
         const CrashStyle style = crash.style.value_or(s.settings.disk.crash);
+        if (style == CrashStyle::stopped) return s.shut_down(host);
         if (!crash.at) return s.crash(host, style, ordinal);
         CHECK(crash.at->nth > 0, "a crash at I/O action #0 never comes");
         host.pending_crashes.push_back({ordinal, style, *crash.at, crash.at->nth});
@@ -60,11 +61,13 @@ struct World::State::MachineEffect {
     void apply(const Wipe&) const { s.wipe(host); }
     void apply(const DiskBackup&) const {
         host.disk.back_up();
+        host.backup_of_files = durable_copy(host.files);
         host.backed_up = s.now;
     }
     void apply(const DiskRestore&) const {
         s.wipe(host);
         host.disk.restore();
+        host.files = durable_copy(host.backup_of_files);
         host.restored = host.backed_up;
         s.lost_disks.remove(host.machine.id());
     }

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "sim/base/bytes.hpp"
+#include "sim/base/disk/file_change.hpp"
 #include "sim/base/fault.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
@@ -47,6 +48,8 @@ class Process {
     // Returns true if the program verifies a checksum in the messages from this sender. Then it
     // receives damaged ones, too. Otherwise, the machine verifies a checksum for it, as TCP does.
     virtual bool verifies_messages_from(NodeId) const { return false; }
+    // Returns true if the program begins a clean shutdown, which it ends with Machine::halt().
+    virtual bool shut_down() { return false; }
 };
 
 // The machine that a process runs on. It outlives the process. The simulator has one implementation
@@ -103,6 +106,13 @@ class Machine {
     // Returns how long committed entries must wait now before they are applied. That is 0 unless a
     // fault has made the state machine slow.
     virtual Duration apply_delay() { return {}; }
+
+    // A program may keep files with names instead of the numbered ones. The first call chooses
+    // that.
+    virtual OwnDisk own_disk() { return {}; }
+    // Process::synced reports the end of a sync, with the file 0. REQUIRES: own_disk() has files,
+    // and they have no problem with the change.
+    virtual void change_file(const FileChange& /*change*/) {}
 };
 
 }  // namespace whitewater::sim

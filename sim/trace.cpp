@@ -49,6 +49,13 @@ void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const
     std::erase_if(schema.details, [this](const Schema::DetailRow& row) {
         return !used_keys_[static_cast<std::size_t>(row.key)];
     });
+    if (used_labels_.lower_bound({Kind::file_call, 0}) ==
+        used_labels_.lower_bound({Kind::file_lost, 0})) {
+        std::erase_if(schema.kinds, [](const Schema::KindRow& row) { return row.label == "call"; });
+        std::erase_if(schema.labels, [](const Schema::LabelList& list) {
+            return list.name == "call" || list.name == "fate";
+        });
+    }
     for (Schema::LabelList& list : schema.labels) {
         if (std::find(lists.begin(), lists.end(), list.name) == lists.end()) continue;
         std::vector<std::string> kept;
@@ -117,17 +124,25 @@ Schema simulator_schema() {
         {Kind::fault_on, "fault_on", "fault", "ordinal", ""},
         {Kind::fault_off, "fault_off", "fault", "ordinal", ""},
         {Kind::clock_changed, "clock_changed", "", "offset_us", "drift_ppm"},
+        {Kind::file_call, "file_call", "call", "offset", "bytes"},
+        {Kind::file_synced, "file_synced", "call", "", ""},
+        {Kind::file_error, "file_error", "call", "offset", "bytes"},
+        {Kind::file_lost, "file_lost", "call", "event", "fate"},
     };
     Schema::LabelList drops{"drop", {}};
     for (const auto cause : {DropCause::loss, DropCause::cut, DropCause::down, DropCause::rule})
         drops.words.emplace_back(name_of(cause));
     Schema::LabelList styles{"crash_style", {}};
-    for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::garbling); ++style)
+    for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::stopped); ++style)
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     Schema::LabelList faults{"fault", {}};
     for (const FaultRow& row : fault_rows) faults.words.emplace_back(row.label);
     schema.labels = {{"message", {}}, {"file", {}}, drops,
-                     styles,          faults,       {"io", {"write", "sync", "send"}}};
+                     styles,          faults,       {"io", {"write", "sync", "send", "rename"}}};
+    schema.labels.push_back({"call",
+                             {"create", "create_folder", "link", "unlink", "rename", "write",
+                              "resize", "sync", "sync_data", "read"}});
+    schema.labels.push_back({"fate", {"lost", "torn", "zeroed", "sync_failed", "posix"}});
     using enum DetailType;
     schema.details = {
         {DetailKey::nodes, "nodes", nodes},

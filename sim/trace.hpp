@@ -41,6 +41,11 @@ enum class Kind : std::uint8_t {
     fault_on,       // label and details = the fault (see fault_of()), a = its ordinal
     fault_off,      // the same
     clock_changed,  // node, a = offset in us and b = drift in ppm, both two's complement
+    // These are about a program's own files. Each has node, and label = FileChange::Kind.
+    file_call,    // a = offset or new size, b = bytes, text = path. A sync only begins
+    file_synced,  // its cause is the file_call of the sync
+    file_error,   // like file_synced for a sync, and otherwise like file_call
+    file_lost,    // a = the file_call, b = FileFate, text = path. Its cause is the crash
     first_program_kind = 64,
 };
 
@@ -143,8 +148,9 @@ class Recorder {
     }
 
     // Removes the details that no event had from the schema, and the words of `lists` that no
-    // label used. Otherwise they would be a third of a short trace.
-    // REQUIRES: only events that were recorded with details have labels of these lists.
+    // label used, and all about own files if the run had none. Otherwise they would be a third of a
+    // short trace. REQUIRES: only events that were recorded with details have labels of these
+    // lists.
     void trim(Schema& schema, const std::vector<std::string>& lists) const;
 
     Seq last() const { return last_; }

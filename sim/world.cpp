@@ -51,6 +51,10 @@ bool World::is_paused(NodeId id) const {
     return state_->machines.contains(id) && state_->host(id).is_paused;
 }
 
+bool World::is_shutting_down(NodeId id) const {
+    return state_->host(id).stop != 0;
+}
+
 Process* World::process(NodeId id) {
     return is_up(id) ? state_->host(id).process.get() : nullptr;
 }

@@ -45,6 +45,7 @@ struct DiskSettings {
     Duration sync_max = milliseconds(4);
     CrashStyle crash = CrashStyle::any;
     std::uint64_t sector = 512;  // in bytes
+    bool is_posix = false;       // a program's own files get only what POSIX promises
 };
 
 // Each server draws its values from these ranges.
@@ -116,6 +117,7 @@ class World {
                          const std::function<void()>& between);
     bool is_up(NodeId id) const;  // running or paused, not crashed
     bool is_paused(NodeId id) const;
+    bool is_shutting_down(NodeId id) const;
     Process* process(NodeId id);  // null while the machine is down
     // Runs `act` as a call of the machine's process, which may crash in it. REQUIRES: is_up(id).
     void call_process(NodeId id, const std::function<void()>& act);
@@ -178,6 +180,11 @@ class World {
     Time true_time(NodeId id, LocalTime local) const;
     Bytes durable(NodeId id, std::uint8_t file) const;  // what a `losing` crash would leave
     std::uint64_t unsynced_bytes(NodeId id) const;
+    // Returns the program's own files as it found them at its start or, if it is down, as it will.
+    // Returns null if it has none.
+    const FileTree* files_at_start(NodeId id) const;
+    // Returns the first loss that POSIX allows, but neither ext4 nor XFS; 0 if there was none.
+    Seq first_posix_loss() const;
     std::uint64_t messages_sent(std::uint8_t kind, NodeId from, NodeId to,
                                 ReplyAnswer answer = ReplyAnswer::any) const;  // so far
     const NetworkEffects& network_effects() const;

@@ -60,6 +60,7 @@ void World::State::end_sync(const Event& event) {
     if (!host.is_up || host.incarnation != sync.incarnation) return;
 
     cause = sync.begun;
+    if (sync.own.file != 0) return end_file_sync(host, sync);
     const bool has_failed = !host.disk_faults.empty() && fail(host, DiskFails::Operation::sync);
     if (has_failed) host.disk.fail_sync(sync.file, sync.extent);
     const std::uint64_t bytes = has_failed ? 0 : host.disk.end_sync(sync.file, sync.extent);

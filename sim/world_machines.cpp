@@ -1,4 +1,5 @@
 // Starts, crashes, pauses, and resumes machines, and manages their clocks and timers.
+#include "sim/disk/files/file_record.hpp"
 #include "sim/world_state.hpp"
 
 namespace whitewater::sim {
@@ -15,6 +16,7 @@ void World::State::boot(Host& host) {
     host.is_up = true;
     host.disk_error = 0;
     host.awaits_repair = false;
+    if (host.files) host.files->at_start = host.files->record.files();
     const CausedBy booting(cause, record({.kind = Kind::boot, .node = id, .a = host.incarnation}));
     const InCall call(running, host);
     std::unique_ptr<Process> process = host.program(host.machine);
@@ -34,6 +36,8 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
                 .node = id,
                 .a = loss.unsynced,
                 .b = loss.survived});
+    if (host.files && is_power_loss(style)) lose_power(host, style);
+    host.stop = 0;
     host.is_up = false;
     host.is_paused = false;
     end_effect(host.paused_by, id);
@@ -43,6 +47,14 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     Timer& timer = host.timer;
     timer = Timer{.generation = timer.generation + 1};
     drop_waiting(host);
+}
+
+void World::State::shut_down(Host& host) {
+    if (!host.is_up || host.stop != 0) return;
+    if (host.is_paused) resume(host);
+    host.stop = cause;
+    const InCall call(running, host);
+    if (!host.process->shut_down()) halt(host);
 }
 
 [[gnu::noinline]] void World::State::destroy_crashed_now() {

@@ -38,6 +38,11 @@ struct RunningSync {
     Disk::Sync extent;
     Seq begun = 0;
     std::uint64_t incarnation = 0;
+    struct OfOwnFile {
+        FileNumber file = 0;  // 0: it is a sync of a numbered file
+        FileChange::Kind kind{};
+        FileError error{};
+    } own{};
 };
 
 // A scheduled call of an actor. `actor` is null after cancel_calls().
@@ -104,6 +109,7 @@ struct World::State : Timeline {
         if (!crashed.empty() && running == nullptr) destroy_crashed_now();
     }
     void destroy_crashed_now();
+    void shut_down(Host& host);
     void pause(Host& host, std::uint64_t ordinal);
     void resume(Host& host);
     void drop_waiting(Host& host);
@@ -145,11 +151,20 @@ struct World::State : Timeline {
     bool fail(Host& host, DiskFails::Operation operation);  // returns true if it fails
     Duration slow_down_sync(const Host& host);
     void note_disk_error(Host& host, std::uint64_t ordinal);
+    void use_fault(Host& host, std::vector<DiskFault>::iterator fault);
     void halt(Host& host);
     void mend_disk(Host& host);
     void restart_if_repaired(Host& host);
     std::vector<Range<std::uint64_t>> rot_offsets(const Host& host, DiskRots::Area area) const;
     void wipe(Host& host);
+
+    // -- A program's own files (disk/own_files.cpp) -----------------------------------------------
+    void change_file(Host& host, const FileChange& change);
+    void use_fault(Host& host, FileError error);
+    void begin_file_sync(Host& host, const FileChange& change, Seq begun);
+    void end_file_sync(Host& host, const RunningSync& sync);
+    void lose_power(Host& host, CrashStyle style);
+    static std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& files);
 
     template <class Action>
     void for_each_host(NodeSet nodes, Action action) {
@@ -179,6 +194,7 @@ struct World::State : Timeline {
     LostDisks lost_disks;
     std::vector<ForgetfulStart> forgetful_starts;
     Time delays_end;
+    Seq first_posix_loss = 0;
 };
 
 // Sets the cause of recorded events during its lifetime.

@@ -11,16 +11,16 @@
 namespace whitewater {
 
 const char* name_of(CrashStyle style) {
-    static constexpr std::array names = {"losing", "keeping", "prefix",
-                                         "any",    "tearing", "garbling"};
-    return name_in<CrashStyle::garbling>(names, style);
+    static constexpr std::array names = {"losing",  "keeping",  "prefix", "any",
+                                         "tearing", "garbling", "killed", "stopped"};
+    return name_in<CrashStyle::stopped>(names, style);
 }
 
 namespace {
 
 const char* name_of(CrashAt::IoAction action) {
-    static constexpr std::array names = {"write", "sync", "send"};
-    return name_in<CrashAt::IoAction::send>(names, action);
+    static constexpr std::array names = {"write", "sync", "send", "rename"};
+    return name_in<CrashAt::IoAction::rename>(names, action);
 }
 
 // Returns the fault as its row has it.
@@ -30,8 +30,11 @@ Fault without_amounts(Fault fault) {
     if constexpr (requires { fault.rate; }) fault.rate = {};
     return fault;
 }
-Crash without_amounts(const Crash& crash) {
-    return crash.at ? Crash{.at = CrashAt{}} : Crash{};
+Crash without_amounts(Crash crash) {
+    if (crash.style && is_power_loss(*crash.style)) crash.style.reset();
+    if (crash.at) crash.at = CrashAt{};
+    if (crash.style == CrashStyle::stopped) crash.at.reset();
+    return crash;
 }
 MessageRule without_amounts(const MessageRule& rule) {
     return {rule.effect};
@@ -58,10 +61,10 @@ std::string amount_of(const ClockStep& step) {
     return (step.by.min < Duration{} ? "" : "+") + to_text(step.by);
 }
 std::string amount_of(const Crash& crash) {
-    std::string text = crash.style ? name_of(*crash.style) : "";
+    std::string text = crash.style && is_power_loss(*crash.style) ? name_of(*crash.style) : "";
     if (!crash.at) return text;
     const bool is_before = crash.at->moment == CrashAt::Moment::before;
-    return fmt::format("{}{}{} {} #{}", text, crash.style ? " " : "",
+    return fmt::format("{}{}{} {} #{}", text, text.empty() ? "" : " ",
                        is_before ? "before" : "after", name_of(crash.at->action), crash.at->nth);
 }
 

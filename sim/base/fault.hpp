@@ -31,7 +31,14 @@ enum class CrashStyle : std::uint8_t {
     any = 3,       // any mix of old and new sectors
     tearing = 4,   // the same, with one sector only partly written
     garbling = 5,  // the same, with garbage in that sector
+    // With these two, only the process ends. So its own files keep their unsynced changes, which a
+    // later power loss can still take. For any other program, they are like `keeping`.
+    killed = 6,
+    stopped = 7,  // after a clean shutdown
 };
+constexpr bool is_power_loss(CrashStyle style) {
+    return style < CrashStyle::killed;
+}
 const char* name_of(CrashStyle style);
 
 // -- Faults of machines -- The comments show how a scenario writes them.
@@ -39,14 +46,14 @@ const char* name_of(CrashStyle style);
 // The moment just before or after the machine's n-th I/O action from now on.
 struct CrashAt {
     enum class Moment : std::uint8_t { before, after };
-    enum class IoAction : std::uint8_t { write, sync, send };
+    enum class IoAction : std::uint8_t { write, sync, send, rename };  // a rename is a write, too
     Moment moment = Moment::before;
     IoAction action = IoAction::write;
     std::uint64_t nth = 1;
     friend bool operator==(const CrashAt&, const CrashAt&) = default;
 };
 
-// "crash A [losing] [before write #3]".
+// "crash A [losing] [before write #3]", "kill A [before write #3]", or "stop A".
 struct Crash {
     std::optional<CrashStyle> style{};  // none: the style in the disk settings
     std::optional<CrashAt> at{};        // none: now
@@ -85,7 +92,7 @@ struct DiskRestore {
 
 // "disk A fails sync [once]".
 struct DiskFails {
-    enum class Operation : std::uint8_t { sync, write };
+    enum class Operation : std::uint8_t { sync, write, read };
     enum class Extent : std::uint8_t { every_time, once };
     Operation operation = Operation::sync;
     Extent extent = Extent::every_time;
@@ -231,6 +238,8 @@ inline constexpr auto fault_rows = [] {
     using enum DiskRots::Area;
     constexpr std::string_view no_change = "it changes nothing";
     constexpr std::string_view no_message = "it met no matching message";
+    constexpr std::string_view no_read =
+        "it met no read; only a server with its own files makes any, unless it maps them";
     // clang-format off
     return std::to_array<FaultRow>({
         {"other", {}, "", "", is_instant},
@@ -291,6 +300,11 @@ inline constexpr auto fault_rows = [] {
          no_change, {"slow apply", 3, "apply {nodes} slow by {time}"}},
         {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
          "there was nothing to mend"},
+        {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},
+        {"kill_at", Crash{CrashStyle::killed, CrashAt{}}, "kill", "", acts_once},
+        {"stop", Crash{CrashStyle::stopped}, "stop", "", is_manual},
+        {"read_fails", DiskFails{read}, "disk", "fails read", awaits_io, no_read},
+        {"read_fails_once", DiskFails{read, once}, "disk", "fails read once", acts_once, no_read},
     });
     // clang-format on
 }();

@@ -149,6 +149,8 @@ std::uint64_t apply_survivors(FileImage& durable, const std::vector<PendingWrite
         case CrashStyle::losing:
             return 0;
         case CrashStyle::keeping:
+        case CrashStyle::killed:
+        case CrashStyle::stopped:
             return apply_stream(durable, writes, UINT64_MAX);
         case CrashStyle::prefix:
             return apply_stream(durable, writes, draw_prefix(draw.key, writes));

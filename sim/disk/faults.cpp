@@ -25,12 +25,16 @@ bool World::State::fail(Host& host, DiskFails::Operation operation) {
                                         return fails != nullptr && fails->operation == operation;
                                     });
     if (found == host.disk_faults.end()) return false;
-    note_disk_error(host, found->ordinal);
-    if (std::get<DiskFails>(found->fault).extent == DiskFails::Extent::once) {
-        end_effect(found->ordinal, host.machine.id());
-        host.disk_faults.erase(found);
-    }
+    use_fault(host, found);
     return true;
+}
+
+void World::State::use_fault(Host& host, std::vector<DiskFault>::iterator fault) {
+    note_disk_error(host, fault->ordinal);
+    const auto* fails = std::get_if<DiskFails>(&fault->fault);
+    if (fails == nullptr || fails->extent != DiskFails::Extent::once) return;
+    end_effect(fault->ordinal, host.machine.id());
+    host.disk_faults.erase(fault);
 }
 
 Duration World::State::slow_down_sync(const Host& host) {
@@ -51,9 +55,13 @@ void World::State::note_disk_error(Host& host, std::uint64_t ordinal) {
 
 // A failed write has no event of its own, so the crash names the fault as its cause.
 void World::State::halt(Host& host) {
+    if (host.stop != 0) {
+        const CausedBy request(cause, host.stop);
+        return crash(host, CrashStyle::stopped, 0);
+    }
     host.awaits_repair = host.disk_error != 0;
     const CausedBy error(cause, host.awaits_repair ? host.disk_error : cause);
-    crash(host, settings.disk.crash, 0);
+    crash(host, host.files ? CrashStyle::killed : settings.disk.crash, 0);
 }
 
 void World::State::mend_disk(Host& host) {
@@ -84,6 +92,7 @@ void World::State::wipe(Host& host) {
     host.awaits_repair = false;
     mend_disk(host);
     host.disk.wipe();
+    host.files.reset();
     host.restored.reset();
 }
 

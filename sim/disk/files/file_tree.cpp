@@ -1,0 +1,160 @@
+// How each call changes files and folders.
+#include "sim/disk/files/file_tree.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace whitewater::sim {
+
+const FileTree::File* FileTree::find(FileNumber file) const {
+    const auto found = files_.find(file);
+    return found == files_.end() ? nullptr : &found->second;
+}
+
+FileNumber FileTree::find(const FileName& name) const {
+    const File* folder = find(name.folder);
+    if (folder == nullptr) return 0;
+    const auto found = folder->names.find(name.text);
+    return found == folder->names.end() ? 0 : found->second;
+}
+
+std::string FileTree::path_of(FileNumber file) const {
+    if (file == root_folder) return ".";
+    const File* found = find(file);
+    return found == nullptr ? "(removed)" : path_of(found->name);
+}
+
+std::string FileTree::path_of(const FileName& name) const {
+    return name.folder == root_folder ? name.text : path_of(name.folder) + "/" + name.text;
+}
+
+std::vector<FileTree::Listed> FileTree::list() const {
+    std::vector<Listed> all;
+    for (const auto& [name, number] : files_.at(root_folder).names) all.push_back({number, name});
+    for (std::size_t i = 0; i < all.size(); ++i)
+        for (const auto& [name, number] : files_.at(all[i].number).names)
+            all.push_back({number, all[i].path + "/" + name});
+    std::sort(all.begin(), all.end(),
+              [](const Listed& a, const Listed& b) { return a.path < b.path; });
+    return all;
+}
+
+std::uint64_t FileTree::stored_bytes() const {
+    std::uint64_t blocks = 0;
+    for (const auto& [number, file] : files_) blocks += file.blocks.size();
+    return blocks * block_size;
+}
+
+const char* FileTree::problem_with(const FileChange& change) const {
+    constexpr std::uint64_t largest_file = std::uint64_t{1} << 40;
+    if (change.is_of_name()) return problem_with_name(change);
+    if (change.file == 0 || change.file >= next_number_) return "no file has that number";
+    if (change.offset > largest_file) return "a file may have at most 1 TiB";
+    const File* file = find(change.file);
+    const bool is_folder = file != nullptr && file->is_folder;
+    return is_folder && !change.is_sync() ? "a folder has no data" : nullptr;
+}
+
+const char* FileTree::problem_with_name(const FileChange& change) const {
+    using enum FileChange::Kind;
+    const FileName& name = change.kind == rename ? change.new_name : change.name;
+    const File* folder = find(name.folder);
+    if (folder == nullptr || !folder->is_folder) return "no folder has that number";
+    if (name.text.empty() || name.text == "." || name.text == ".." ||
+        name.text.find('/') != std::string::npos)
+        return "a name must be one part of a path";
+    const FileNumber named = find(change.name);
+    if (change.kind == unlink || change.kind == rename) {
+        if (named == 0) return "there is no such name";
+        for (FileNumber at = name.folder; at != root_folder; at = find(at)->name.folder)
+            if (at == named) return "a folder can't move into itself";
+        return nullptr;
+    }
+    if (named != 0) return "that name exists";
+    if (change.kind != link)
+        return change.file < next_number_ ? "a new file needs a higher number" : nullptr;
+    const File* file = find(change.file);
+    return file == nullptr || file->is_folder ? "only a file that has a name can get another"
+                                              : nullptr;
+}
+
+void FileTree::apply(const FileChange& change) {
+    using enum FileChange::Kind;
+    if (change.kind == unlink || change.kind == rename) {
+        const bool may_end_a_file = change.kind == unlink || find(change.new_name) != 0;
+        change_name({change.kind, find(change.name), change.name, change.new_name});
+        if (may_end_a_file) remove_nameless();
+    } else if (change.is_of_name()) {
+        if (change.kind != link) add(change);
+        change_name(change);
+    } else if (const auto file = files_.find(change.file); file != files_.end()) {
+        if (change.kind == resize) FileTree::resize(change.file, change.offset);
+        if (change.kind == write) FileTree::write(file->second, change.offset, change.data);
+    }
+}
+
+void FileTree::add(const FileChange& creation) {
+    files_[creation.file].is_folder = creation.kind == FileChange::Kind::create_folder;
+    next_number_ = creation.file + 1;
+}
+
+void FileTree::change_name(const FileChange& change) {
+    const bool is_rename = change.kind == FileChange::Kind::rename;
+    const bool is_unlink = change.kind == FileChange::Kind::unlink;
+    // POSIX: a rename between two names of one file does nothing.
+    if (is_rename && find(change.new_name) == change.file) return;
+    if ((is_rename || is_unlink) && find(change.name) == change.file)
+        files_.at(change.name.folder).names.erase(change.name.text);
+    if (is_unlink) return;
+    const FileName& name = is_rename ? change.new_name : change.name;
+    files_.at(name.folder).names[name.text] = change.file;
+    files_.at(change.file).name = name;
+}
+
+void FileTree::write(File& file, std::uint64_t offset, ByteView data) {
+    while (!data.empty()) {
+        const auto begin = static_cast<std::size_t>(offset % block_size);
+        const std::size_t size = std::min<std::size_t>(data.size(), block_size - begin);
+        Block& block = file.blocks[offset / block_size];
+        auto changed =
+            block ? std::make_shared<BlockBytes>(*block) : std::make_shared<BlockBytes>();
+        std::copy_n(data.begin(), size, changed->data() + begin);
+        block = std::move(changed);
+        data = data.subspan(size);
+        offset += size;
+        file.size = std::max(file.size, offset);
+    }
+}
+
+void FileTree::resize(FileNumber file, std::uint64_t size) {
+    File& changed = files_.at(file);
+    changed.size = size;
+    auto& blocks = changed.blocks;
+    blocks.erase(blocks.lower_bound((size + block_size - 1) / block_size), blocks.end());
+    if (const auto last = blocks.find(size / block_size); last != blocks.end())
+        last->second = cut(last->second, size % block_size);
+}
+
+void FileTree::put(FileNumber file, std::uint64_t end, const Block& block) {
+    File& changed = files_.at(file);
+    const std::uint64_t position = (end - 1) / block_size;
+    changed.size = std::max(changed.size, end);
+    changed.blocks[position] = cut(block, changed.size - position * block_size);
+}
+
+FileTree::Block FileTree::cut(const Block& block, std::uint64_t size) {
+    static constexpr BlockBytes zeros{};
+    if (size >= block_size || std::equal(block->begin() + size, block->end(), zeros.begin()))
+        return block;
+    auto shorter = std::make_shared<BlockBytes>();
+    std::copy_n(block->begin(), size, shorter->begin());
+    return shorter;
+}
+
+void FileTree::remove_nameless() {
+    std::set<FileNumber> named{root_folder};
+    for (const Listed& each : list()) named.insert(each.number);
+    std::erase_if(files_, [&named](const auto& file) { return !named.contains(file.first); });
+}
+
+}  // namespace whitewater::sim

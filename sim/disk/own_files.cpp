@@ -1,0 +1,136 @@
+// Connects a program's own files to the world: to its time, its faults, and its trace.
+#include <algorithm>
+
+#include "sim/disk/files/file_record.hpp"
+#include "sim/world_state.hpp"
+
+namespace whitewater::sim {
+
+namespace {
+
+FileError file_error_of(const MachineFault& fault) {
+    using enum FileError;
+    const auto* fails = std::get_if<DiskFails>(&fault);
+    if (fails == nullptr) return std::holds_alternative<DiskFull>(fault) ? full : none;
+    const bool is_once = fails->extent == DiskFails::Extent::once;
+    if (fails->operation == DiskFails::Operation::sync) return is_once ? one_sync : syncs;
+    if (fails->operation == DiskFails::Operation::read) return is_once ? one_read : reads;
+    return is_once ? one_write : writes;
+}
+
+// Returns the text of the change's event: a path, or two with " -> " between them.
+std::string paths_of(const FileChange& change, const FileTree& files) {
+    if (change.kind == FileChange::Kind::rename)
+        return files.path_of(change.name) + " -> " + files.path_of(change.new_name);
+    return change.is_of_name() ? files.path_of(change.name) : files.path_of(change.file);
+}
+
+}  // namespace
+
+OwnDisk SimulatedMachine::own_disk() {
+    World::State& s = *world_.state_;
+    Host& host = s.host(id_);
+    if (!host.files) {
+        using enum FileRecord::Model;
+        host.files = std::make_shared<OwnFiles>(
+            OwnFiles{FileRecord(s.settings.disk.is_posix ? posix : journal)});
+    }
+    OwnDisk disk{&host.files->record.files(), 0, &host.files->memo};
+    for (const DiskFault& each : host.disk_faults)
+        disk.errors |= static_cast<std::uint32_t>(file_error_of(each.fault));
+    return disk;
+}
+
+void World::State::change_file(Host& host, const FileChange& change) {
+    FileRecord& files = host.files->record;
+    const NodeId id = host.machine.id();
+    const bool has_error = change.error != FileError::none;
+    const std::string words = recorder.is_tracing() ? paths_of(change, files.files()) : "";
+    const Seq event =
+        record({.kind = has_error && !change.is_sync() ? Kind::file_error : Kind::file_call,
+                .label = static_cast<std::uint8_t>(change.kind),
+                .node = id,
+                .a = change.offset,
+                .b = change.data.size()},
+               {}, words);
+    if (has_error) use_fault(host, change.error);
+    if (change.is_sync()) return begin_file_sync(host, change, event);
+    if (!has_error) files.change(change, event, words);
+}
+
+// A server runs ahead of its blocking syncs, so the fault may have ended by now.
+void World::State::use_fault(Host& host, FileError error) {
+    const auto fault =
+        std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
+                     [error](const DiskFault& each) { return file_error_of(each.fault) == error; });
+    if (fault != host.disk_faults.end()) return use_fault(host, fault);
+    if (host.disk_error == 0) host.disk_error = recorder.last();
+}
+
+void World::State::begin_file_sync(Host& host, const FileChange& change, Seq begun) {
+    const NodeId id = host.machine.id();
+    const Key key = Key(settings.seed).with("file sync").with(id.value).with(++host.file_syncs);
+    const Duration slower_by = slow_down_sync(host);
+    const Time ends =
+        now + uniform(key, settings.disk.sync_min, settings.disk.sync_max) + slower_by;
+    if (slower_by > Duration{}) delays_end = std::max(delays_end, ends);
+    const std::uint32_t slot = syncs.take();
+    syncs[slot] = {.ticket = change.ticket,
+                   .extent = {},
+                   .begun = begun,
+                   .incarnation = host.incarnation,
+                   .own = {change.file, change.kind, change.error}};
+    Event& done = queue.push(ends, EventKind::sync_done);
+    done.slot = slot;
+    done.node = address_of(id);
+}
+
+void World::State::end_file_sync(Host& host, const RunningSync& sync) {
+    const bool has_failed = sync.own.error != FileError::none ||
+                            (sync.ticket != 0 && fail(host, DiskFails::Operation::sync));
+    const FileRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
+    if (has_failed)
+        host.files->record.fail_sync(covered);
+    else
+        host.files->record.end_sync(covered);
+    cause = record({.kind = has_failed ? Kind::file_error : Kind::file_synced,
+                    .label = static_cast<std::uint8_t>(sync.own.kind),
+                    .node = host.machine.id()},
+                   {}, "");
+    const InCall call(running, host);
+    host.process->synced(0, sync.ticket, has_failed ? SyncResult::failed : SyncResult::durable);
+}
+
+void World::State::lose_power(Host& host, CrashStyle style) {
+    const NodeId id = host.machine.id();
+    const Key key = Key(settings.seed).with("power loss").with(id.value).with(host.incarnation);
+    for (const auto& loss : host.files->record.lose_power({key, style, settings.disk.sector})) {
+        const Seq event = record({.kind = Kind::file_lost,
+                                  .label = static_cast<std::uint8_t>(loss.kind),
+                                  .node = id,
+                                  .a = loss.event,
+                                  .b = static_cast<std::uint64_t>(loss.fate)},
+                                 {}, loss.words);
+        if (loss.fate == FileFate::posix && first_posix_loss == 0) first_posix_loss = event;
+    }
+}
+
+// A backup is what a power loss would leave at least.
+std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& files) {
+    if (!files) return nullptr;
+    auto copy = std::make_shared<OwnFiles>(*files);
+    copy->record.lose_power({Key(0), CrashStyle::losing});
+    return copy;
+}
+
+const FileTree* World::files_at_start(NodeId id) const {
+    const Host& host = state_->host(id);
+    if (!host.files) return nullptr;
+    return host.is_up ? &host.files->at_start : &host.files->record.files();
+}
+
+Seq World::first_posix_loss() const {
+    return state_->first_posix_loss;
+}
+
+}  // namespace whitewater::sim
