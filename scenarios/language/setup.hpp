@@ -54,6 +54,7 @@ struct DiskSettings {
     Range<Duration> sync{milliseconds(1), milliseconds(4)};
     CrashStyle crash = CrashStyle::any;
     std::uint64_t sector = 512;
+    bool is_posix = false;  // a guest's own files get only what POSIX promises
 
     friend bool operator==(const DiskSettings&, const DiskSettings&) = default;
 };
@@ -143,6 +144,7 @@ enum class Setting {
     raft_follower_reads,
     disk_sector,
     lenient,
+    disk_posix,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -256,6 +258,7 @@ inline SettingRows of_world(Setup& s) {
         {disk_crash, "disk crash", &s.disk.crash, {},
          {.swarm = {1, "losing losing keeping prefix any tearing garbling"}}},
         {disk_sector, "disk sector", &s.disk.sector, {sector, "a sector"}, {.swarm = {4, "4KiB"}}},
+        {disk_posix, "disk posix", &s.disk.is_posix},
         {clock_offset, "clock offset", &s.clock.offset, {with_sign},
          {.swarm = {3, "-50ms..50ms", unreliable}}},
         {clock_drift, "clock drift", &s.clock.drift, {}, {.swarm = {3, "-1%..1%", unreliable}}},

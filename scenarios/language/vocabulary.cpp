@@ -93,9 +93,11 @@ VOCABULARY(MessageRule::Effect, "a message fault",  //
 
 VOCABULARY(CrashAt::Moment, "a moment", {"before", before}, {"after", after})
 
-VOCABULARY(CrashAt::IoAction, "an action", {"write", write}, {"sync", sync}, {"send", send})
+VOCABULARY(CrashAt::IoAction, "an action", {"write", write}, {"sync", sync}, {"send", send},
+           {"rename", rename})
 
-VOCABULARY(DiskFails::Operation, "a disk operation", {"sync", sync}, {"write", write})
+VOCABULARY(DiskFails::Operation, "a disk operation", {"sync", sync}, {"write", write},
+           {"read", read})
 
 VOCABULARY(DiskRots::Area, "an area of a disk", {"log", log}, {"meta", meta},
            {"snapshot", snapshot})
@@ -120,11 +122,12 @@ constexpr auto reserved_setup_words = std::to_array<std::string_view>(
      "clock", "closing", "mutation", "must", "log"});
 
 constexpr auto step_statements = std::to_array<std::string_view>(
-    {"wait",    "at",      "await",    "let",     "expect",  "always", "never",   "partition",
-     "isolate", "bridge",  "cut",      "slow",    "heal",    "drop",   "delay",   "duplicate",
-     "hold",    "release", "crash",    "restart", "pause",   "resume", "wipe",    "disk",
-     "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
-     "load",    "stop",    "elect",    "repeat",  "damage",  "backup", "restore", "apply"});
+    {"wait",      "at",        "await",   "let",      "expect", "always",   "never",
+     "partition", "isolate",   "bridge",  "cut",      "slow",   "heal",     "drop",
+     "delay",     "duplicate", "hold",    "release",  "crash",  "restart",  "pause",
+     "resume",    "wipe",      "disk",    "clock",    "chaos",  "transfer", "add",
+     "promote",   "remove",    "members", "snapshot", "load",   "stop",     "elect",
+     "repeat",    "damage",    "backup",  "restore",  "apply",  "kill"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -156,9 +159,9 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 
 // Names may be equal to these words, because their place tells them apart. Never reserve a new
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
-constexpr auto free_words =
-    std::to_array<std::string_view>({"elect", "repeat", "damage", "backup", "restore", "garbling",
-                                     "read_index", "read_index_reply", "apply"});
+constexpr auto free_words = std::to_array<std::string_view>(
+    {"elect", "repeat", "damage", "backup", "restore", "garbling", "read_index", "read_index_reply",
+     "apply", "kill", "rename", "read"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -58,6 +58,7 @@ sim::WorldSettings world_settings(const Setup& setup) {
     world.disk.sync_max = setup.disk.sync.max;
     world.disk.crash = setup.disk.crash;
     world.disk.sector = setup.disk.sector;
+    world.disk.is_posix = setup.disk.is_posix;
     world.clock.offset_min = setup.clock.offset.min;
     world.clock.offset_max = setup.clock.offset.max;
     world.clock.drift_min = setup.clock.drift.min;

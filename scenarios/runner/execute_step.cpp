@@ -129,6 +129,10 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const auto& nodes = std::get<std::vector<NodeSet>>(chosen);
     active_faults_.note(fault, nodes, step);
     const std::optional<Unmatched> problem = injector_.perform(fault, nodes, step, key);
+    const auto* on = std::get_if<OnMachines>(&fault.fault);
+    if (on != nullptr && on->fault == MachineFault(Crash{CrashStyle::stopped}))
+        cursor_ = Stopping{nodes.front(), &step,
+                           cluster_.world().now() + recovery_bound(scenario_.setup)};
     if (!problem.has_value()) return;
     fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
     failure_->where = problem->at;

@@ -139,6 +139,7 @@ bool StepRunner::can_continue() {
         return cluster_.world().now() >= until->time;
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) return is_met(*awaiting);
     if (const auto* electing = std::get_if<Electing>(&cursor_)) return is_elected(*electing);
+    if (const auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
     return is_answered(std::get<Answer>(cursor_));
 }
 
@@ -183,6 +184,24 @@ bool StepRunner::is_elected(const Electing& electing) {
                           active_faults_.clause()));
 }
 
+bool StepRunner::has_stopped(const Stopping& stopping) {
+    sim::World& world = cluster_.world();
+    NodeSet running;
+    for (const NodeId id : stopping.nodes)
+        if (world.is_shutting_down(id)) running.insert(id);
+    if (running.is_empty() || world.now() < stopping.deadline) return running.is_empty();
+    // If the run goes on, no server may stay half shut down. Otherwise, its stacks show why it
+    // hangs.
+    if (scenario_.setup.is_lenient)
+        world.inject(sim::OnMachines{running, Crash{CrashStyle::killed}});
+    fail(Verdict::liveness, *stopping.step, "stop",
+         fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
+                     stopping.step->text, to_text(world.now()), list_of(running),
+                     active_faults_.clause()));
+    failure_->id = "stop.endless_shutdown";
+    return false;
+}
+
 const kv::OperationResult* StepRunner::result_for(const Await& await) const {
     const auto* test = std::get_if<HasOutcome>(&await.condition.test);
     if (test == nullptr) return nullptr;
@@ -222,6 +241,7 @@ Time StepRunner::wakes_at() const {
     if (const auto* until = std::get_if<Until>(&cursor_)) next = until->time;
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) next = awaiting->deadline;
     if (const auto* answer = std::get_if<Answer>(&cursor_)) next = answer->deadline;
+    if (const auto* stopping = std::get_if<Stopping>(&cursor_)) next = stopping->deadline;
     if (const auto* electing = std::get_if<Electing>(&cursor_))
         next = electing->campaign->wakes_at();
     return next;
@@ -292,7 +312,8 @@ std::string StepRunner::what_is_running() const {
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_))
         what = fmt::format("{} still waits because {}", step,
                            what_it_saw(conditions(), awaiting->await->condition, awaiting->key));
-    if (std::holds_alternative<Answer>(cursor_) || std::holds_alternative<Electing>(cursor_))
+    if (std::holds_alternative<Answer>(cursor_) || std::holds_alternative<Electing>(cursor_) ||
+        std::holds_alternative<Stopping>(cursor_))
         what = step + " is not over";
     return what + active_faults_.clause();
 }

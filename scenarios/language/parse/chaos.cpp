@@ -92,9 +92,10 @@ ChaosAction parse_chaos_action(Cursor& line) {
             line.fail_here("write 'members any' or 'members by one'");
         return ChaosRequest{ChaosRequest::Kind::one_member};
     }
-    line.fail_choice("a clause of chaos", {"crash", "pause", "wipe", "partition", "cut", "slow",
-                                           "drop", "delay", "duplicate", "hold", "damage", "clock",
-                                           "disk", "apply", "transfer", "members", "snapshot"});
+    line.fail_choice(
+        "a clause of chaos",
+        {"crash", "kill", "pause", "wipe", "partition", "cut", "slow", "drop", "delay", "duplicate",
+         "hold", "damage", "clock", "disk", "apply", "transfer", "members", "snapshot"});
     return {};
 }
 

@@ -82,8 +82,10 @@ Words words_after_machines(std::string_view statement) {
     static const Words disk = {"fails", "full", "slow", "rots", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
     static const Words apply = {"slow", "mends"};
+    static const Words kill = {"before", "after", "for", "every"};
     static const Words others = {"for", "every"};
     if (statement == "crash") return crash;
+    if (statement == "kill") return kill;
     if (statement == "disk") return disk;
     if (statement == "clock") return clock;
     if (statement == "apply") return apply;
@@ -106,6 +108,9 @@ std::vector<const FaultRow*> machine_faults_with(std::string_view statement, Fau
 
 MachineFault parse_machine_fault(Cursor& line, std::string_view statement, FaultUse use) {
     if (statement == "crash") return parse_crash(line, use);
+    if (statement == "kill")
+        return Crash{CrashStyle::killed,
+                     use == FaultUse::step ? parse_crash_at(line) : std::nullopt};
     std::vector<const FaultRow*> rows = machine_faults_with(statement, use);
     CHECK(!rows.empty(), "'{}' is no fault of machines", statement);
     std::vector<std::string_view> choices;

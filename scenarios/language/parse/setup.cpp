@@ -203,7 +203,8 @@ bool is_setup_line(const Cursor& line) {
     // A step can start with these words, too.
     const bool needs_part = line.is("disk") || line.is("clock");
     // `sector` can also be a name.
-    if (line.is("disk") && line.is("sector", 1)) return line.scope().find("sector") == nullptr;
+    for (const char* part : {"sector", "posix"})
+        if (line.is("disk") && line.is(part, 1)) return line.scope().find(part) == nullptr;
     for (const SettingRow& row : setting_rows())
         if (line.is(row.statement()) && (!needs_part || line.is(row.part(), 1))) return true;
     return line.is("closing");  // the old word for "liveness"

@@ -128,11 +128,7 @@ Action parse_statement(Cursor& line, const std::string& statement) {
     if (statement == "load") return parse_load(line);
     if (statement == "chaos") return parse_chaos(line);
     if (statement == "repeat") return parse_repeat(line);
-    if (statement == "stop") {
-        if (selector_starts(line))
-            line.fail_here(
-                "only a load can be stopped, as in 'stop load'; to stop a node, write "
-                "'crash n1' or 'pause n1'");
+    if (statement == "stop" && !selector_starts(line)) {
         line.expect("load", "stop load");
         return StopLoad{};
     }

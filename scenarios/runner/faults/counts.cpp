@@ -37,6 +37,7 @@ std::optional<FaultKind> fault_kind(const ChaosAction& action) {
 
 std::optional<FaultKind> fault_kind(std::string_view text) {
     const std::string_view word = text.substr(0, text.find(' '));
+    if (word == "kill" || word == "stop") return FaultKind::crash;
     if (word == "resume") return FaultKind::pause;
     if (word == "backup" || word == "restore") return FaultKind::disk;
     return value_for<FaultKind>(word);
