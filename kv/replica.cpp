@@ -69,6 +69,12 @@ bool Replica::verifies_messages_from(NodeId from) const {
     return !is_client(from) && consensus_->verifies_packets();
 }
 
+bool Replica::shut_down() {
+    if (!consensus_->shut_down(machine_.now(), effects_)) return false;
+    execute_effects();
+    return true;
+}
+
 void Replica::step(const raft::Input& input) {
     consensus_->step(machine_.now(), input, effects_);
     execute_effects();
@@ -93,6 +99,7 @@ void Replica::execute_portion() {
         if (const ByteView place = effects_.view(stall.place); !place.empty())
             machine_.remark(as_text(place));
     }
+    for (const raft::Notice& notice : effects_.notices) listener_.on_notice(notice);
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
     if (effects_.lease_end != lease_end_ && !machine_.is_dying()) {
@@ -106,6 +113,7 @@ void Replica::execute_portion() {
     }
     for (const raft::FileSync& sync : effects_.syncs)
         machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
+    for (const FileChange& change : effects_.file_changes) machine_.change_file(change);
     if (effects_.log_begin > 0) machine_.discard(log_file, effects_.log_begin);
     transmit();
     report_placed();
@@ -115,9 +123,8 @@ void Replica::execute_portion() {
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();
     machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
-    if (!effects_.has_left) return;
-    listener_.on_left(machine_.id());
-    machine_.halt();
+    if (effects_.has_left) listener_.on_left(machine_.id());
+    if (effects_.has_left || effects_.exits) machine_.halt();
 }
 
 void Replica::record_notes() {

@@ -43,6 +43,7 @@ class ReplicaListener {
     virtual void on_left(NodeId) {}
     // A thread of its consensus sleeps for this long.
     virtual void on_stall(NodeId, Duration) {}
+    virtual void on_notice(const raft::Notice&) {}
     // Follows on_read_served().
     virtual void on_read_index(const raft::ServedRead&) {}
 
@@ -74,6 +75,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void timer_fired() override;
     void synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) override;
     bool verifies_messages_from(NodeId from) const override;
+    bool shut_down() override;
 
     // Lets consensus replace the log that was applied so far by a snapshot of the store.
     void take_snapshot();
@@ -120,6 +122,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     Duration delay() const override { return machine_.apply_delay(); }
     bool is_committed(raft::EntryId entry) const override;
     raft::Index first_entries() const override;
+    OwnDisk own_disk() const override { return machine_.own_disk(); }
     State state_after(const std::optional<raft::Restore>& restore,
                       const std::vector<raft::Committed>& entries) const override;
     void execute_effects();

@@ -46,6 +46,9 @@ void Effects::clear() {
     stalls.clear();
     has_left = false;
     has_more = false;
+    file_changes.clear();
+    notices.clear();
+    exits = false;
 }
 
 }  // namespace whitewater::raft

@@ -11,6 +11,7 @@
 #include "raft/observation.hpp"
 #include "raft/types.hpp"
 #include "sim/base/bytes.hpp"
+#include "sim/base/disk/file_change.hpp"
 
 namespace whitewater::raft {
 
@@ -194,6 +195,14 @@ struct Stall {
     ByteRange place;  // in its source; only if Settings::is_recorded
 };
 
+// Something that is no finding, but that the result of a run must mention.
+struct Notice {
+    enum class Kind : std::uint8_t { warning, halt };
+    Kind kind{};
+    std::string text;
+    friend bool operator==(const Notice&, const Notice&) = default;
+};
+
 // Replace the state machine by this state, which is valid until the next step.
 struct Restore {
     EntryId last;
@@ -231,6 +240,9 @@ struct Effects {
     bool has_left = false;               // it has left the cluster, so it stops after the rest
     bool has_more = false;               // then call Consensus::resume(), unless it has crashed
     std::vector<Stall> stalls{};
+    std::vector<FileChange> file_changes{};  // in place of `writes` and `syncs`
+    std::vector<Notice> notices{};
+    bool exits = false;  // like has_left, but it stays a member
 
     void clear();
     ByteView view(ByteRange range) const {
@@ -288,6 +300,9 @@ class StateMachine {
     virtual bool is_committed(EntryId /*entry*/) const { return true; }
     // Returns the end of the entries that each new server writes by itself before it takes part.
     virtual Index first_entries() const { return {}; }
+
+    // See sim::Machine::own_disk().
+    virtual OwnDisk own_disk() const { return {}; }
 };
 
 class Consensus {
@@ -315,6 +330,10 @@ class Consensus {
 
     // Returns lines that say where its threads have been waiting for long. May throw like step().
     virtual std::string stacks() const { return {}; }
+
+    // Begins a clean shutdown, which ends with Effects::exits, and is otherwise like step().
+    // Returns false, and does nothing, if the process can simply end.
+    virtual bool shut_down(LocalTime /*now*/, Effects& /*effects*/) { return false; }
 };
 
 }  // namespace whitewater::raft

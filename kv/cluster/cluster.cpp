@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include "raft/audit/audited_server.hpp"
 #include "raft/server.hpp"
 
@@ -216,6 +217,14 @@ void Cluster::on_election_due(NodeId node, LocalTime due) {
 
 void Cluster::on_snapshot(std::uint64_t size) {
     largest_snapshot_ = std::max(largest_snapshot_, size);
+}
+
+void Cluster::on_notice(const raft::Notice& notice) {
+    constexpr int most_of_a_kind = 5;
+    const auto is_alike = [&](const raft::Notice& each) { return each.kind == notice.kind; };
+    if (std::count_if(notices_.begin(), notices_.end(), is_alike) < most_of_a_kind &&
+        std::count(notices_.begin(), notices_.end(), notice) == 0)
+        notices_.push_back(notice);
 }
 
 // At the end of the run, processes end without a crash, and nothing is recorded any more.

@@ -159,6 +159,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::uint64_t largest_snapshot() const { return largest_snapshot_; }  // in bytes, so far
     std::uint64_t elections() const { return elections_; }
     raft::EntryId last_proposal() const { return last_proposal_; }  // that a leader has appended
+    // Returns the first few different ones of each kind.
+    const std::vector<raft::Notice>& notices() const { return notices_; }
 
     void on_observation(const raft::Observation& observation) override;
     void on_sent(const raft::SentMessage& message, sim::Seq sent) override;
@@ -175,6 +177,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_stopped(NodeId node) override;
     void on_left(NodeId node) override { departed_.insert(node); }
     void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
+    void on_notice(const raft::Notice& notice) override;
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 
@@ -218,6 +221,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::size_t violations_reported_ = 0;
     std::optional<CheckFailure> failed_check_;
     std::optional<raft::ConsensusFailure> failed_consensus_;
+    std::vector<raft::Notice> notices_;
     bool is_ending_ = false;
     // After the members above, which its processes use, so it is destroyed before them.
     sim::World world_;

@@ -1,14 +1,11 @@
-// The functions that an adapter calls. They record its actions.
+// Records the actions of a call.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstring>
-#include <new>
 #include <utility>
 
 #include "raft/guest/guest.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/check_failure.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -86,170 +83,9 @@ void mark_sent_before_save(Call& call) {
     }
 }
 
-Demand demand_of(const ww_save& save) {
-    Demand demand;
-    const std::uint64_t entries = save.first_index == 0 ? 0 : save.entry_count;
-    demand.add(entries, save.snapshot.index == 0 ? 0 : save.snapshot.state.size);
-    demand.add(save.key_count, save.snapshot.index == 0 ? 0 : save.snapshot.metadata.size);
-    if (demand.actions > most_actions) return demand;
-    for (std::size_t i = 0; i < entries; ++i) demand.add(0, save.entries[i].data.size);
-    for (std::size_t i = 0; i < save.key_count; ++i) {
-        demand.add(0, save.keys[i].key.size);
-        demand.add(0, save.keys[i].value.size);
-    }
-    return demand;
-}
-
 }  // namespace
 
-// -- The C functions ------------------------------------------------------------------------------
-
-// Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
-// the call returns. After a failure or leave(), the rest of the call has no effect.
-template <class Act>
-void Guest::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
-    auto& ours = *static_cast<Harness*>(harness);
-    Guest& guest = ours.owner;
-    if (!ours.is_in_call)
-        return guest.fail("adapter", "outside_of_call",
-                          fmt::format("{}() was called outside of start() and step()", function));
-    if (!guest.admit(demand) || guest.failure_ || guest.call_.leaves) return;
-    try {
-        act(guest);
-    } catch (const ConsensusFailure& failure) {
-        guest.failure_ = failure;
-    } catch (const CheckFailure& failure) {
-        guest.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
-    } catch (const std::bad_alloc&) {
-        guest.fail("too much", "memory",
-                   fmt::format("there is not enough memory for {}(); allow more, or let the "
-                               "server do less in one call",
-                               function));
-    }
-}
-
-// Returns false if the call is beyond its limits. An adapter that goes on to twice as much is
-// probably in an endless loop. Only an exception can end that, even if it may crash the adapter.
-bool Guest::admit(Demand demand) {
-    Demand& sum = call_.demand;
-    const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
-    if (is_endless && failure_) throw ConsensusFailure(*failure_);
-    sum.add(demand.actions, demand.bytes);
-    if (sum.actions <= most_actions && sum.bytes <= most_bytes) return true;
-    if (failure_) return false;
-    const bool is_count = sum.actions > most_actions;
-    fail("too much", is_count ? "actions" : "bytes",
-         fmt::format("one call of the adapter exceeds the limit of {}; look for an endless loop or "
-                     "a wrong size, or spread the work over several calls",
-                     is_count ? fmt::format("{} actions", most_actions)
-                              : fmt::format("{} MiB", most_bytes >> 20)));
-    return false;
-}
-
-Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
-    struct_size = sizeof(ww_harness);
-    save = [](ww_harness* h, const ww_save* given) {
-        const ww_save whole = complete(*given);
-        Guest::perform(h, "save", demand_of(whole), [&](Guest& g) { g.save(whole); });
-    };
-    send = [](ww_harness* h, const ww_message* given) {
-        ww_message whole = complete(*given);
-        if (whole.kind == WW_FETCH) whole.accepted = WW_ACCEPTED;
-        Demand demand;
-        demand.add(0, whole.data.size);
-        if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
-        Guest::perform(h, "send", demand, [&](Guest& g) { g.send(whole); });
-    };
-    apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
-        Guest::perform(h, "apply", {.bytes = command.size},
-                       [&](Guest& g) { g.apply(index, view_of(command)); });
-    };
-    refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
-        Guest::perform(h, "refuse", {}, [&](Guest& g) { g.refuse(id, {leader}); });
-    };
-    serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        Guest::perform(h, "serve_read", {}, [&](Guest& g) { g.serve_read(id, {index}); });
-    };
-    fail = [](ww_harness* h, const char* reason) {
-        const char* why = reason == nullptr ? "it gave no reason" : reason;
-        Guest::perform(h, "fail", {}, [&](Guest& g) { g.fail({0, "", why, nullptr, 0}); });
-    };
-    take_snapshot = [](ww_harness* h, std::uint64_t index) {
-        Guest::perform(h, "take_snapshot", {}, [&](Guest& g) {
-            if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
-                g.fail("adapter", "no_snapshots", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
-            g.wanted_ = {index};
-        });
-    };
-    restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
-        Guest::perform(h, "restore", {.bytes = given.size},
-                       [&](Guest& g) { g.restore({index}, view_of(given)); });
-    };
-    add_later_functions();
-}
-
-// Sets those that came after version 1 of the header.
-void Harness::add_later_functions() {
-    report = [](ww_harness* h) {
-        Guest::perform(h, "report", {}, [](Guest& g) {
-            if (g.server_ != nullptr) g.report();
-        });
-    };
-    report_status = [](ww_harness* h, const ww_status* given) {
-        Guest::perform(h, "report_status", {},
-                       [&](Guest& g) { g.call_.report(complete(*given), g.members_.size()); });
-    };
-    state = [](ww_harness* h, std::uint64_t index) {
-        ByteView found;
-        Guest::perform(h, "state", {}, [&](Guest& g) { found = g.state_at({index}); });
-        return bytes_of(found);
-    };
-    log = [](ww_harness* h, const char* line) {
-        Guest& g = static_cast<Harness*>(h)->owner;
-        if (line != nullptr && g.harness_->is_in_call && g.admit({.bytes = std::strlen(line)}))
-            g.note(line);
-    };
-    leave = [](ww_harness* h) {
-        Guest::perform(h, "leave", {}, [](Guest& g) {
-            g.note("it leaves the cluster");
-            g.call_.leaves = true;
-        });
-    };
-    crashed = [](ww_harness* h, const ww_crash* given) {
-        Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
-    };
-    stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
-        const std::string_view place = given == nullptr ? "" : given;
-        Guest::perform(h, "stall", {.bytes = place.size()},
-                       [&](Guest& g) { g.stall(duration_us, place); });
-    };
-}
-
-// -- Actions --------------------------------------------------------------------------------------
-
-void Guest::fail(std::string name, std::string variant, std::string sentence) {
-    if (failure_) return;
-    failure_ = ConsensusFailure{std::move(name),
-                                fmt::format("{}: {}", name_of(settings_.self), std::move(sentence)),
-                                "", std::move(variant), settings_.self};
-}
-
-void Guest::fail(const ww_crash& crash) {
-    const auto text = [](const char* given) { return std::string(given == nullptr ? "" : given); };
-    const std::string kind = text(crash.kind);
-    const std::string message = text(crash.message);
-    fail("failure", "reported", kind + (kind.empty() || message.empty() ? "" : ": ") + message);
-    failure_->relation = message;
-    failure_->kind = kind;
-    if (crash.frames == nullptr) return;
-    for (const char* frame : std::span(crash.frames, crash.frame_count))
-        failure_->frames.push_back(text(frame));
-}
-
-void Guest::save(ww_save save) {
-    if (save.id != 0 && save.id <= last_save_)
-        return fail("adapter", "save_id",
-                    fmt::format("save() got the ID {} after {}", save.id, last_save_));
+ww_save Guest::checked(ww_save save) const {
     CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
           save.term, save.voted_for);
     CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
@@ -261,6 +97,20 @@ void Guest::save(ww_save save) {
         CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
               "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,
               entry.tag);
+    return save;
+}
+
+OwnStore& Guest::own_store() {
+    CHECK(store_ != nullptr, "the server has no files; see WW_SUPPORTS_FILES");
+    return *store_;
+}
+
+void Guest::save(ww_save save) {
+    if (save.id != 0 && save.id <= last_save_)
+        return fail("adapter", "save_id",
+                    fmt::format("save() got the ID {} after {}", save.id, last_save_));
+    CHECK(!store_, "a server with files calls intend() and settle() instead");
+    save = checked(save);
     if (save.snapshot.index != 0 || save.compact_index != 0) find_entries();
     last_save_ = std::max(last_save_, save.id);
     const std::size_t first_change = call_.changes.size();
@@ -273,6 +123,7 @@ void Guest::save(ww_save save) {
 }
 
 void Guest::send(const ww_message& message) {
+    CHECK(!is_recovering(), "call recovered() first");
     const NodeId to{message.to};
     const NodeSet servers = settings_.voters | settings_.learners | settings_.spares;
     if (to == settings_.self)

@@ -54,6 +54,11 @@ std::string problem_with_options(const ww_raft& raft) {
                 return fmt::format("the option '{}' has the value '{}' twice", name, value);
         }
     }
+    if (raft.files_option == nullptr) return {};
+    if ((raft.supports & WW_SUPPORTS_FILES) == 0)
+        return "ww_raft.files_option needs WW_SUPPORTS_FILES";
+    if (!names.contains(raft.files_option))
+        return fmt::format("ww_raft.files_option is '{}', which is no option", raft.files_option);
     return {};
 }
 
@@ -142,6 +147,15 @@ std::string Adapter::problem_with(const ww_raft* given) {
 
 std::vector<Option> Adapter::options() const {
     return options_of(raft_);
+}
+
+bool Adapter::has_files(const std::vector<std::string>& values) const {
+    if (!supports(WW_SUPPORTS_FILES)) return false;
+    if (raft_.files_option == nullptr) return true;
+    const std::vector<Option> all = options();
+    for (std::size_t i = 0; i < values.size(); ++i)
+        if (all[i].name == raft_.files_option) return values[i] != all[i].values.front();
+    return false;
 }
 
 void* Adapter::start(ww_harness& harness, const ww_start& from) const {

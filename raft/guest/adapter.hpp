@@ -51,6 +51,8 @@ class Adapter {
     bool supports(std::uint64_t feature) const { return (raft_.supports & feature) != 0; }
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
     std::vector<Option> options() const;
+    // Returns true if its servers keep their own files, given the value of each option, or none.
+    bool has_files(const std::vector<std::string>& values) const;
     Traits traits() const {
         return {.resumes_term = supports(WW_RESUMES_TERM),
                 .has_paired_terms = supports(WW_PAIRED_TERMS),

@@ -42,6 +42,11 @@ struct Call {
         DiskFiles::Write write;
         bool blocks = false;
         Part changes;  // the observation at its end is the `persisting`
+        // Action can't gain an alternative, so this also carries all that an OwnStore does. Only an
+        // intent and a promise have `changes`, and an intent's `persisting` isn't reported.
+        enum class Stage : std::uint8_t { save, intent, promise, file, other };
+        Stage stage = Stage::save;
+        std::size_t effect = 0;  // in the OwnStore
     };
     struct Sending {
         Outgoing message;

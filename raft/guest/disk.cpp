@@ -20,10 +20,22 @@ bool is_same(const Entry& a, const Entry& b) {
 
 std::optional<Corruption> Disk::recover(const DiskImage& image, Effects& effects) {
     if (const auto corruption = files_.recover(image, contents_, effects)) return corruption;
+    load_contents();
+    return std::nullopt;
+}
+
+void Disk::recover(ww_save found) {
+    found.keeps_log = 1;
+    found.compact_index = found.entry_count > 0 ? found.first_index - 1 : found.snapshot.index;
+    if (found.entry_count == 0) found.first_index = 0;
+    contents_.apply(found);
+    load_contents();
+}
+
+void Disk::load_contents() {
     if (snapshot().last().index != Index{}) load_snapshot();
     std::vector<Observation> ignored;
     follow_entries({1}, ignored);
-    return std::nullopt;
 }
 
 void Disk::write_first_entry(const ww_entry& entry, Effects& effects) {
@@ -45,6 +57,13 @@ Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>
 }
 
 DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Observation>& seen) {
+    apply(save, seen);
+    DiskFiles::Write write = files_.prepare(save, contents_, room);
+    seen.back().token = write.token;
+    return write;
+}
+
+void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
     const HardState before = hard_state();
     const Index snapshot_before = snapshot().last().index;
     const bool was_whole = contents_.continues_snapshot();
@@ -71,11 +90,8 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
     if (!is_whole && save.entry_count > 0 && Index{save.first_index} > next(end.index))
         observe(ObservationKind::appended, {{save.entries->term}, {save.first_index}}, seen);
 
-    DiskFiles::Write write = files_.prepare(save, contents_, room);
     Observation& persisting = observe(ObservationKind::persisting, log_.last(), seen);
-    persisting.token = write.token;
     persisting.detail = save.key_count > 0 || save.compact_index != 0 ? 1 : 0;
-    return write;
 }
 
 void Disk::load_snapshot() {

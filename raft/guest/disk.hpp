@@ -21,12 +21,17 @@ class Disk {
     // Reads what survived. Returns the reason if the files are corrupt.
     std::optional<Corruption> recover(const DiskImage& image, Effects& effects);
 
+    // Takes the contents that a guest's own store has found.
+    void recover(ww_save found);
+
     // Writes the entry that every disk holds before the first start, unless this one has been used.
     void write_first_entry(const ww_entry& entry, Effects& effects);
 
     // Applies a save to the contents, adds what it changed to `seen`, and encodes it into `room`.
     // The last observation is `persisting`. Throws ConsensusFailure if its snapshot is none.
     DiskFiles::Write change(const ww_save& save, Bytes& room, std::vector<Observation>& seen);
+    // Does the same, but encodes nothing, so `persisting` has no token.
+    void apply(const ww_save& save, std::vector<Observation>& seen);
     // Begins to write a change. REQUIRES: all earlier ones have begun.
     void write(const DiskFiles::Write& write, ByteView room, Effects& effects) {
         files_.write(write, room, effects);
@@ -58,6 +63,7 @@ class Disk {
   private:
     static constexpr std::size_t tag_size = 4;
 
+    void load_contents();
     void load_snapshot();
     void extend_replaced_log(const ww_save& save);
     void follow_entries(Index from, std::vector<Observation>& seen);

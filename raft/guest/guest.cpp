@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/files/own_store.hpp"
 #include "raft/guest/sealed_state.hpp"
 #include "raft/storage/refusal.hpp"
 #include "sim/base/activity.hpp"
@@ -31,11 +32,12 @@ std::uint64_t event_id(ReadId id) {
 
 }  // namespace
 
-Guest::Guest(Adapter& adapter, const Settings& settings)
+Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder)
     : adapter_(adapter),
       settings_(settings),
       harness_(std::make_unique<Harness>(*this)),
       members_(members_of(Configuration(settings.voters, settings.learners))),
+      make_folder_(make_folder),
       observer_(settings.self, configuration_of(members_)) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }
@@ -61,6 +63,13 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     effects_ = &effects;
     clock_offset_ = std::max<std::int64_t>(0, 1 - now.us);
     set_clock(now);
+    if (adapter_.has_files(settings_.options)) {
+        CHECK(make_folder_ != nullptr && state_machine_ != nullptr,
+              "files need a folder and a machine");
+        store_ = std::make_unique<OwnStore>(*this);
+        boot();
+        return conclude();
+    }
     if (const auto corruption = disk_.recover(disk, effects))
         return refuse_to_start(*corruption, effects);
     if (const auto first = adapter_.first_entry(members_)) {
@@ -121,6 +130,8 @@ void Guest::boot() {
     from.entry_count = saved.entries.size();
     from.keys = saved.keys.data();
     from.key_count = saved.keys.size();
+    from.disk_faults = told_disk_faults();
+    if (store_) store_->describe(from);
 
     const ServerCall call(settings_.self, "start");
     begin_call();
@@ -163,6 +174,24 @@ void Guest::resume(Effects& effects) {
     if (failure_) throw ConsensusFailure(*failure_);
     go_on();
     conclude();
+}
+
+bool Guest::shut_down(LocalTime now, Effects& effects) {
+    if (!adapter_.supports(WW_SUPPORTS_SHUTDOWN) || is_recovering()) return false;
+    effects.clear();
+    effects_ = &effects;
+    set_clock(now);
+    accept(Event{WW_SHUT_DOWN});
+    conclude();
+    return true;
+}
+
+bool Guest::is_blocked() const {
+    return blocked_until_ > durable_ || applies_at_us_ != 0 || (store_ && store_->awaits_sync());
+}
+
+bool Guest::is_recovering() const {
+    return store_ && !store_->has_recovered();
 }
 
 // If the machine's clock was set back, the server's clock stands still and then goes on. Programs
@@ -210,6 +239,7 @@ void Guest::accept(const ChangeMembers& request) {
 
 // Delivers the event now, or keeps it while the server is busy.
 void Guest::accept(const Event& event) {
+    if (is_recovering() && event.kind != WW_FILE_SYNCED) return;  // it isn't listening yet
     if (!is_busy()) return deliver(event);
     waiting_.push_back(
         {event, Bytes(event.data.begin(), event.data.end()), observer_.configured()});
@@ -230,7 +260,12 @@ std::uint64_t Guest::told_apply_delay_us() const {
     return static_cast<std::uint64_t>(state_machine_->delay().us);
 }
 
+std::uint32_t Guest::told_disk_faults() const {
+    return store_ ? state_machine_->own_disk().errors : 0;
+}
+
 void Guest::deliver(const Event& event) {
+    if (event.kind == WW_SHUT_DOWN) stays_member_ = true;
     if (event.kind == WW_CHANGE_MEMBERS) reporter_.asked_to_change_members();
     if (event.kind == WW_CHANGE_MEMBERS && adapter_.supports(WW_PLANNED_CHANGES))
         return deliver_next_step(event);
@@ -246,6 +281,7 @@ void Guest::call_step(const Event& event) {
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
     out.apply_delay_us = told_apply_delay_us();
+    out.disk_faults = told_disk_faults();
     const ServerCall call(settings_.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
     begin_call();
@@ -261,17 +297,19 @@ void Guest::begin_call() {
     played_ = 0;
     has_applied_in_call_ = false;
     reporter_.begin_call();
+    if (store_) store_->begin_call();
     harness_->is_in_call = true;
 }
 
-// A failure ends the run, but the lines that the server has logged still belong in the trace.
+// A failure ends the run, but the lines that the server has logged, and what its store has
+// recovered, still belong in the trace.
 void Guest::end_call() {
     harness_->is_in_call = false;
     require_entries();
     if (awaited_ > last_save_)
         fail("adapter", "unknown_save",
              fmt::format("a message waits for save {}, which doesn't exist", awaited_));
-    if (failure_ && effects_->notes.empty()) throw ConsensusFailure(*failure_);
+    if (failure_ && effects_->notes.empty() && !store_) throw ConsensusFailure(*failure_);
     if (failure_) return;
     report();
     const ww_status& status = latest_status();
@@ -310,12 +348,17 @@ std::string_view Guest::word_for(const Event& event) {
             return "transfer";
         case WW_SNAPSHOT_TAKEN:
             return "snapshot";
+        case WW_FILE_SYNCED:
+            return "end_of_sync";
+        case WW_SHUT_DOWN:
+            return "shutdown";
         default:
             return event.message < MessageKind::other ? name_of(event.message) : "message";
     }
 }
 
 void Guest::synced(const Synced& sync) {
+    if (store_) return store_->synced(sync);
     if (sync.outcome == SyncOutcome::failed) {
         effects_->halted = true;
         return;

@@ -32,6 +32,11 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
     return bytes.subspan(range.begin, range.end - range.begin);
 }
 
+class Folder;
+class OwnStore;
+// Builds a real folder with these files. Throws ConsensusFailure if it can't.
+using FolderMaker = std::shared_ptr<Folder> (*)(const sim::FileTree&);
+
 // One server. Passes events to the adapter, and turns its actions into effects.
 //
 // It records the actions of a call, and then plays them in their order. A blocking save takes no
@@ -40,8 +45,8 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
 // the same way, unless the adapter applies late by itself.
 class Guest final : public Consensus {
   public:
-    // `adapter` must outlive the guest.
-    Guest(Adapter& adapter, const Settings& settings);
+    // `adapter` must outlive the guest. Only one with files needs `make_folder`.
+    Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder = nullptr);
     ~Guest() override;
     Guest(const Guest&) = delete;
 
@@ -49,6 +54,7 @@ class Guest final : public Consensus {
     void start(LocalTime now, const DiskImage& disk, Effects& effects) override;
     void step(LocalTime now, const Input& input, Effects& effects) override;
     void resume(Effects& effects) override;
+    bool shut_down(LocalTime now, Effects& effects) override;
 
     void attach(const StateMachine& machine) override {
         state_machine_ = &machine;
@@ -61,6 +67,7 @@ class Guest final : public Consensus {
 
   private:
     friend struct Harness;
+    friend class OwnStore;
 
     struct Event {
         std::uint32_t kind = 0;
@@ -101,13 +108,15 @@ class Guest final : public Consensus {
     void deliver(const Event& event);
     void call_step(const Event& event);
     std::uint64_t told_apply_delay_us() const;
+    std::uint32_t told_disk_faults() const;
     static std::string_view word_for(const Event& event);
     void begin_call();
     void end_call();
     void synced(const Synced& sync);
     void go_on();
     void conclude();
-    bool is_blocked() const { return blocked_until_ > durable_ || applies_at_us_ != 0; }
+    bool is_blocked() const;
+    bool is_recovering() const;
     bool is_busy() const { return is_blocked() || played_ < call_.actions.size(); }
     const ww_status& latest_status() const { return call_.statuses[call_.status_count - 1].fields; }
 
@@ -116,10 +125,12 @@ class Guest final : public Consensus {
     void deliver_next_step(const Event& request);
     void retire_if_removed();
 
-    // -- actions.cpp: records what the adapter asks for during a call
+    // -- harness.cpp and actions.cpp: record what the adapter asks for during a call
     template <class Act>
     static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
     bool admit(Demand demand);
+    ww_save checked(ww_save save) const;
+    OwnStore& own_store();
     void save(ww_save save);
     void send(const ww_message& message);
     void refuse(std::uint64_t id, NodeId leader);
@@ -163,6 +174,9 @@ class Guest final : public Consensus {
     void* server_ = nullptr;
     std::vector<ww_member> members_;
     Disk disk_;
+    FolderMaker make_folder_;
+    std::unique_ptr<OwnStore> store_;  // null unless the server keeps its own files
+    bool stays_member_ = false;  // it halts or shuts down, so Call::leaves only ends its process
     Observer observer_;
     Call call_;
     std::size_t played_ = 0;  // the count of its actions that have taken effect

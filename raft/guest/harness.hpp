@@ -15,6 +15,7 @@ struct Harness : ww_harness {
 
   private:
     void add_later_functions();
+    void add_functions_for_files();
 };
 
 }  // namespace whitewater::raft::guest

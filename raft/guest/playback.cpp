@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/files/own_store.hpp"
 #include "raft/guest/guest.hpp"
 
 namespace whitewater::raft::guest {
@@ -17,12 +18,14 @@ void Guest::play() {
         const bool is_second_restore =
             effects_->restore && std::holds_alternative<Call::Restoring>(action);
         if (needed < place || is_second_restore || begins_to_wait(action)) return;
+        const auto* saving = std::get_if<Call::Saving>(&action);
+        if (store_ && (failure_ || (saving != nullptr && !store_->may_play(*saving)))) return;
         place = needed;
         std::visit([this](const auto& each) { play(each); }, action);
     }
     if (is_busy()) return;
     disk_.compact(applied_);
-    effects_->has_left = call_.leaves;
+    (stays_member_ ? effects_->exits : effects_->has_left) = call_.leaves && !failure_;
 }
 
 // Blocks the server and returns true if this is the first command of a call, and must wait for a
@@ -39,8 +42,13 @@ bool Guest::begins_to_wait(const Call::Action& action) {
 }
 
 void Guest::play(const Call::Saving& saving) {
-    reporter_.saves(played_, saving);
-    disk_.write(saving.write, call_.bytes, *effects_);
+    if (store_) {
+        store_->play(saving);
+        if (saving.stage != Call::Saving::Stage::intent) return;
+    } else {
+        reporter_.saves(played_, saving);
+        disk_.write(saving.write, call_.bytes, *effects_);
+    }
     if (saving.blocks) blocked_until_ = saving.write.token;
     if (observer_.role() == Role::leader || call_.status_from(played_).role == WW_LEADER)
         place_commands(saving.changes);
@@ -94,6 +102,7 @@ void Guest::play(const ReadAnswer& answer) {
 }
 
 void Guest::play(const Call::Reporting& reporting) {
+    if (is_recovering()) return;
     const ww_status& status = call_.statuses[reporting.status].fields;
     reporter_.reports(status);
     lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
@@ -102,7 +111,7 @@ void Guest::play(const Call::Reporting& reporting) {
 // Returns true if the last commit index doesn't count yet, or covers a next entry without a
 // command.
 bool Guest::has_open_commit() const {
-    if (!may_follow_commit_ || failure_) return false;
+    if (!may_follow_commit_ || failure_ || is_recovering()) return false;
     const Index claimed{latest_status().commit_index};
     if (claimed <= std::max(applied_, reporter_.bootstrapped())) return false;
     return claimed > observer_.commit() || skip_others(disk_.log(), claimed) > applied_;

@@ -52,7 +52,8 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
         if (change.kind == ObservationKind::voted) own_vote_ = saving.write.token;
     }
     if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
-    observer_.wrote(call_.changes[saving.changes.end]);
+    if (saving.stage != Call::Saving::Stage::intent)
+        observer_.wrote(call_.changes[saving.changes.end]);
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
     // The members in use have lost their entry, so the next ones can't wait for a later save.
     const Index in_use = observer_.configured().index;

@@ -219,6 +219,16 @@ constexpr JudgeRow all[] = {
      "as long as it hasn't restored that snapshot",
      "Designs.ASnapshotBringsItsMembersOnlyWhenItIsRestored"},
 
+    // -- Files ------------------------------------------------------------------------------------
+
+    // n2 can't write its term, and hashicorp/raft panics on purpose. Its promises still count.
+    {"halt", after_disk_error, exempt, "a server may halt after an error of its disk",
+     "OwnStore.MayHaltOnlyAfterAnErrorOfItsDisk", "halted.disk_error"},
+
+    // With `disk posix on`, n1 creates `log`, syncs it but not its folder, and loses its name.
+    {"", after_posix_loss, advice, "it follows a loss that POSIX allows, but neither ext4 nor XFS",
+     "OwnStore.GetsOnlyAdviceForWhatOnlyPosixLoses"},
+
     // -- The user's own choices -------------------------------------------------------------------
 
     // `--known persisted_before_sent` names an early acknowledgement of n2.

@@ -56,9 +56,12 @@ enum class Fact : std::uint8_t {
     members_changed,
     leader_changed,
     needs_vote_of_leader,  // it has asked for votes, and there is no check-quorum
-    // Steps and runs
-    quality,  // the step has `ideally`
-    lenient,  // the scenario has `lenient on`
+    // Files
+    after_disk_error,  // since the server started
+    after_posix_loss,  // a power loss did something that neither ext4 nor XFS does
+                       // Steps and runs
+    quality,           // the step has `ideally`
+    lenient,           // the scenario has `lenient on`
     setting_missed,
     request_refused,
     kinds_unknown,

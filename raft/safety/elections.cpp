@@ -234,7 +234,14 @@ void Checkers::counts_votes_sent(ObservedServer& s, NodeId voter, Term term) {
 void Checkers::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
-    const Facts facts{{Fact::term_was_unsaved, term >= s.disk.term()}};
+    // n1 is killed before it syncs term 5, and restarts with that term from the page cache. Then
+    // the
+    // power fails. Term 5 counts as saved only if n1 has used it in between.
+    const Term saved =
+        s.certain_term
+            ? std::max({*s.certain_term, s.followed_in, s.vote_sent.term, s.requested_in})
+            : s.disk.term();
+    const Facts facts{{Fact::term_was_unsaved, term >= std::min(saved, s.disk.term())}};
     report_with(Check::monotonic_term, facts, [&] {
         return details({"decreased", {s.self}}, "{} went back from term {} to term {}.", s.self,
                        s.term, term)

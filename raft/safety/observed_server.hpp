@@ -99,6 +99,9 @@ struct ObservedServer {
     Index sent_up_to{};                // as the leader of that term
     // The term of each recent vote for another server, and the last entry of that candidate.
     std::vector<std::pair<Term, EntryId>> supported{};
+    bool has_started = false;
+    // Its last durable term, while it has a later one from a write that it never saw end.
+    std::optional<Term> certain_term{};
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

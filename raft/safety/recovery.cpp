@@ -1,6 +1,7 @@
 // Checks restarts: a server recovers everything that was durable before it crashed.
 #include <algorithm>
 
+#include <utility>
 #include "raft/safety/checkers.hpp"
 #include "raft/safety/sentences.hpp"
 
@@ -18,6 +19,7 @@ void Checkers::persisting(ObservedServer& s, const Observation& o) {
 void Checkers::persisted(ObservedServer& s, Token token) {
     latest_configuration(s, Fact::only_lags);
     s.disk.persisted(token);
+    s.certain_term.reset();
     if (!unproven_.empty()) prove_election(s);
 }
 
@@ -54,6 +56,8 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
         durable_state_recovered(s, {o.term, o.peer});
     }
     s.is_disk_damaged = false;
+    if (std::exchange(s.has_started, true) && o.term > s.disk.term() && !s.certain_term)
+        s.certain_term = s.disk.term();
     s.term = s.written_term = s.started_in = o.term;
     s.written_vote = o.peer;
     s.supported.clear();

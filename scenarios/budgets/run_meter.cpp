@@ -77,6 +77,9 @@ class RunMeter::AskedServer final : public raft::Consensus {
         inner_->step(now, input, effects);
     }
     void resume(raft::Effects& effects) override { inner_->resume(effects); }
+    bool shut_down(LocalTime now, raft::Effects& effects) override {
+        return inner_->shut_down(now, effects);
+    }
     raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
     bool verifies_packets() const override { return inner_->verifies_packets(); }
     void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }

@@ -152,6 +152,23 @@ void tap_actions(ww_harness& harness) {
     };
 }
 
+template <auto function, class... Arguments>
+void pass_on(ww_harness* tapped, Arguments... arguments) {
+    ww_harness* real = static_cast<TappedServer*>(tapped)->real_harness;
+    (real->*function)(real, arguments...);
+}
+
+void tap_files(ww_harness& harness) {
+    harness.change_file = pass_on<&ww_harness::change_file>;
+    harness.recovered = pass_on<&ww_harness::recovered>;
+    harness.intend = pass_on<&ww_harness::intend>;
+    harness.settle = pass_on<&ww_harness::settle>;
+    harness.loaded = pass_on<&ww_harness::loaded>;
+    harness.halt = pass_on<&ww_harness::halt>;
+    harness.unobservable = pass_on<&ww_harness::unobservable>;
+    harness.warn = pass_on<&ww_harness::warn>;
+}
+
 void* tapped_start(ww_harness* harness, const ww_start* from) {
     TappedServer& server = current_tap->servers.emplace_back();
     server.owner = current_tap;
@@ -159,6 +176,7 @@ void* tapped_start(ww_harness* harness, const ww_start* from) {
     server.id = {from->id};
     server.first_members.assign(from->members, from->members + from->member_count);
     tap_actions(server);
+    tap_files(server);
     current_tap->tap.tell(PartKind::call, server.id, start_words(*from));
     server.real_server = current_tap->real.start(&server, from);
     return server.real_server == nullptr ? nullptr : &server;

@@ -75,7 +75,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
-    if (id == "failure.reported" || id == "exit.program" || id == "exception.uncaught") {
+    if (id == "failure.reported" || id == "storage.reported" || id == "exit.program" ||
+        id == "exception.uncaught") {
         finding.signature = failure.name;
         identify_crash(finding, failure);
     }

@@ -10,6 +10,7 @@
 #include "raft/guest/guest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/folder/real_folder.hpp"
 
 namespace whitewater::scenarios {
 
@@ -98,6 +99,13 @@ bool GuestRaft::has(Feature feature) const {
     return false;  // no adapter can declare it
 }
 
+bool GuestRaft::has_files(const Setup& setup) const {
+    std::vector<std::string> chosen;
+    for (const auto& [name, value] : setup.options)
+        chosen.push_back(fmt::format("{}={}", name, value));
+    return adapter_.has_files(option_values(adapter_.options(), chosen));
+}
+
 std::set<Feature> GuestRaft::unsupported_features() const {
     std::set<Feature> missing;
     for (const FeatureRow& row : feature_rows)
@@ -126,7 +134,7 @@ kv::ConsensusFactory GuestRaft::factory() {
             settings.pre_vote = raft::Switch::on;
         if (!has(Feature::check_quorum) && !has(Feature::no_check_quorum))
             settings.check_quorum = raft::Switch::on;
-        return std::make_unique<raft::guest::Guest>(adapter_, settings);
+        return std::make_unique<raft::guest::Guest>(adapter_, settings, make_real_folder);
     };
 }
 

@@ -25,6 +25,8 @@ class GuestRaft {
     kv::ConsensusFactory factory();
 
     bool has(Feature feature) const;
+    // Returns true if its own storage code runs with the options of this setup.
+    bool has_files(const Setup& setup) const;
     std::set<Feature> unsupported_features() const;
     // Returns why it can't run the scenario; empty if it can. A setting alone is no obstacle.
     std::string obstacle(const Scenario& scenario) const;

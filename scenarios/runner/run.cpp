@@ -23,6 +23,7 @@
 #include "scenarios/runner/observers/figures.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "scenarios/runner/observers/history.hpp"
+#include "scenarios/runner/observers/own_files.hpp"
 #include "scenarios/runner/observers/state_differences.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
@@ -326,6 +327,8 @@ class Run {
         add_unobserved_violations();
         collect_exemptions();
         note_forgetful_starts(cluster_.world(), result_);
+        judge_own_files(cluster_, judge_, result_);
+        if (options_.trace != nullptr) keep_own_files(cluster_, result_);
         add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
         result_.figures.records = cluster_.world().recorder().last();
         result_.figures.asked = features_.asked();

@@ -33,6 +33,7 @@ struct Swarm {
     bool has_threads = false;  // so that yields and stalls have an effect
     // Its servers go on while their state machine is slow. For other guests, that fault is a pause.
     bool applies_late = false;
+    bool has_files = false;  // its own storage code runs on the simulated disk
 };
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step

@@ -124,6 +124,7 @@ scenarios::Swarm swarm() {
     supported.options = scenarios::option_choices(*adapter());
     for (const auto& [option, value] : fixed_options())
         supported.base.setup.options[option] = value;
+    supported.has_files = guest()->has_files(supported.base.setup);
     return supported;
 }
 

@@ -31,6 +31,9 @@ class FeatureWatch::Server final : public raft::Consensus {
         inner_->resume(effects);
         note(effects);
     }
+    bool shut_down(LocalTime now, raft::Effects& effects) override {
+        return inner_->shut_down(now, effects);
+    }
     raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
     bool verifies_packets() const override { return inner_->verifies_packets(); }
     void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }

@@ -60,6 +60,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     // timeouts.
     swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));
     swarm.min_heartbeat = raft.min_heartbeat();
+    swarm.has_files = raft.has_files(swarm.base.setup);
     swarm.has_threads = raft.has(scenarios::Feature::threads);
     swarm.applies_late = raft.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
     return swarm;

@@ -28,6 +28,7 @@ class FrameWriter {
         number(value.size);
         std::copy_n(static_cast<const std::uint8_t*>(value.data), value.size, extend(value.size));
     }
+    void text(std::string_view value) { bytes({value.data(), value.size()}); }
     void end() { store_le(static_cast<std::uint32_t>(size_ - begin_ - 4), room_.data() + begin_); }
 
     ByteView frames() const { return {room_.data(), size_}; }

@@ -30,6 +30,9 @@ class Hello {
         frame.list(quorums_, [&] {
             return ww_quorum{frame.short_number(), frame.short_number(), frame.short_number()};
         });
+        if (raft_.header_version >= 6)
+            if (const std::string option = frame.text(); !option.empty())
+                raft_.files_option = keep(option);
         raft_.options = options_.data();
         raft_.option_count = static_cast<std::uint32_t>(options_.size());
         raft_.quorums = quorums_.data();

@@ -51,7 +51,7 @@ void write_version_2(const ww_start& start) {
     }
     out.number(start.option_count);
     for (const std::string_view value : std::span(start.options, start.option_count))
-        out.bytes({value.data(), value.size()});
+        out.text(value);
     out.number(start.is_recorded);
 }
 
@@ -62,10 +62,25 @@ void write_version_3(const ww_start& start) {
     out.number(start.longest_stall_us);
 }
 
-// Only the programs that ask for this field get it, so the others pay nothing.
+// Only the programs that ask for these fields get them, so the others pay nothing.
+bool asks_for(std::uint64_t features) {
+    return (running->described().raft().supports & features) != 0;
+}
+
 void write_apply_delay(std::uint64_t delay_us) {
-    if ((running->described().raft().supports & WW_SUPPORTS_LATE_APPLYING) != 0)
-        running->out().number(delay_us);
+    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES)) running->out().number(delay_us);
+}
+
+void write_version_6(const ww_start& start) {
+    FrameWriter& out = running->out();
+    out.text(start.folder == nullptr ? "" : start.folder);
+    out.number(start.file_count);
+    for (const ww_file& file : std::span(start.files, start.file_count)) {
+        out.number(file.number);
+        out.text(file.path);
+    }
+    out.number(start.next_file);
+    out.number(start.disk_faults);
 }
 
 void write_changes(const ww_bytes& data) {
@@ -126,6 +141,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     write_version_2(*from);
     write_version_3(*from);
     write_apply_delay(from->apply_delay_us);
+    if (asks_for(WW_SUPPORTS_FILES)) write_version_6(*from);
     out.end();
     execute_answer(*running, *server);
     return server.release();
@@ -151,6 +167,7 @@ void step(void* to, const ww_event* event) {
         out.bytes(event->data);
     }
     write_apply_delay(event->apply_delay_us);
+    if (asks_for(WW_SUPPORTS_FILES)) out.number(event->disk_faults);
     out.end();
     execute_answer(*running, server);
 }

@@ -17,7 +17,9 @@ ww_entry read_entry(FrameReader& frame) {
 
 namespace {
 
-void save(Program& program, FrameReader& frame, ww_harness& harness) {
+// Three functions take a save.
+void save(Program& program, FrameReader& frame, ww_harness& harness,
+          void (*function)(ww_harness*, const ww_save*)) {
     ww_save save{};
     save.struct_size = sizeof save;
     save.voted_for = frame.short_number();
@@ -39,7 +41,7 @@ void save(Program& program, FrameReader& frame, ww_harness& harness) {
     save.key_count = keys.size();
     save.entries = entries.data();
     save.entry_count = entries.size();
-    harness.save(&harness, &save);
+    function(&harness, &save);
 }
 
 void send(Program& program, FrameReader& frame, ww_harness& harness) {
@@ -121,13 +123,66 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
                 fmt::format("answered with a list of {} numbers for {} members", given, members));
 }
 
+void change_file(Program& program, FrameReader& frame, ww_harness& harness) {
+    ww_file_change change{};
+    change.struct_size = sizeof change;
+    change.kind = frame.short_number();
+    change.error = frame.short_number();
+    change.file = frame.number();
+    change.offset = frame.number();
+    change.data = frame.bytes();
+    change.id = frame.number();
+    change.folder = frame.number();
+    change.new_folder = frame.number();
+    const std::string name = frame.text();
+    const std::string new_name = frame.text();
+    change.name = name.c_str();
+    change.new_name = new_name.c_str();
+    program.expect_end(frame);
+    harness.change_file(&harness, &change);
+}
+
+// Reads the result of a store's write ('K') or read ('U').
+void end_call_of_store(Program& program, FrameReader& frame, ww_harness& harness) {
+    const std::uint64_t number = frame.number();
+    const std::string text = frame.text();
+    const char* error = text.empty() ? nullptr : text.c_str();
+    const bool has_entry = frame.letter() == 'U' && !frame.is_at_end();
+    const ww_entry entry = has_entry ? read_entry(frame) : ww_entry{};
+    program.expect_end(frame);
+    if (frame.letter() == 'K') return harness.settle(&harness, number, error);
+    harness.loaded(&harness, number, has_entry ? &entry : nullptr, error);
+}
+
+void execute_version_6(Program& program, FrameReader& frame, ww_harness& harness) {
+    switch (frame.letter()) {
+        case 'O':
+            return change_file(program, frame, harness);
+        case 'Y':
+            return save(program, frame, harness, harness.recovered);
+        case 'J':
+            return save(program, frame, harness, harness.intend);
+        case 'K':
+        case 'U':
+            return end_call_of_store(program, frame, harness);
+        case 'B':
+            return harness.halt(&harness, frame.text().c_str());
+        case 'E':
+            return harness.unobservable(&harness, frame.text().c_str());
+        case 'C':
+            return harness.warn(&harness, frame.text().c_str());
+        default:
+            program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
+    }
+}
+
 void execute_frames(Program& program, PipeServer& server) {
     ww_harness& harness = *server.harness;
     while (true) {
         FrameReader frame = program.next();
         switch (frame.letter()) {
             case 'S':
-                save(program, frame, harness);
+                save(program, frame, harness, harness.save);
                 break;
             case 'M':
                 send(program, frame, harness);
@@ -180,7 +235,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 read_status(program, frame, server);
                 return program.end_answer();
             default:
-                program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
+                execute_version_6(program, frame, harness);
         }
     }
 }

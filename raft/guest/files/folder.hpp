@@ -1,0 +1,25 @@
+// The real folder in which one start of a guest keeps its files.
+#pragma once
+
+#include <string>
+
+#include "raft/guest/whitewater.h"
+#include "sim/base/disk/file_change.hpp"
+
+namespace whitewater::raft::guest {
+
+// This layer knows no operating system, so scenarios/runner/folder/real_folder.cpp implements it.
+class Folder {
+  public:
+    virtual ~Folder() = default;
+
+    // Fills in the fields about the folder. They are valid as long as this object.
+    virtual void describe(ww_start& start) const = 0;
+    // Takes note of a change that the guest has made there. Throws CheckFailure if that is
+    // impossible, and ConsensusFailure if the files have become too large.
+    virtual void follow(const FileChange& change) = 0;
+    // Returns a path at which the folder differs from these notes; empty if there is none.
+    virtual std::string first_difference() const = 0;
+};
+
+}  // namespace whitewater::raft::guest

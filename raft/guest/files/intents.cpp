@@ -1,0 +1,153 @@
+// Shows a store's intents, promises, and reads to the checkers.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/guest/files/own_store.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::guest {
+
+using Stage = Call::Saving::Stage;
+
+OwnStore::Copy::Copy(const ww_save& original) {
+    write_save(original, bytes);
+    lists = *read_save(bytes);
+    save = lists.view();
+}
+
+// Changes the disk that the checkers see, and returns their observations.
+Call::Part OwnStore::show(ww_save change) {
+    Disk& disk = guest_.disk_;
+    if (change.term == 0) {
+        change.term = disk.hard_state().term.value;
+        change.voted_for = disk.hard_state().vote.value;
+    }
+    if (change.snapshot.index != 0 || change.compact_index != 0) guest_.find_entries();
+    std::vector<Observation>& seen = guest_.call_.changes;
+    const std::size_t first = seen.size();
+    disk.apply(change, seen);
+    return {first, seen.size() - 1};
+}
+
+void OwnStore::intend(const ww_save& change) {
+    CHECK(has_recovered_, "call recovered() first");
+    CHECK(change.id > last_intent_, "it got the ID {} after {}", change.id, last_intent_);
+    last_intent_ = change.id;
+    const auto intent = open_[change.id] =
+        std::make_shared<Intent>(with_failed_entries(change).view());
+    const auto note = [this, intent] {
+        intent->number = memory_.promises.intend(intent->change.save);
+    };
+    if (change.first_index == 0) return defer(Stage::other, {}, note);
+
+    last_of_log_ = change.id;
+    ww_save of_log = intent->change.save;
+    const DiskContents& before = guest_.disk_.contents();
+    ListedSave undo;
+    undo.fields.first_index = std::max(of_log.first_index, before.first().value);
+    for (Index i{undo.fields.first_index}; i <= before.last(); i = next(i))
+        undo.entries.push_back(before.at(i));
+    intent->undo.emplace(undo.view());
+
+    of_log.term = 0;
+    const Call::Part changes = show(of_log);
+    std::vector<Observation>& seen = guest_.call_.changes;
+    for (std::size_t i = changes.begin; i <= changes.end; ++i) {
+        seen[i].term = std::max(seen[i].term, Term{change.term});
+        if (i < changes.end && !intent->first_changed &&
+            seen[i].kind != ObservationKind::snapshot_taken)
+            intent->first_changed = seen[i].entry.index;
+    }
+    defer(Stage::intent, changes, note);
+}
+
+// The last sync of entry 7 fails, but BoltDB shows that entry from then on. The library finds it,
+// and appends entry 8. So the promise of entry 8 includes entry 7.
+ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
+    ListedSave whole{change,
+                     {change.entries, change.entries + change.entry_count},
+                     {change.keys, change.keys + change.key_count}};
+    const std::uint64_t last =
+        std::max(guest_.disk_.log().last().index.value, change.snapshot.index);
+    for (std::uint64_t& first = whole.fields.first_index;
+         change.entry_count > 0 && first > last + 1; --first) {
+        const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& each) {
+            return entry_in(each->change.save, first - 1) != nullptr;
+        });
+        if (failed == failed_.end()) break;
+        whole.entries.insert(whole.entries.begin(), *entry_in((*failed)->change.save, first - 1));
+    }
+    return whole;
+}
+
+void OwnStore::settle(std::uint64_t id, const char* error) {
+    CHECK(open_.contains(id), "there is no open intent {}", id);
+    const std::shared_ptr<Intent> intent = open_.extract(id).mapped();
+    ww_save& change = intent->change.save;
+    if (error != nullptr) {
+        constexpr std::size_t most_failed = 64;
+        if (change.entry_count > 0) {
+            failed_.push_front(intent);
+            if (failed_.size() > most_failed) failed_.pop_back();
+            count_refusal(error);
+        }
+        guest_.note(fmt::format("its store fails: {}", error));
+        const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
+        return id == last_of_log_ ? promise(intent->undo->save, note)
+                                  : defer(Stage::other, {}, note);
+    }
+    if (change.entry_count > 0) refusals_ = {};
+    // n3 takes a snapshot up to 9 while it installs one up to 20. A store that leaves the log alone
+    // keeps both, and uses the newer one.
+    if (change.keeps_log != 0 &&
+        Index{change.snapshot.index} < guest_.disk_.snapshot().last().index)
+        change.snapshot = {};
+    ww_save rest = change;
+    if (change.first_index != 0) {
+        rest = {};
+        rest.term = change.term;
+        rest.voted_for = change.voted_for;
+    }
+    promise(rest, [this, intent] { memory_.promises.keep(intent->number, intent->change.save); });
+}
+
+// Reports a write that is durable at once. It leaves out the entries of open intents.
+void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
+    const Call::Part changes = show(change);
+    const Log& log = guest_.disk_.log();
+    Index last = log.last().index;
+    for (const auto& [id, intent] : open_)
+        if (intent->first_changed) last = std::min(last, previous(*intent->first_changed));
+    last = std::max(last, guest_.disk_.snapshot().last().index);
+    Observation& persisting = guest_.call_.changes[changes.end];
+    persisting.entry = log.id_at(last);
+    persisting.token = last_promise_ = {last_promise_.value + 1};
+    defer(Stage::promise, changes, [this, last, token = last_promise_, note = std::move(effect)] {
+        note();
+        guest_.durable_ = token;
+        guest_.reporter_.persisted(token, last);
+    });
+}
+
+void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* error) {
+    // After an error of the disk, and during a shutdown, a store may refuse to read.
+    if (!has_recovered_ || (error != nullptr && (had_disk_error_ || guest_.stays_member_))) return;
+    const std::string reason = error == nullptr ? "" : error;
+    const Promises::Value found = Promises::value_of(entry);
+    // Of several failed appends, the one that the store shows is the one that took effect.
+    std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& each) {
+        return found.exists() && Promises::value_of(entry_in(each->change.save, index)) == found;
+    });
+    defer(Stage::other, {}, [this, index, found, reason] {
+        const auto broken = memory_.promises.check_read(index, found);
+        if (broken && reason.empty())
+            guest_.fail("storage", "wrong_read", "a read shows that its store " + broken->sentence);
+        else if (broken)
+            fail_with("cannot read", reason,
+                      fmt::format("its store can't read entry {}, although its disk works", index));
+    });
+}
+
+}  // namespace whitewater::raft::guest

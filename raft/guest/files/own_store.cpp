@@ -1,0 +1,166 @@
+// A store's files, its recovery, and its errors.
+#include "raft/guest/files/own_store.hpp"
+
+#include <fmt/format.h>
+
+#include <bit>
+#include <utility>
+
+#include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::raft::guest {
+
+using Stage = Call::Saving::Stage;
+
+OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
+    CHECK(disk.files != nullptr, "this machine can't keep a guest's own files");
+    if (!disk.memo->has_value()) disk.memo->emplace<Memory>();
+    return *std::any_cast<Memory>(disk.memo);
+}
+
+OwnStore::OwnStore(Guest& guest)
+    : guest_(guest), memory_(memory_in(guest.state_machine_->own_disk())) {
+    if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
+        !path.empty()) {
+        guest.fail(
+            "adapter", "unobserved_change",
+            fmt::format(
+                "before its restart, '{}' was changed in a way that the adapter didn't report",
+                printable(path)));
+        throw ConsensusFailure(*guest.failure_);
+    }
+    memory_.folder.reset();
+    memory_.folder = guest.make_folder_(*guest.state_machine_->own_disk().files);
+}
+
+void OwnStore::describe(ww_start& start) {
+    memory_.folder->describe(start);
+    const std::optional<ww_entry> first = guest_.adapter_.first_entry(guest_.members_);
+    if (!first) return;
+    guest_.reporter_.set_bootstrapped({1});
+    if (!memory_.promises.is_new()) return;
+    first_entry_ = *first;
+    start.term = first_entry_.term;
+    start.entries = &first_entry_;
+    start.entry_count = 1;
+}
+
+// -- Order ----------------------------------------------------------------------------------------
+
+void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effect) {
+    guest_.call_.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
+    deferred_.push_back(std::move(effect));
+}
+
+// n1 writes entry 7, and promises it without a sync. If n1 crashes before that write, it has
+// promised nothing. So the machine must get the write first.
+bool OwnStore::may_play(const Call::Saving& saving) const {
+    return saving.stage == Stage::file || guest_.effects_->file_changes.empty();
+}
+
+void OwnStore::play(const Call::Saving& saving) {
+    if (saving.stage == Stage::intent || saving.stage == Stage::promise)
+        guest_.reporter_.saves(guest_.played_, saving);
+    deferred_[saving.effect]();
+}
+
+// -- Files ----------------------------------------------------------------------------------------
+
+void OwnStore::change_file(const ww_file_change& given) {
+    CHECK(given.kind >= WW_CREATE_FILE && given.kind <= WW_READ_FILE, "there is no kind {}",
+          given.kind);
+    CHECK(std::popcount(given.error) <= 1 && given.error <= WW_DISK_IS_FULL,
+          "`error` must be one flag of disk_faults");
+    CHECK(given.kind != WW_READ_FILE || given.error != 0, "report only a read that has failed");
+    const ByteView data = view_of(given.data);
+    FileChange change{static_cast<FileChange::Kind>(given.kind - WW_CREATE_FILE),
+                      given.file,
+                      {given.folder, given.name == nullptr ? "" : given.name},
+                      {given.new_folder, given.new_name == nullptr ? "" : given.new_name},
+                      given.offset,
+                      Bytes(data.begin(), data.end()),
+                      given.id,
+                      static_cast<FileError>(given.error)};
+    if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
+    if (given.error != 0) note_disk_error();
+    if (guest_.call_.leaves) return;
+    defer(Stage::file, {}, [this, made = std::move(change)]() mutable {
+        awaits_sync_ = made.is_sync() && made.ticket == 0;
+        guest_.effects_->file_changes.push_back(std::move(made));
+    });
+}
+
+void OwnStore::synced(const Synced& sync) {
+    if (sync.token == Token{}) {
+        awaits_sync_ = false;
+        return guest_.go_on();
+    }
+    const bool has_failed = sync.outcome == SyncOutcome::failed;
+    if (has_failed) note_disk_error();
+    guest_.accept(Guest::Event{WW_FILE_SYNCED, {}, sync.token.value, {has_failed ? 1U : 0U}});
+}
+
+// -- Recovery -------------------------------------------------------------------------------------
+
+// The checkers hear of this at once, although the syncs of the recovery take a while. So a server
+// counts as running right after `restart`, as it does without files.
+void OwnStore::recovered(const ww_save& found) {
+    CHECK(!has_recovered_, "it was called before in this start");
+    if (const auto broken = memory_.promises.check(found)) {
+        guest_.fail("storage", broken->variant, "after the restart, its store " + broken->sentence);
+        // The checkers can tell what a loss means for Raft, but garbage would only confuse them.
+        if (!std::string_view(broken->variant).starts_with("lost")) return;
+    }
+    guest_.disk_.recover(found);
+    guest_.observer_.recovered(guest_.disk_.hard_state(), guest_.disk_.log());
+    has_recovered_ = true;
+    defer(Stage::other, {},
+          [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });
+    if (found.snapshot.index != 0)
+        guest_.restore({found.snapshot.index}, view_of(found.snapshot.state));
+}
+
+// -- Errors ---------------------------------------------------------------------------------------
+
+void OwnStore::note_disk_error() {
+    had_disk_error_ = true;
+    refusals_ = {};
+}
+
+// The ID of such a finding has the words of the error, because they tell the bugs apart.
+void OwnStore::fail_with(const char* kind, const std::string& error, const std::string& sentence) {
+    if (guest_.failure_) return;
+    guest_.fail("storage", "reported", fmt::format("{}: {}", sentence, error));
+    guest_.failure_->kind = kind;
+    guest_.failure_->relation = error;
+}
+
+void OwnStore::halt(const std::string& reason) {
+    if (!had_disk_error_ && has_recovered_)
+        return fail_with("halts", reason, "it halted, although its disk works");
+    if (!had_disk_error_)
+        return fail_with("cannot open", reason,
+                         "its store can't be opened, although its disk works");
+    guest_.note("it halts: " + reason);
+    guest_.call_.leaves = guest_.stays_member_ = true;
+    defer(Stage::other, {}, [this, reason] {
+        guest_.effects_->notices.push_back({Notice::Kind::halt, reason});
+    });
+}
+
+// One failed append may be the echo of an error of the disk, or a race that the library survives.
+// But a store that keeps failing leaves its server useless, although that seems to run.
+void OwnStore::count_refusal(const std::string& error) {
+    constexpr int fewest = 4;
+    if (refusals_.count++ == 0) refusals_.since_us = guest_.now_us_;
+    const Duration lasting = microseconds(guest_.now_us_ - refusals_.since_us);
+    if (guest_.told_disk_faults() != 0 || guest_.stays_member_) refusals_ = {};
+    if (refusals_.count < fewest || lasting < guest_.settings_.election_max * 2) return;
+    fail_with(
+        had_disk_error_ ? "stuck after error" : "refuses writes", error,
+        fmt::format("its store has refused {} appends in a row for {}, although its disk works{}",
+                    refusals_.count, to_text(lasting), had_disk_error_ ? " again" : ""));
+}
+
+}  // namespace whitewater::raft::guest

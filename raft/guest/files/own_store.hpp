@@ -1,0 +1,95 @@
+// The part of a Guest that follows the library's own storage code.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "raft/guest/files/folder.hpp"
+#include "raft/guest/files/promises.hpp"
+#include "raft/guest/guest.hpp"
+
+namespace whitewater::raft::guest {
+
+// Has one function for each action of whitewater.h about files. Like all actions, they are recorded
+// during the call, and take effect in their order afterwards, unless a crash comes first.
+//
+// The checkers learn of entries with the intent, because a leader may send them while it writes.
+// They learn of everything else with the promise, and only that makes anything durable.
+class OwnStore {
+  public:
+    // Builds the folder. Throws ConsensusFailure if the previous one had an unreported change.
+    explicit OwnStore(Guest& guest);
+
+    void describe(ww_start& start);
+    bool has_recovered() const { return has_recovered_; }
+    bool awaits_sync() const { return awaits_sync_; }
+
+    void change_file(const ww_file_change& given);
+    void recovered(const ww_save& found);
+    void intend(const ww_save& change);
+    void settle(std::uint64_t id, const char* error);
+    void loaded(std::uint64_t index, const ww_entry* entry, const char* error);
+    void halt(const std::string& reason);
+
+    void begin_call() { deferred_.clear(); }
+    // Returns false if the action must wait for the next Effects.
+    bool may_play(const Call::Saving& saving) const;
+    void play(const Call::Saving& saving);
+    void synced(const Synced& sync);
+
+  private:
+    // This outlives a start: see OwnDisk::memo.
+    struct Memory {
+        Promises promises;
+        std::shared_ptr<Folder> folder;
+    };
+    // A save that owns its bytes.
+    struct Copy {
+        explicit Copy(const ww_save& original);
+        Copy(const Copy&) = delete;
+        Bytes bytes;
+        ListedSave lists;
+        ww_save save{};
+    };
+    struct Intent {
+        explicit Intent(const ww_save& of) : change(of) {}
+        Copy change;
+        std::optional<Copy> undo;  // puts the old entries back
+        std::optional<Index> first_changed;
+        std::uint64_t number = 0;  // in Promises
+    };
+    // Failed appends, with neither a success nor an error of the disk between them.
+    struct Refusals {
+        int count = 0;
+        std::int64_t since_us = 0;
+    };
+
+    static Memory& memory_in(const OwnDisk& disk);
+    void defer(Call::Saving::Stage stage, Call::Part changes, std::function<void()> effect);
+    Call::Part show(ww_save change);
+    void promise(const ww_save& change, std::function<void()> effect);
+    ListedSave with_failed_entries(const ww_save& change) const;
+    void count_refusal(const std::string& error);
+    void note_disk_error();
+    void fail_with(const char* kind, const std::string& error, const std::string& sentence);
+
+    Guest& guest_;
+    Memory& memory_;
+    ww_entry first_entry_{};
+    std::vector<std::function<void()>> deferred_;  // the effects of this call
+    std::map<std::uint64_t, std::shared_ptr<Intent>> open_;
+    std::deque<std::shared_ptr<Intent>> failed_;  // the latest appends, the newest first
+    std::uint64_t last_intent_ = 0;
+    std::uint64_t last_of_log_ = 0;  // the last intent that changed entries
+    Token last_promise_;
+    Refusals refusals_;
+    bool has_recovered_ = false;
+    bool had_disk_error_ = false;
+    bool awaits_sync_ = false;
+};
+
+}  // namespace whitewater::raft::guest

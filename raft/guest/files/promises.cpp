@@ -1,0 +1,165 @@
+// Compares what a store holds with what it has promised.
+#include "raft/guest/files/promises.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "raft/guest/adapter.hpp"
+#include "sim/base/hash.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::raft::guest {
+
+bool Promises::Place::allows(Value found) const {
+    return found == value || std::any_of(doubts.begin(), doubts.end(), [found](const Doubt& each) {
+               return each.value == found;
+           });
+}
+
+Promises::Value Promises::value_of(const ww_entry* entry) {
+    if (entry == nullptr) return {};
+    return {entry->term, hash_bytes(view_of(entry->data), combine(entry->kind, entry->tag)) | 1U};
+}
+
+Promises::Value Promises::value_of(ww_bytes key_value) {
+    return key_value.size == 0 ? Value{} : Value{1, hash_bytes(view_of(key_value))};
+}
+
+// Calls `visit` with each place that the change writes, and each value that this gets, in order.
+template <class Visit>
+void Promises::visit_places(const ww_save& change, Visit visit) {
+    // A store doesn't know of the entries that a failed call has left, so it doesn't remove them.
+    const auto remove = [&](auto from, auto end) {
+        for (; from != end; ++from) {
+            const Value old = from->second.value;
+            if (old.exists() && old != value_of(entry_in(change, from->first)))
+                visit(from->second, Value{});
+        }
+    };
+    if (change.term != 0) visit(vote_, Value{change.term, change.voted_for});
+    for (const ww_key& each : std::span(change.keys, change.key_count))
+        visit(keys_[std::string(as_text(view_of(each.key)))], value_of(each.value));
+    if (const std::uint64_t index = change.snapshot.index; index != 0) {
+        const auto last = entries_.find(index);
+        const bool conflicts =
+            last != entries_.end() && last->second.value.number != change.snapshot.term;
+        if (change.keeps_log == 0 && conflicts) remove(std::next(last), entries_.end());
+        visit(snapshot_, Value{index});
+    }
+    remove(entries_.begin(), entries_.upper_bound(change.compact_index));
+    if (change.first_index != 0) remove(entries_.lower_bound(change.first_index), entries_.end());
+    for (std::size_t i = 0; i < change.entry_count; ++i)
+        visit(entries_[change.first_index + i], value_of(&change.entries[i]));
+}
+
+std::uint64_t Promises::intend(const ww_save& change) {
+    open_.push_back(++intents_);
+    visit_places(change, [this](Place& place, Value value) {
+        place.doubts.push_back({intents_, value});
+    });
+    return intents_;
+}
+
+void Promises::keep(std::uint64_t intent, const ww_save& change) {
+    std::erase(open_, intent);
+    visit_places(change, [this](Place& place, Value value) {
+        place.value = value;
+        std::erase_if(place.doubts, [this](const Doubt& each) {
+            return std::find(open_.begin(), open_.end(), each.intent) == open_.end();
+        });
+    });
+    const std::uint64_t freed =
+        std::max(change.compact_index, change.keeps_log == 0 ? change.snapshot.index : 0);
+    entries_.erase(entries_.begin(), entries_.upper_bound(freed));
+    compacted_ = std::max(compacted_, freed);
+}
+
+// The server goes on with the entries that it has found, so a later truncation removes those.
+void Promises::recovered(const ww_save& found) {
+    open_.clear();
+    if (std::exchange(is_new_, false)) return keep(0, found);
+    for (auto& [index, place] : entries_)
+        if (const Value value = value_of(entry_in(found, index)); value != place.value)
+            place.doubts.push_back({0, std::exchange(place.value, value)});
+}
+
+std::optional<Promises::Broken> Promises::check(const ww_save& found) const {
+    if (is_new_) return std::nullopt;
+    if (auto broken = check_vote(found)) return broken;
+    const std::uint64_t covered = found.snapshot.index;
+    if (covered < snapshot_.value.number && !snapshot_.allows({covered}))
+        return Broken{"lost_snapshot",
+                      fmt::format("has {}, but had promised one up to index {}",
+                                  covered == 0 ? "no snapshot"
+                                               : fmt::format("a snapshot up to index {}", covered),
+                                  snapshot_.value.number)};
+    for (std::size_t i = 0; i < found.entry_count; ++i)
+        if (auto broken = check_entry(found.first_index + i, value_of(&found.entries[i])))
+            return broken;
+    for (auto each = entries_.upper_bound(covered); each != entries_.end(); ++each)
+        if (entry_in(found, each->first) == nullptr)
+            if (auto broken = check_entry(each->first, {})) return broken;
+
+    std::map<std::string_view, Value> keys;
+    for (const ww_key& each : std::span(found.keys, found.key_count))
+        keys[as_text(view_of(each.key))] = value_of(each.value);
+    for (const auto& [key, place] : keys_)
+        if (!place.allows(keys[key]))
+            return Broken{
+                "lost_key",
+                fmt::format("doesn't have the value of '{}' that it had promised", printable(key))};
+    return std::nullopt;
+}
+
+// A store may write the term and the vote apart. So only a vote that was promised must be exact.
+std::optional<Promises::Broken> Promises::check_vote(const ww_save& found) const {
+    if (vote_.allows({found.term, found.voted_for})) return std::nullopt;
+    const Value promised = vote_.value;
+    if (found.term == promised.number) {
+        if (promised.detail == 0) return std::nullopt;
+        return Broken{
+            "lost_vote",
+            fmt::format(
+                "has {} in term {}, but had promised the vote for n{}",
+                found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
+                found.term, promised.detail)};
+    }
+    for (const Doubt& each : vote_.doubts)
+        if (each.value.number == found.term) return std::nullopt;
+    return Broken{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
+                                           promised.number)};
+}
+
+std::optional<Promises::Broken> Promises::check_read(std::uint64_t index, Value found) const {
+    if (found.exists()) return check_entry(index, found);
+    std::uint64_t covered = snapshot_.value.number;
+    for (const Doubt& each : snapshot_.doubts) covered = std::max(covered, each.value.number);
+    return index <= covered ? std::nullopt : check_entry(index, {});
+}
+
+std::optional<Promises::Broken> Promises::check_entry(std::uint64_t index, Value found) const {
+    const auto known = entries_.find(index);
+    if (known == entries_.end() ? !found.exists() || index <= compacted_
+                                : known->second.allows(found))
+        return std::nullopt;
+    const auto name = [index](Value entry) {
+        return fmt::format("entry {} of term {}", index, entry.number);
+    };
+    const Value promised = known == entries_.end() ? Value{} : known->second.value;
+    if (!found.exists())
+        return Broken{"lost_entry", fmt::format("lacks {}, which it had promised", name(promised))};
+    if (promised.exists() && promised.number != found.number)
+        return Broken{"wrong_entry", fmt::format("has {}, but had promised one of term {}",
+                                                 name(found), promised.number)};
+    if (promised.exists() || known == entries_.end() || !known->second.doubts.empty())
+        return Broken{
+            "wrong_entry",
+            fmt::format("has {} with a content that it wasn't asked to keep", name(found))};
+    return Broken{"returned_entry",
+                  fmt::format("has {}, although it had promised to remove it", name(found))};
+}
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,83 @@
+// Everything that a guest's own store has promised to keep, and what else it may hold.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/guest/whitewater.h"
+
+namespace whitewater::raft::guest {
+
+// Returns null if the save has no entry at that index.
+inline const ww_entry* entry_in(const ww_save& save, std::uint64_t index) {
+    const bool has_it = index >= save.first_index && index - save.first_index < save.entry_count;
+    return has_it ? &save.entries[index - save.first_index] : nullptr;
+}
+
+// Each entry, each key, the snapshot, and the term with its vote must be as promised, or as an
+// intent would leave them. They are judged one by one, because a crash may leave any part of a
+// change. This object outlives the starts of its server.
+//
+// An intent that fails, or meets a crash, stays in doubt until a promise writes the same place.
+// n1 appends entry 7, and is killed before the sync. It recovers that entry from the page cache,
+// but may still lose it with the power. The checkers object only if n1 has acknowledged it by then.
+class Promises {
+  public:
+    struct Broken {
+        const char* variant = "";  // of the finding's ID
+        std::string sentence;      // it continues "its store"
+    };
+    // An entry's term and hash, a term and a vote, a snapshot's index, or the hash of a key's
+    // value.
+    struct Value {
+        std::uint64_t number = 0;
+        std::uint64_t detail = 0;
+        bool exists() const { return number != 0 || detail != 0; }
+        friend bool operator==(const Value&, const Value&) = default;
+    };
+    static Value value_of(const ww_entry* entry);  // which may be null
+
+    bool is_new() const { return is_new_; }  // until the first recovered()
+
+    // Returns a number for keep() or give_up().
+    std::uint64_t intend(const ww_save& change);
+    void keep(std::uint64_t intent, const ww_save& change);
+    void give_up(std::uint64_t intent) { std::erase(open_, intent); }
+
+    // Returns the first promise that the contents of the store break at a start.
+    std::optional<Broken> check(const ww_save& found) const;
+    void recovered(const ww_save& found);
+    // Returns the promise that the result of a read breaks, if any.
+    std::optional<Broken> check_read(std::uint64_t index, Value found) const;
+
+  private:
+    struct Doubt {
+        std::uint64_t intent = 0;
+        Value value;
+    };
+    struct Place {
+        Value value;
+        std::vector<Doubt> doubts;
+        bool allows(Value found) const;
+    };
+
+    static Value value_of(ww_bytes key_value);
+    template <class Visit>
+    void visit_places(const ww_save& change, Visit visit);
+    std::optional<Broken> check_vote(const ww_save& found) const;
+    std::optional<Broken> check_entry(std::uint64_t index, Value found) const;
+
+    bool is_new_ = true;
+    std::uint64_t intents_ = 0;
+    std::vector<std::uint64_t> open_;
+    Place vote_;
+    Place snapshot_;
+    std::map<std::string, Place> keys_;
+    std::map<std::uint64_t, Place> entries_;
+    std::uint64_t compacted_ = 0;  // many stores free only whole segments, so these may return
+};
+
+}  // namespace whitewater::raft::guest

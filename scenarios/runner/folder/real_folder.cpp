@@ -1,0 +1,164 @@
+// Writes a tree of files into a real folder, and compares the two.
+#include "scenarios/runner/folder/real_folder.hpp"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <map>
+#include <set>
+
+#include "raft/consensus.hpp"
+#include "scenarios/runner/folder/scratch_folder.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+namespace fs = std::filesystem;
+using sim::FileTree;
+
+class RealFile {
+  public:
+    RealFile(const fs::path& path, int flags)
+        : path_(path), descriptor_(open(path.c_str(), flags | O_CLOEXEC | O_NOFOLLOW, 0644)) {
+        require(descriptor_);
+    }
+    ~RealFile() { close(descriptor_); }
+    RealFile(const RealFile&) = delete;
+
+    void write(const FileTree::File& file) const {
+        for (const auto& [position, block] : file.blocks)
+            require(pwrite(descriptor_, block->data(), block->size(), offset_of(position)));
+        require(ftruncate(descriptor_, static_cast<off_t>(file.size)));
+    }
+
+    // Reads only where either side has data, because a log may reserve far more than it uses.
+    bool equals(const FileTree::File& file) const {
+        if (lseek(descriptor_, 0, SEEK_END) != static_cast<off_t>(file.size)) return false;
+        for (const auto& [position, block] : file.blocks)
+            if (read(position) != *block) return false;
+        for (off_t at = lseek(descriptor_, 0, SEEK_DATA); at >= 0;) {
+            std::uint64_t position = static_cast<std::uint64_t>(at) / FileTree::block_size;
+            if (!file.blocks.contains(position) && read(position) != FileTree::BlockBytes{})
+                return false;
+            while (file.blocks.contains(position + 1)) ++position;
+            at = lseek(descriptor_, offset_of(position + 1), SEEK_DATA);
+        }
+        return true;
+    }
+
+  private:
+    static off_t offset_of(std::uint64_t position) {
+        return static_cast<off_t>(position * FileTree::block_size);
+    }
+    FileTree::BlockBytes read(std::uint64_t position) const {
+        FileTree::BlockBytes bytes{};
+        require(pread(descriptor_, bytes.data(), bytes.size(), offset_of(position)));
+        return bytes;
+    }
+    void require(ssize_t result) const {
+        if (result < 0) throw fs::filesystem_error("", path_, {errno, std::generic_category()});
+    }
+
+    fs::path path_;
+    int descriptor_;
+};
+
+// A problem of the real machine says nothing about the Raft, and "too much" has the exit code 2.
+template <class Act>
+auto on_real_disk(Act act) {
+    try {
+        return act();
+    } catch (const fs::filesystem_error& error) {
+        throw raft::ConsensusFailure{
+            "too much",
+            fmt::format(
+                "cannot use {} for a server's files: {}; let WHITEWATER_FILES name another folder",
+                error.path1().string(), error.code().message()),
+            "", "files"};
+    }
+}
+
+// The server runs ahead of the simulated disk, and a crash drops the rest of its call. So this has
+// its own tree, with all that the adapter has reported.
+class RealFolder final : public raft::guest::Folder {
+  public:
+    explicit RealFolder(const FileTree& files) : reported_(files), paths_(files.list()) {
+        write_files(files, folder_.path());
+        for (const FileTree::Listed& each : paths_)
+            listed_.push_back({each.number, each.path.c_str()});
+    }
+
+    void describe(ww_start& start) const override {
+        start.folder = folder_.path().c_str();
+        start.files = listed_.data();
+        start.file_count = listed_.size();
+        start.next_file = reported_.next_number();
+    }
+
+    void follow(const FileChange& change) override {
+        constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
+        const char* problem = reported_.problem_with(change);
+        CHECK(problem == nullptr, "{}", problem);
+        reported_.apply(change);
+        // Counting takes a step for each file, so it waits until the limit could be reached.
+        at_most_ += change.data.size() + 2 * FileTree::block_size;
+        if (at_most_ > most_bytes) at_most_ = reported_.stored_bytes();
+        if (at_most_ > most_bytes)
+            throw raft::ConsensusFailure{"too much",
+                                         "the files of a server exceed the limit of 256 MiB; use "
+                                         "smaller segments, or a shorter run",
+                                         "", "files"};
+    }
+
+    std::string first_difference() const override {
+        return on_real_disk([this] {
+            std::set<std::string> real;
+            for (const auto& each : fs::recursive_directory_iterator(folder_.path()))
+                real.insert(each.path().native().substr(folder_.path().native().size() + 1));
+            for (const FileTree::Listed& each : reported_.list())
+                if (real.erase(each.path) == 0 || !is_same(each)) return each.path;
+            return real.empty() ? std::string() : *real.begin();
+        });
+    }
+
+  private:
+    bool is_same(const FileTree::Listed& listed) const {
+        const FileTree::File& file = *reported_.find(listed.number);
+        const fs::path path = folder_.path() / listed.path;
+        const fs::file_status status = fs::symlink_status(path);
+        if (file.is_folder) return fs::is_directory(status);
+        return fs::is_regular_file(status) && RealFile(path, O_RDONLY).equals(file);
+    }
+
+    ScratchFolder folder_;
+    FileTree reported_;
+    std::uint64_t at_most_ = reported_.stored_bytes();
+    std::vector<FileTree::Listed> paths_;
+    std::vector<ww_file> listed_;
+};
+
+}  // namespace
+
+void write_files(const FileTree& files, const fs::path& folder) {
+    std::map<FileNumber, fs::path> written;
+    for (const FileTree::Listed& each : files.list()) {
+        const FileTree::File& file = *files.find(each.number);
+        const fs::path path = folder / each.path;
+        if (file.is_folder)
+            fs::create_directory(path);
+        else if (const auto [first, is_new] = written.emplace(each.number, path); !is_new)
+            fs::create_hard_link(first->second, path);
+        else
+            RealFile(path, O_WRONLY | O_CREAT | O_EXCL).write(file);
+    }
+}
+
+std::shared_ptr<raft::guest::Folder> make_real_folder(const FileTree& files) {
+    return on_real_disk([&files] { return std::make_shared<RealFolder>(files); });
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,20 @@
+// Real files for a guest's own storage code.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+
+#include "raft/guest/files/folder.hpp"
+#include "sim/disk/files/file_tree.hpp"
+
+namespace whitewater::scenarios {
+
+// Writes the files into an empty folder, with their holes and hard links. Throws
+// std::filesystem::filesystem_error.
+void write_files(const sim::FileTree& files, const std::filesystem::path& folder);
+
+// A raft::guest::FolderMaker. Each start gets a new folder, so no lock, mapping, or descriptor of
+// an earlier one reaches it.
+std::shared_ptr<raft::guest::Folder> make_real_folder(const sim::FileTree& files);
+
+}  // namespace whitewater::scenarios

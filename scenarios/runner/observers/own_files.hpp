@@ -1,0 +1,16 @@
+// The part of a result that comes from the servers' own files.
+#pragma once
+
+#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// Adds the warnings and halts of the servers, and lets the judge know which findings follow a loss
+// that only POSIX allows.
+void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);
+
+// Fills in RunResult::files.
+void keep_own_files(const kv::Cluster& cluster, RunResult& result);
+
+}  // namespace whitewater::scenarios
