@@ -6,7 +6,9 @@
 // and runs no deferred call. tools/docs/goroutines.md is the guide.
 //
 // An adapter calls [Main] with a function that makes a [Server] from a [Node]. Each further feature
-// needs one more method: see [Reader], [Compacter], [Reconfigurer], [Changer], and [Transferer].
+// needs one more method: see [Reader], [Compacter], [Reconfigurer], [Changer], [Transferer], and
+// [Stopper]. To test the library's own storage code, see [Folder], [Node.Recover], and
+// [Node.Persist].
 //
 // The build works in module and in GOPATH mode, and keeps the GODEBUG defaults of your module. For
 // example, with "go 1.22" in go.mod, or in GOPATH mode, a tick that nobody has read survives
@@ -38,6 +40,10 @@ type Adapter struct {
 	// FixedElectionTimeout is the shortest election timeout, if the library can't be told another.
 	// Its clock then runs faster or slower, so that this timeout is that of the scenario.
 	FixedElectionTimeout time.Duration
+
+	// Stores has a function of each further package that yields and stalls interrupt in a run with
+	// files, such as the constructor of a log store.
+	Stores []any
 }
 
 // Server is one start of one server. Each call but Status has its own goroutine, and may block.
@@ -82,10 +88,21 @@ type Transferer interface {
 	Transfer(to uint64)
 }
 
+// Stopper is a Server with ww.SupportsShutdown.
+type Stopper interface {
+	// Shutdown stops the library, and closes its store. The process ends when it returns.
+	Shutdown()
+}
+
 // Main runs the adapter, and doesn't return. start creates a server from what has survived on its
 // disk. It may block, and events wait until it has returned.
 func Main[S Server](adapter Adapter, start func(*Node) S) {
-	library, err := newLibrary(adapter.Library)
+	var alone, withStores library
+	err := alone.add("Adapter.Library", adapter.Library)
+	if err == nil {
+		withStores.paths = append(withStores.paths, alone.paths...)
+		err = withStores.add("each of Adapter.Stores", adapter.Stores...)
+	}
 	if err == nil {
 		err = checkMethods[S](adapter.Supports)
 	}
@@ -102,7 +119,11 @@ func Main[S Server](adapter Adapter, start func(*Node) S) {
 	go watchForEndlessLoops()
 	adapter.Supports |= ww.SupportsThreads
 	ww.Serve(adapter.Raft, func(harness *ww.Harness, from *ww.Start) ww.Server {
-		n := newNode(harness, from, library, adapter.FixedElectionTimeout)
+		code := &alone
+		if from.Folder != "" {
+			code = &withStores
+		}
+		n := newNode(harness, from, code, adapter.FixedElectionTimeout)
 		return boot(n, func() Server { return start(n) })
 	})
 }
@@ -122,6 +143,7 @@ func checkMethods[S Server](supports ww.Features) error {
 		{ww.SupportsMembership, is[Reconfigurer](server), "ChangeMembers([]ww.Member, bool)"},
 		{ww.PlannedChanges, is[Changer](server), "Change([]ww.Change)"},
 		{ww.SupportsTransfer, is[Transferer](server), "Transfer(uint64)"},
+		{ww.SupportsShutdown, is[Stopper](server), "Shutdown()"},
 	} {
 		// If S is an interface, only the first call can tell.
 		if supports&each.feature != 0 && !each.isThere && any(server) != nil {

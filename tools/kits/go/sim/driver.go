@@ -28,7 +28,11 @@ func boot(n *Node, start func() Server) *driver {
 	d.enter(n.Now)
 	n.started = make(chan struct{})
 	go func() {
-		n.server = start()
+		server := start()
+		if n.HasFiles() && !n.hasRecovered {
+			n.misused("the adapter's start returns without Recover; say there what the store holds")
+		}
+		n.server = server
 		close(n.started)
 	}()
 	d.runAndLeave()
@@ -36,6 +40,9 @@ func boot(n *Node, start func() Server) *driver {
 }
 
 func (d *driver) Step(event ww.Event) {
+	if d.hasEnded {
+		return
+	}
 	d.enter(event.Now)
 	switch event.Kind {
 	case ww.Tick:
@@ -43,6 +50,8 @@ func (d *driver) Step(event ww.Event) {
 		d.receive(event.Peer, event.Data)
 	case ww.Saved:
 		d.saved(event.ID)
+	case ww.FileSynced:
+		d.disk.Synced(event)
 	default:
 		go d.request(event)
 	}
@@ -52,7 +61,12 @@ func (d *driver) Step(event ww.Event) {
 
 func (d *driver) Status() ww.Status { return d.status }
 
-func (d *driver) Crash() { d.world.Kill() }
+func (d *driver) Crash() {
+	d.world.Kill()
+	if d.HasFiles() {
+		d.disk.Close()
+	}
+}
 
 func (d *driver) request(event ww.Event) {
 	d.awaitStart()
@@ -75,6 +89,10 @@ func (d *driver) request(event ww.Event) {
 		d.server.(Transferer).Transfer(event.Peer)
 	case ww.SnapshotTaken:
 		d.server.(Compacter).Compact(event.ID, event.Data)
+	case ww.ShutDown:
+		d.server.(Stopper).Shutdown()
+		d.Leave()
+		d.endProcess()
 	}
 }
 
@@ -88,15 +106,20 @@ func (d *driver) enter(now time.Duration) {
 // runAndLeave reports each change between two turns, because one event can hold many steps of the
 // algorithm, and the checks need their order.
 func (d *driver) runAndLeave() {
-	for hasWork := d.world.HasWork(); hasWork; {
-		d.world.RunOne()
+	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
+		if d.world.RunOne(); d.hasEnded {
+			break
+		}
 		hasChanged := d.server != nil && d.observe()
 		if hasWork = d.world.HasWork(); hasWork && hasChanged {
 			d.harness.Report(d.status)
 		}
 	}
+	if d.server == nil && d.HasFiles() {
+		d.status.Term, d.status.CommitIndex = d.term, d.snapshotIndex
+	}
 	d.status.NextTick = 0
-	if next := d.nextWakeUp(d.world.Leave()); next != 0 {
+	if next := d.nextWakeUp(d.world.Leave()); next != 0 && !d.hasEnded {
 		d.status.NextTick = d.clock.fromWorld(time.Duration(next - d.clock.epoch))
 	}
 	current.Store(nil)

@@ -43,6 +43,19 @@ func (n *Node) explainEndlessLoop() {
 	n.printEnd(reason, places)
 }
 
+// haltIfDiskHasFailed ends only the server if its library gives up on purpose after an error of the
+// disk. A nil pointer on the path that handles the error is no such purpose.
+func (n *Node) haltIfDiskHasFailed(panicked any) {
+	switch {
+	case !n.HasFiles() || !n.disk.HasFailed || is[runtime.Error](panicked):
+	case panicked != nil:
+		n.Halt(fmt.Errorf("panic: %v", panicked))
+	default:
+		// A logger may write only while the run is recorded, so its last line can't be the reason.
+		n.Halt(fmt.Errorf("exit in %s", placeOfCall()))
+	}
+}
+
 // beforeExit keeps the actions so far, and a panic or the words of a call such as log.Fatal.
 func (n *Node) beforeExit(panicked any) {
 	counters.SaveAgain()

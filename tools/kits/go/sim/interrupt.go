@@ -15,7 +15,7 @@ import (
 // library knows which code may be interrupted. Other packages initialize themselves lazily, or run
 // only if the log is on, so their places would differ between two runs of a seed.
 type library struct {
-	path   string           // of its package, as the names of functions have it
+	paths  []string         // of its packages, as the names of functions have them
 	places map[uintptr]bool // true for those in the library
 	recent [1024]struct {   // a cache for places, because each lock and channel asks
 		pc       uintptr
@@ -23,14 +23,17 @@ type library struct {
 	}
 }
 
-func newLibrary(function any) (*library, error) {
-	value := reflect.ValueOf(function)
-	if value.Kind() != reflect.Func || value.IsNil() {
-		return nil, fmt.Errorf("Adapter.Library must be a function of the library, not %T",
-			function)
+// add includes the packages of these functions, which come from this field of the Adapter.
+func (l *library) add(field string, functions ...any) error {
+	l.places = map[uintptr]bool{}
+	for _, function := range functions {
+		value := reflect.ValueOf(function)
+		if value.Kind() != reflect.Func || value.IsNil() {
+			return fmt.Errorf("%s must be a function of the library, not %T", field, function)
+		}
+		l.paths = append(l.paths, packageOf(runtime.FuncForPC(value.Pointer()).Name()))
 	}
-	return &library{path: packageOf(runtime.FuncForPC(value.Pointer()).Name()),
-		places: map[uintptr]bool{}}, nil
+	return nil
 }
 
 // packageOf returns "example.com/raft" for "example.com/raft.(*Raft).run".
@@ -51,7 +54,9 @@ func (l *library) has(pc uintptr) bool {
 func (l *library) lookUp(pc uintptr) bool {
 	isInside, ok := l.places[pc]
 	if !ok {
-		isInside = strings.HasPrefix(packageOf(frameAt(pc).Function)+"/", l.path+"/")
+		for _, each := range l.paths {
+			isInside = isInside || strings.HasPrefix(packageOf(frameAt(pc).Function)+"/", each+"/")
+		}
 		l.places[pc] = isInside
 	}
 	return isInside
@@ -80,6 +85,9 @@ const busyPlaces, busyStall = 2000, 2 * time.Millisecond
 // interrupt is called by a goroutine before it uses a lock or a channel.
 func (n *Node) interrupt(pc uintptr) {
 	if !n.library.has(pc) {
+		return
+	}
+	if n.HasFiles() && n.disk.IsFaultless { // Recover reads a long log, which is no polling
 		return
 	}
 	if n.places++; n.places%busyPlaces == 0 {

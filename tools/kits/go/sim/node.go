@@ -20,11 +20,14 @@ type Node struct {
 	now     int64 // on the world's clock
 	interrupter
 	calls
+	store
 
 	server  Server        // nil until it has started
 	started chan struct{} // closed then
 
 	isInStatus bool
+	hasEnded   bool   // none of its goroutines may run again
+	hasWarned  bool   // of a real file
 	lastLine   []byte // of the log
 
 	term, votedFor uint64          // as last saved
@@ -38,6 +41,9 @@ func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout ti
 		interrupter: interrupter{library: code, random: from.Seed},
 		term:        from.Term, votedFor: from.VotedFor}
 	n.world = newWorld(from.Seed, n.interrupt)
+	if from.Folder != "" {
+		n.openDisk()
+	}
 	for _, d := range []*time.Duration{&n.ElectionTimeoutMin, &n.ElectionTimeoutMax,
 		&n.HeartbeatInterval, &n.LongestStall} {
 		*d = n.clock.toWorld(*d)
@@ -49,6 +55,12 @@ func (n *Node) awaitStart() {
 	if n.server == nil {
 		<-n.started
 	}
+}
+
+// endProcess ends the last turn of this server. The crash that follows removes its goroutines.
+func (n *Node) endProcess() {
+	n.hasEnded = true
+	select {}
 }
 
 // Save writes to disk, and returns once that is durable. Meanwhile, the other goroutines go on.
@@ -74,6 +86,9 @@ func (n *Node) Save(save ww.Save) {
 func (n *Node) SaveAtOnce(save ww.Save) { n.write(save, 0) }
 
 func (n *Node) write(save ww.Save, id uint64) {
+	if n.HasFiles() {
+		n.misused("the adapter calls Save in a run with files; use Persist if HasFiles() is true")
+	}
 	if save.Term != 0 {
 		n.term, n.votedFor = save.Term, save.VotedFor
 	}

@@ -10,6 +10,7 @@ type world interface {
 	Yield()
 	Visit(see func(state string, since int64, stack []uintptr))
 	Kill()
+	UseFiles(refuse func(call string))
 }
 
 // newWorld is nil in an ordinary build, such as that of an editor or of `go vet`.

@@ -4,15 +4,23 @@
 
 package sim
 
-import "runtime"
+import (
+	"runtime"
+	"syscall"
+)
 
 func init() {
 	runtime.GOMAXPROCS(1) // or the runtime would keep trying to follow the machine
 	newWorld = func(seed uint64, interrupt func(pc uintptr)) world {
 		return runtime.NewWorld(seed, interrupt)
 	}
+	syscall.Observer = answerCall
 	runtime.BeforeExit = func(panicked any) {
 		if n := current.Load(); n != nil {
+			if runtime.IsObserved() { // so it is neither Status nor the kit that gives up
+				n.haltIfDiskHasFailed(panicked)
+			}
+			runtime.PauseObserver() // the counters of coverage go to a real file
 			n.beforeExit(panicked)
 		}
 	}

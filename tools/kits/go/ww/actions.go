@@ -101,23 +101,14 @@ type Harness struct {
 	pipe       transport
 	out        *writer
 	applyDelay time.Duration
+	diskFaults DiskFaults
 
-	reportsPanics bool // the current answer may have a crash as fields
+	headerVersion uint64 // of Whitewater
+	reportsPanics bool   // the current answer may have a crash as fields
 }
 
 // Save writes to disk.
-func (h *Harness) Save(s Save) {
-	h.out.begin('S').numbers(s.VotedFor, s.Term, s.ID, s.FirstIndex, uint64(len(s.Entries)))
-	for _, entry := range s.Entries {
-		h.out.entry(entry)
-	}
-	h.out.numbers(s.Snapshot.Index, s.Snapshot.Term).bytes(s.Snapshot.State)
-	h.out.bytes(s.Snapshot.Metadata).numbers(uint64(len(s.Keys)))
-	for _, key := range s.Keys {
-		h.out.text(key.Name).bytes(key.Value)
-	}
-	h.out.flag(s.KeepsLog).numbers(s.CompactIndex).end()
-}
+func (h *Harness) Save(s Save) { h.out.begin('S').save(&s).end() }
 
 // Send sends a message to another server.
 func (h *Harness) Send(to uint64, m Message) {
@@ -185,6 +176,19 @@ func (h *Harness) Stall(duration time.Duration, place string) {
 
 // Flush passes on the actions so far. Call it before the program ends within a step.
 func (h *Harness) Flush() { h.pipe.write(h.out.take()) }
+
+func (out *writer) save(s *Save) *writer {
+	out.numbers(s.VotedFor, s.Term, s.ID, s.FirstIndex, uint64(len(s.Entries)))
+	for _, entry := range s.Entries {
+		out.entry(entry)
+	}
+	out.numbers(s.Snapshot.Index, s.Snapshot.Term).bytes(s.Snapshot.State)
+	out.bytes(s.Snapshot.Metadata).numbers(uint64(len(s.Keys)))
+	for _, key := range s.Keys {
+		out.text(key.Name).bytes(key.Value)
+	}
+	return out.flag(s.KeepsLog).numbers(s.CompactIndex)
+}
 
 func (out *writer) entry(e Entry) *writer {
 	return out.numbers(e.Term, uint64(e.Kind), uint64(e.Tag)).bytes(e.Data)

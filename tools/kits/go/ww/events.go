@@ -63,6 +63,12 @@ type Start struct {
 	Entries        []Entry
 	Snapshot       Snapshot // Whitewater has restored its state
 	Keys           map[string][]byte
+
+	// With files, the fields about the disk above are empty, with one exception. Until a start has
+	// got as far as Recovered, they hold Raft.FirstEntry and its term. Store these first.
+	Folder   string // "": this run has no files
+	Files    []File // all that Folder holds, parents first
+	NextFile uint64 // the number for the next file or folder that is created
 }
 
 // EventKind says what has happened to a server, and which fields of the Event tell more.
@@ -78,6 +84,8 @@ const (
 	TransferLeadership                      // to Peer
 	SnapshotTaken                           // Data is the state at the index ID
 	ChangeStep                              // propose Changes() as one entry
+	FileSynced                              // the sync with this ID has ended; Peer 1: it has failed
+	ShutDown                                // close everything, and then call Leave
 )
 
 // Event is the input of one step.

@@ -23,6 +23,10 @@ type Raft struct {
 	// FirstEntry returns entry 1 of term 1 if every disk must hold one before the first start, such
 	// as the initial configuration. It may be nil.
 	FirstEntry func([]Member) Entry
+
+	// FilesOption names the option that chooses the store: its default means Save, and any other
+	// value means files. The swarm never draws it. If it is "", SupportsFiles always applies.
+	FilesOption string
 }
 
 // Features is a set of things that a Raft can do. Each one allows more scenarios.
@@ -51,12 +55,18 @@ const (
 	// PlannedChanges asks for the event ChangeStep instead of ChangeMembers.
 	PlannedChanges
 
-	// The rest are traits of the design. None of them switches off a property.
+	// The next four are traits of the design. None of them switches off a property.
 
 	ResumesTerm        // a restarted leader may go on leading its term
 	PairedTerms        // a term is a round and a candidate: see Term
 	Priorities         // some voters never win while others run
 	LearnersNeverStand // a server stands only if it is a voter in its own log
+
+	// SupportsFiles says that the library's own storage code runs on the simulated disk. Package
+	// sim observes its calls. Any other adapter must report each one with Harness.ChangeFile.
+	SupportsFiles
+	// SupportsShutdown asks for the event ShutDown. Otherwise, a stopped process just ends.
+	SupportsShutdown
 )
 
 // Term returns the number that stands for a term with PairedTerms, also in entries.
@@ -99,6 +109,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= SupportsFiles || r.FilesOption != "" {
+		return 6
+	}
 	if r.Supports >= ResumesTerm {
 		return 5
 	}
@@ -120,6 +133,9 @@ func (r Raft) write(out *writer) {
 	out.numbers(uint64(len(r.Quorums)))
 	for _, quorum := range r.Quorums {
 		out.numbers(quorum.Voters, quorum.ToElect, quorum.ToCommit)
+	}
+	if r.headerVersion() >= 6 {
+		out.text(r.FilesOption)
 	}
 	out.end()
 }

@@ -40,14 +40,13 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	defer h.Flush() // keeps the actions and the log before a panic
 	defer counters.SaveAgain()
 	defer h.reportPanic()
-	var headerVersion uint64 // of Whitewater
 	servers := map[uint64]Server{}
 	for {
 		letter, in := h.pipe.read()
-		h.reportsPanics = headerVersion >= 5 && (letter == 'B' || letter == 'E')
+		h.reportsPanics = h.headerVersion >= 5 && (letter == 'B' || letter == 'E')
 		switch letter {
 		case 'H':
-			_, headerVersion = in.number(), in.number()
+			_, h.headerVersion = in.number(), in.number()
 			raft.write(out)
 		case 'I':
 			entry := raft.FirstEntry(in.members())
@@ -56,12 +55,15 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			number := in.number()
 			from := in.start(raft.Options)
 			h.applyDelay = in.time()
+			in.files(from)
+			h.diskFaults = DiskFaults(in.number())
 			servers[number] = start(h, from)
 			h.finish(servers[number].Status())
 		case 'E':
 			server := servers[in.number()]
 			event := in.event()
 			h.applyDelay = in.time()
+			h.diskFaults = DiskFaults(in.number())
 			server.Step(event)
 			h.finish(server.Status())
 		case 'W':

@@ -12,6 +12,7 @@ type hook struct {
 const (
 	proc, channels = "runtime/proc.go", "runtime/chan.go"
 	maps           = "internal/runtime/maps/"
+	calls          = "syscall/syscall_linux.go"
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
 	locks          = "@ wwInterrupt(sys.GetCallerPC());"
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
@@ -38,6 +39,18 @@ var hooks = []hook{
 	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
 	{proc, "func os_beforeExit(…{", "@ wwBeforeExit(nil);"},
 	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforePanic(&p); @"},
+
+	// Files
+	{calls, "func Syscall(trap, …{",
+		"@ if wwDiverts(trap) { return wwDivert(trap, a1, a2, a3, 0, 0, 0) };"},
+	{calls, "func Syscall6(trap, …{",
+		"@ if wwDiverts(trap) { return wwDivert(trap, a1, a2, a3, a4, a5, a6) };"},
+	{calls, "func RawSyscall6(trap, …{",
+		"@ if wwDivertsRaw(trap) { return wwDivert(trap, a1, a2, a3, a4, a5, a6) };"},
+	{"syscall/exec_unix.go", "func forkExec(…{",
+		`@ runtime.RefuseWithFiles("the child process " + argv0);`},
+	{proc, "func entersyscall() {", "@ wwEntersKernel();"},
+	{"runtime/sema.go", "func poll_runtime_Semacquire(…{", "@ if wwAwaitsFile(addr) { return };"},
 
 	// Places of interruption
 	{channels, "func chansend1(…{", interrupts},
@@ -94,6 +107,8 @@ var hooksForSpeed = []hook{
 	{proc, "usleep(delay)", "usleep(max(delay, 5000))"},
 	{proc, "if !gp.tracking {", "if true {"},
 	{"runtime/mem.go", "\tsysMapOS(…)", "@; if n >= 4<<20 { sysHugePage(v, n) }"},
+	// The kernel doesn't know the descriptors of the simulated disk, so it can't poll them.
+	{"os/file_unix.go", "clearNonBlock := false", "@; pollable = pollable && fd < 1<<30"},
 }
 
 // hookForCoverage removes a warning that would stand in each report of a panic. Package counters

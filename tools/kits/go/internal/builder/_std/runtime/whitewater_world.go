@@ -21,16 +21,18 @@ type World struct {
 	choices wwStream // for the next goroutine, select, and timers that are due together
 
 	interrupt  func(pc uintptr)
+	refuse     func(call string) // nil without files
 	insertions wwInsertions
 	pools      map[unsafe.Pointer]*[]any
 }
 
 // wwGoroutine is a part of each g.
 type wwGoroutine struct {
-	hasYielded bool  // it needs a new turn to run again
-	since      int64 // the world's time when its last turn ended
-	semaphore  *uint32
-	condition  *notifyList
+	hasYielded   bool  // it needs a new turn to run again
+	isUnobserved bool  // its system calls go straight to the kernel
+	since        int64 // the world's time when its last turn ended
+	semaphore    *uint32
+	condition    *notifyList
 }
 
 // NewWorld returns a world whose goroutines call interrupt before each operation on a lock or a
@@ -211,8 +213,10 @@ func PoolOfWorld(pool unsafe.Pointer) *[]any {
 	if w.pools == nil {
 		w.pools = map[unsafe.Pointer]*[]any{}
 	}
-	if w.pools[pool] == nil {
-		w.pools[pool] = new([]any)
+	items := w.pools[pool]
+	if items == nil {
+		items = new([]any)
+		w.pools[pool] = items
 	}
-	return w.pools[pool]
+	return items
 }

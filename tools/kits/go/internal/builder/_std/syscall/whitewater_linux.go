@@ -1,0 +1,52 @@
+// Passes the system calls of a server to package sim. x/sys/unix jumps to this package, so its
+// calls come here, too.
+
+package syscall
+
+import (
+	"runtime"
+	"unsafe"
+)
+
+// An address in the stack is also kept as a pointer, which Go adjusts when it moves the stack.
+type wwArguments = [6]struct {
+	Word    uintptr
+	OnStack unsafe.Pointer
+}
+
+// Observer takes the place of the kernel. Package sim sets it before there is any world.
+var Observer func(number uintptr, arguments wwArguments) (uintptr, Errno)
+
+//go:nosplit
+func wwDiverts(number uintptr) bool {
+	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap()
+}
+
+// The child of a fork makes raw calls in its parent's memory, and must not run the observer. With
+// files, the only child is the one with which package os tries out pidfd, and that just exits.
+//
+//go:nosplit
+func wwDivertsRaw(number uintptr) bool {
+	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
+}
+
+//go:nosplit
+func wwDivert(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Errno) {
+	if !runtime.IsObserved() {
+		return ^uintptr(0), 0, EINVAL // see MayUnmap
+	}
+	arguments := wwArguments{{Word: a1}, {Word: a2}, {Word: a3}, {Word: a4}, {Word: a5}, {Word: a6}}
+	for i := range arguments {
+		if each := &arguments[i]; runtime.IsOnStack(each.Word) {
+			// This stores a number, because the callers have no room for a write barrier.
+			*(*uintptr)(unsafe.Pointer(&each.OnStack)) = each.Word
+		}
+	}
+	runtime.PauseObserver()
+	r1, errno = Observer(number, arguments)
+	runtime.ResumeObserver()
+	if errno != 0 {
+		r1 = ^uintptr(0)
+	}
+	return r1, 0, errno
+}

@@ -1,0 +1,84 @@
+// A system call and its arguments.
+
+package files
+
+import (
+	"syscall"
+	"unsafe"
+)
+
+// Argument is a number or an address. The observer may make the stack move, so an address in the
+// stack is also kept as a pointer, which Go adjusts. Therefore it must never get to the heap.
+type Argument = struct {
+	Word    uintptr
+	OnStack unsafe.Pointer
+}
+
+// Call is a system call that is still to be made.
+type Call struct {
+	Number    uintptr
+	Arguments [6]Argument
+}
+
+type errno = syscall.Errno
+
+// Constants of Linux that package syscall lacks
+const (
+	workingFolder = -100     // AT_FDCWD
+	noFollow      = 0x100    // AT_SYMLINK_NOFOLLOW
+	removesFolder = 0x200    // AT_REMOVEDIR
+	unnamedFile   = 0x400000 // the bit that only O_TMPFILE has
+)
+
+// Pass lets the kernel answer the call. The stack can't move between here and the kernel.
+//
+//go:nosplit
+func (c *Call) Pass() (uintptr, syscall.Errno) {
+	var words [6]uintptr
+	for i := range words {
+		if words[i] = uintptr(c.Arguments[i].OnStack); words[i] == 0 {
+			words[i] = c.Arguments[i].Word
+		}
+	}
+	result, _, err := syscall.Syscall6(c.Number, words[0], words[1], words[2], words[3], words[4],
+		words[5])
+	return result, err
+}
+
+func (c *Call) word(i int) uintptr { return c.Arguments[i].Word }
+
+// integer returns an argument that has the type int in C.
+func (c *Call) integer(i int) int { return int(int32(c.word(i))) }
+
+func (c *Call) offset(i int) int64 { return int64(c.word(i)) }
+
+// pointer is sound because the caller of a system call keeps its arguments alive.
+func (c *Call) pointer(i int) unsafe.Pointer {
+	if onStack := c.Arguments[i].OnStack; onStack != nil {
+		return onStack
+	}
+	return *(*unsafe.Pointer)(unsafe.Pointer(&c.Arguments[i].Word))
+}
+
+// buffer returns the bytes at argument i, whose count is the next argument.
+func (c *Call) buffer(i int) []byte { return unsafe.Slice((*byte)(c.pointer(i)), c.word(i+1)) }
+
+// vectors is like buffer, for readv and writev.
+func (c *Call) vectors(i int) []syscall.Iovec {
+	return unsafe.Slice((*syscall.Iovec)(c.pointer(i)), c.word(i+1))
+}
+
+// text returns a copy of a string of C, or "" for NULL.
+func (c *Call) text(i int) string {
+	start, size := c.pointer(i), 0
+	for start != nil && *(*byte)(unsafe.Add(start, size)) != 0 {
+		size++
+	}
+	return string(unsafe.Slice((*byte)(start), size))
+}
+
+func (c *Call) setText(i int, text string) {
+	c.Arguments[i] = Argument{OnStack: unsafe.Pointer(&append([]byte(text), 0)[0])}
+}
+
+func number(value int) Argument { return Argument{Word: uintptr(value)} }

@@ -1,0 +1,174 @@
+// The calls that read, write, and resize a file.
+
+package files
+
+import (
+	"fmt"
+	"syscall"
+	"unsafe"
+
+	"whitewater/ww"
+)
+
+// write advances the position. The flags are those of open.
+func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (uintptr, errno) {
+	node, offset := file.node, *position
+	switch {
+	case offset < 0:
+		return 0, syscall.EINVAL
+	case !file.canWrite():
+		return 0, syscall.EBADF
+	case len(data) == 0:
+		return 0, 0
+	case flags&syscall.O_APPEND != 0: // on Linux, even for pwrite
+		offset = node.size
+	}
+	change := ww.FileChange{Kind: ww.Write, File: node.number, Offset: uint64(offset), Data: data}
+	if room := node.size - offset; d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
+		return 0, syscall.EIO
+	} else if room <= 0 && d.fails(change, ww.DiskIsFull) {
+		return 0, syscall.ENOSPC
+	} else if room < int64(len(data)) && d.isFull() {
+		data = data[:room] // the write is short, and the one for the rest gets the error
+	}
+	count, err := d.transfer(syscall.SYS_PWRITE64, node, data, offset)
+	if err != 0 {
+		return 0, err
+	}
+	if *position = offset + int64(count); *position > node.size {
+		node.size = *position
+	}
+	change.Data = data[:count]
+	d.report(change, node)
+	if flags&syscall.O_SYNC == syscall.O_SYNC {
+		err = d.sync(node, ww.Sync)
+	} else if flags&syscall.O_DSYNC != 0 {
+		err = d.sync(node, ww.SyncData)
+	}
+	if err != 0 {
+		*position = offset // as on Linux, although the data is there
+	}
+	return count, err
+}
+
+// read advances the position.
+func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errno) {
+	node := file.node
+	switch {
+	case *position < 0:
+		return 0, syscall.EINVAL
+	case !file.canRead():
+		return 0, syscall.EBADF
+	case node.isFolder():
+		return 0, syscall.EISDIR
+	case len(data) == 0 || *position >= node.size: // this needs no disk, so it can't fail
+		return 0, 0
+	case d.fails(ww.FileChange{Kind: ww.ReadFile, File: node.number, Offset: uint64(*position)},
+		ww.ReadsFail|ww.ReadFailsOnce):
+		return 0, syscall.EIO
+	}
+	count, err := d.transfer(syscall.SYS_PREAD64, node, data, *position)
+	*position += int64(count)
+	return count, err
+}
+
+// transfer makes a raw call, because Go's scheduler would take longer than tmpfs does.
+func (d *Disk) transfer(call uintptr, node *inode, data []byte, offset int64) (uintptr, errno) {
+	count, _, err := syscall.RawSyscall6(call, uintptr(node.real),
+		uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), uintptr(offset), 0, 0)
+	if err != 0 {
+		return 0, d.check(err)
+	}
+	return count, 0
+}
+
+func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
+	var data []byte
+	for _, each := range c.vectors(1) {
+		data = append(data, unsafe.Slice(each.Base, each.Len)...)
+	}
+	flags := file.flags
+	if c.Number == sysPwritev2 {
+		// RWF_HIPRI, RWF_DSYNC, RWF_SYNC, RWF_NOWAIT, and RWF_APPEND
+		meanings := [...]int{0, syscall.O_DSYNC, syscall.O_SYNC, 0, syscall.O_APPEND}
+		if c.integer(5)>>len(meanings) != 0 {
+			return 0, syscall.EOPNOTSUPP
+		}
+		for bit, meaning := range meanings {
+			if c.integer(5)&(1<<bit) != 0 {
+				flags |= meaning
+			}
+		}
+	}
+	return d.write(file, data, file.positionForVectors(c), flags)
+}
+
+func (d *Disk) readVectors(c *Call, file *openFile) (total uintptr, _ errno) {
+	position := file.positionForVectors(c)
+	for _, each := range c.vectors(1) {
+		count, err := d.read(file, unsafe.Slice(each.Base, each.Len), position)
+		if err != 0 {
+			return 0, err
+		}
+		total += count
+	}
+	return total, 0
+}
+
+func (f *openFile) positionForVectors(c *Call) *int64 {
+	offset := c.offset(3)
+	if c.Number == syscall.SYS_READV || c.Number == syscall.SYS_WRITEV ||
+		offset == -1 && (c.Number == sysPreadv2 || c.Number == sysPwritev2) {
+		return &f.position
+	}
+	return &offset
+}
+
+func (d *Disk) truncate(file *openFile, size int64) errno {
+	if !file.canWrite() {
+		return syscall.EINVAL
+	}
+	return d.resize(file.node, size)
+}
+
+func (d *Disk) truncatePath(c Call, at place) (uintptr, errno) {
+	descriptor, err := d.openAt(at, syscall.O_WRONLY)
+	if err == 0 {
+		err = d.resize(at.node, c.offset(1))
+		d.close(descriptor)
+	}
+	return 0, err
+}
+
+// allocate only sets the size, because tmpfs would really clear that much memory.
+func (d *Disk) allocate(c *Call, file *openFile) (uintptr, errno) {
+	const keepsSize = 1 // FALLOC_FL_KEEP_SIZE
+	mode, end := c.integer(1), c.offset(2)+c.offset(3)
+	switch {
+	case c.offset(2) < 0 || c.offset(3) <= 0:
+		return 0, syscall.EINVAL
+	case !file.canWrite():
+		return 0, syscall.EBADF
+	case mode&^keepsSize != 0:
+		return d.refuseOn(fmt.Sprintf("fallocate with mode %#x", mode), file.path)
+	case end <= file.node.size, mode == keepsSize && !d.isFull():
+		return 0, 0
+	}
+	return 0, d.resize(file.node, end)
+}
+
+// REQUIRES: the file is open.
+func (d *Disk) resize(node *inode, size int64) errno {
+	change := ww.FileChange{Kind: ww.Resize, File: node.number, Offset: uint64(size)}
+	if size == node.size {
+		return 0
+	} else if size > node.size && d.fails(change, ww.DiskIsFull) {
+		return syscall.ENOSPC
+	}
+	err := d.check(syscall.Ftruncate(node.real, size))
+	if err == 0 {
+		node.size = size
+		d.report(change, node)
+	}
+	return err
+}

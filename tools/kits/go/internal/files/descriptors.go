@@ -1,0 +1,178 @@
+// The descriptors of a server, and the locks that they hold.
+
+package files
+
+import (
+	"fmt"
+	"io"
+	"syscall"
+)
+
+// firstDescriptor is far above those of the kernel, and unlikely as any other argument of a call.
+const firstDescriptor = 0x57574431
+
+// An openFile is the result of one open. Duplicates of a descriptor share it.
+type openFile struct {
+	node     *inode
+	path     string // when it was opened, for messages
+	flags    int
+	position int64
+	users    int      // its descriptors
+	listing  []string // of a folder: the names when position was 0
+}
+
+func (f *openFile) canRead() bool { return f.flags&syscall.O_ACCMODE != syscall.O_WRONLY }
+
+func (f *openFile) canWrite() bool { return f.flags&syscall.O_ACCMODE != syscall.O_RDONLY }
+
+// fileOf returns nil for anything but an open descriptor of this disk.
+func (d *Disk) fileOf(descriptor uintptr) *openFile {
+	if i := descriptor - firstDescriptor; i < uintptr(len(d.descriptors)) {
+		return d.descriptors[i]
+	}
+	return nil
+}
+
+// newDescriptor takes the lowest free number, so a second close does the same harm as on Linux.
+func (d *Disk) newDescriptor(file *openFile) uintptr {
+	descriptor := uintptr(firstDescriptor)
+	for d.fileOf(descriptor) != nil {
+		descriptor++
+	}
+	if int(descriptor-firstDescriptor) == len(d.descriptors) {
+		d.descriptors = append(d.descriptors, nil)
+	}
+	d.assign(descriptor, file)
+	return descriptor
+}
+
+func (d *Disk) replaceDescriptor(descriptor uintptr, file *openFile) (uintptr, errno) {
+	if old := d.fileOf(descriptor); old == nil {
+		return d.refuseOn("dup2 to a descriptor that isn't open on this disk", file.path)
+	} else if old != file {
+		d.close(descriptor)
+		d.assign(descriptor, file)
+	}
+	return descriptor, 0
+}
+
+func (d *Disk) assign(descriptor uintptr, file *openFile) {
+	d.descriptors[descriptor-firstDescriptor] = file
+	file.users++
+	file.node.users++
+}
+
+func (d *Disk) close(descriptor uintptr) {
+	file := d.fileOf(descriptor)
+	d.descriptors[descriptor-firstDescriptor] = nil
+	if file.users--; file.users == 0 {
+		file.node.flock.release(file)
+		file.node.ofdLock.release(file)
+	}
+	file.node.release()
+}
+
+func (n *inode) release() {
+	if n.users--; n.users == 0 && !n.isFolder() {
+		syscall.Close(n.real)
+	}
+}
+
+func (f *openFile) seek(offset int64, whence int) (uintptr, errno) {
+	const seekData, seekHole = 3, 4
+	switch whence {
+	case io.SeekStart:
+	case io.SeekCurrent:
+		offset += f.position
+	case io.SeekEnd:
+		offset += f.node.size
+	case seekData, seekHole: // a file system may say that its files have no holes
+		if offset >= f.node.size {
+			return 0, syscall.ENXIO
+		} else if whence == seekHole {
+			offset = f.node.size
+		}
+	default:
+		return 0, syscall.EINVAL
+	}
+	if offset < 0 {
+		return 0, syscall.EINVAL
+	}
+	f.position = offset
+	return uintptr(offset), 0
+}
+
+const setOFDLock, awaitOFDLock = 37, 38 // F_OFD_SETLK, F_OFD_SETLKW
+
+// control answers fcntl.
+func (d *Disk) control(c *Call, file *openFile) (uintptr, errno) {
+	switch command := c.integer(1); command {
+	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
+		return d.newDescriptor(file), 0
+	case syscall.F_GETFD:
+		return syscall.FD_CLOEXEC, 0
+	case syscall.F_SETFD:
+	case syscall.F_GETFL:
+		const onlyForOpen = syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_CLOEXEC
+		return uintptr(file.flags &^ onlyForOpen), 0
+	case syscall.F_SETFL:
+		const changeable = syscall.O_APPEND | syscall.O_NONBLOCK | syscall.O_DIRECT
+		file.flags = file.flags&^changeable | c.integer(2)&changeable
+	case syscall.F_SETLK, syscall.F_SETLKW: // these only keep out other processes
+	case syscall.F_GETLK:
+		(*syscall.Flock_t)(c.pointer(2)).Type = syscall.F_UNLCK
+	case setOFDLock, awaitOFDLock:
+		wanted := (*syscall.Flock_t)(c.pointer(2))
+		if wanted.Start != 0 || wanted.Len != 0 {
+			return d.refuseOn("F_OFD_SETLK for a range", file.path)
+		}
+		operation := map[int16]int{syscall.F_RDLCK: syscall.LOCK_SH,
+			syscall.F_WRLCK: syscall.LOCK_EX, syscall.F_UNLCK: syscall.LOCK_UN}[wanted.Type]
+		if command == setOFDLock {
+			operation |= syscall.LOCK_NB
+		}
+		return 0, file.node.ofdLock.change(file, operation)
+	default:
+		return d.refuseOn(fmt.Sprint("fcntl ", command), file.path)
+	}
+	return 0, 0
+}
+
+// A lock covers a whole file. Waiting for a real one would stop all servers.
+type lock struct {
+	holders     map[*openFile]bool
+	isExclusive bool
+	released    chan struct{} // closed when the last holder leaves
+}
+
+// change takes the operations of flock, and blocks only its goroutine.
+func (l *lock) change(file *openFile, operation int) errno {
+	kind := operation &^ syscall.LOCK_NB
+	if kind != syscall.LOCK_SH && kind != syscall.LOCK_EX && kind != syscall.LOCK_UN {
+		return syscall.EINVAL
+	}
+	if l.release(file); kind == syscall.LOCK_UN {
+		return 0
+	}
+	for len(l.holders) > 0 && (l.isExclusive || kind == syscall.LOCK_EX) {
+		if operation&syscall.LOCK_NB != 0 {
+			return syscall.EWOULDBLOCK
+		}
+		<-l.released
+	}
+	if file.users == 0 { // it was closed meanwhile, which gives the lock back
+		return 0
+	} else if len(l.holders) == 0 {
+		*l = lock{map[*openFile]bool{}, kind == syscall.LOCK_EX, make(chan struct{})}
+	}
+	l.holders[file] = true
+	return 0
+}
+
+func (l *lock) release(file *openFile) {
+	if l.holders[file] {
+		if delete(l.holders, file); len(l.holders) == 0 {
+			close(l.released)
+		}
+	}
+}

@@ -1,0 +1,97 @@
+// Maps files into memory, but never so that a store into memory could change them.
+
+package files
+
+import (
+	"syscall"
+
+	"whitewater/ww"
+)
+
+type mapping struct {
+	begin, end uintptr
+	file       *openFile
+	isShared   bool
+}
+
+// endOfPages returns the end of the last page that a range touches.
+func endOfPages(begin, size uintptr) uintptr {
+	page := uintptr(syscall.Getpagesize())
+	return (begin + size + page - 1) &^ (page - 1)
+}
+
+// mapsForWriting returns true for an mmap through which a file can change.
+func (c *Call) mapsForWriting() bool {
+	return c.word(2)&syscall.PROT_WRITE != 0 &&
+		c.word(3)&(syscall.MAP_SHARED|syscall.MAP_ANONYMOUS) == syscall.MAP_SHARED
+}
+
+func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
+	switch {
+	case file.node.isFolder():
+		return 0, syscall.ENODEV
+	case !file.canRead():
+		return 0, syscall.EACCES
+	case c.mapsForWriting():
+		return d.refuseOn("a writable shared mmap", file.path)
+	}
+	c.Arguments[4] = number(file.node.real)
+	begin, err := c.Pass()
+	if err == 0 {
+		isShared := c.word(3)&syscall.MAP_SHARED != 0
+		d.remember(mapping{begin, endOfPages(begin, c.word(1)), file, isShared})
+	}
+	return begin, d.check(err)
+}
+
+// answerForMemory handles a call whose first arguments are an address and a size.
+func (d *Disk) answerForMemory(c *Call) (uintptr, errno) {
+	begin, end := c.word(0), endOfPages(c.word(0), c.word(1))
+	var found mapping
+	for _, each := range d.mappings {
+		if each.begin < end && begin < each.end && !found.isShared {
+			found = each
+		}
+	}
+	protects := c.Number == syscall.SYS_MPROTECT || c.Number == sysPkeyMprotect
+	switch how := c.integer(2); {
+	case !found.isShared:
+	case protects && how&syscall.PROT_WRITE != 0:
+		return d.refuseOn("mprotect with PROT_WRITE", found.file.path)
+	case c.Number == syscall.SYS_MADVISE && how == syscall.MADV_REMOVE:
+		return d.refuseOn("madvise with MADV_REMOVE", found.file.path)
+	case c.Number == syscall.SYS_MSYNC && how&syscall.MS_SYNC != 0 && found.file.canWrite():
+		return 0, d.sync(found.file.node, ww.SyncData)
+	}
+	result, err := c.Pass()
+	if err == 0 && c.Number == syscall.SYS_MUNMAP {
+		d.forget(begin, end)
+	} else if err == 0 && c.Number == syscall.SYS_MREMAP && found.file != nil {
+		d.forget(begin, end)
+		d.remember(mapping{result, endOfPages(result, c.word(2)), found.file, found.isShared})
+	}
+	return result, err
+}
+
+func (d *Disk) remember(made mapping) {
+	d.forget(made.begin, made.end) // MAP_FIXED replaces what was there
+	d.mappings = append(d.mappings, made)
+}
+
+// forget keeps the parts of mappings that lie before or after a range.
+func (d *Disk) forget(begin, end uintptr) {
+	var kept []mapping
+	for _, each := range d.mappings {
+		if each.end <= begin || end <= each.begin {
+			kept = append(kept, each)
+			continue
+		}
+		if each.begin < begin {
+			kept = append(kept, mapping{each.begin, begin, each.file, each.isShared})
+		}
+		if end < each.end {
+			kept = append(kept, mapping{end, each.end, each.file, each.isShared})
+		}
+	}
+	d.mappings = kept
+}

@@ -1,0 +1,107 @@
+// Describes files, folders, and the disk, without anything that depends on the real machine.
+
+package files
+
+import (
+	"encoding/binary"
+	"hash/crc32"
+	"sort"
+	"syscall"
+)
+
+const blockSize = 4096
+
+func (n *inode) stat(out *syscall.Stat_t) {
+	when := syscall.NsecToTimespec(n.modified)
+	if n.modified == 0 {
+		when.Sec = 946684800 // the year 2000, with which the clocks of all servers begin
+	}
+	*out = syscall.Stat_t{Dev: 1, Ino: n.number, Mode: syscall.S_IFREG | 0o600, Size: n.size,
+		Blksize: blockSize, Atim: when, Mtim: when, Ctim: when}
+	if n.isFolder() {
+		out.Mode, out.Size = syscall.S_IFDIR|0o700, blockSize
+	}
+	out.Blocks = (out.Size + blockSize - 1) / blockSize * (blockSize / 512)
+	setCount(&out.Nlink, n.links)
+}
+
+// setCount is for a field whose width depends on the processor.
+func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
+
+func (d *Disk) statPath(c Call, at place) (uintptr, errno) {
+	if at.node == nil {
+		return 0, syscall.ENOENT
+	}
+	at.node.stat((*syscall.Stat_t)(c.pointer(2)))
+	return 0, 0
+}
+
+// statDisk describes 1 TiB of ext4, which is either empty or full.
+func (d *Disk) statDisk(out *syscall.Statfs_t) {
+	const ext4, blocks = 0xef53, 1 << 40 / blockSize
+	*out = syscall.Statfs_t{Type: ext4, Bsize: blockSize, Frsize: blockSize, Namelen: 255,
+		Blocks: blocks, Files: blocks, Ffree: blocks}
+	if !d.isFull() {
+		out.Bfree, out.Bavail = blocks, blocks
+	}
+}
+
+func (d *Disk) statDiskAt(c Call, at place) (uintptr, errno) {
+	if at.node == nil {
+		return 0, syscall.ENOENT
+	}
+	d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
+	return 0, 0
+}
+
+// listing orders the names by a hash, as ext4 does. The alphabet would hide the bug of a store that
+// forgets to sort its segments.
+func (n *inode) listing() (names []string) {
+	for name := range n.names {
+		names = append(names, name)
+	}
+	sort.Slice(names, func(i, j int) bool {
+		a, b := crc32.ChecksumIEEE([]byte(names[i])), crc32.ChecksumIEEE([]byte(names[j]))
+		return a < b || a == b && names[i] < names[j]
+	})
+	return names
+}
+
+// list answers getdents64. It leaves out "." and "..", as POSIX allows.
+func (f *openFile) list(room []byte) (uintptr, errno) {
+	if !f.node.isFolder() {
+		return 0, syscall.ENOTDIR
+	} else if f.position == 0 {
+		f.listing = f.node.listing()
+	}
+	used := 0
+	for ; f.position < int64(len(f.listing)); f.position++ {
+		name := f.listing[f.position]
+		node := f.node.names[name]
+		if node == nil { // it was removed meanwhile
+			continue
+		}
+		entry := node.direntOf(name, f.position+1)
+		if len(entry) > len(room) && used == 0 {
+			return 0, syscall.EINVAL
+		} else if len(entry) > len(room)-used {
+			break
+		}
+		used += copy(room[used:], entry)
+	}
+	return uintptr(used), 0
+}
+
+// direntOf returns a struct linux_dirent64.
+func (n *inode) direntOf(name string, next int64) []byte {
+	const typeAt, nameAt = 18, 19
+	entry := make([]byte, (nameAt+len(name)+8)&^7)
+	binary.LittleEndian.PutUint64(entry, n.number)
+	binary.LittleEndian.PutUint64(entry[8:], uint64(next))
+	binary.LittleEndian.PutUint16(entry[16:], uint16(len(entry)))
+	if entry[typeAt] = syscall.DT_REG; n.isFolder() {
+		entry[typeAt] = syscall.DT_DIR
+	}
+	copy(entry[nameAt:], name)
+	return entry
+}

@@ -1,0 +1,170 @@
+// The calls that create, remove, and move names.
+
+package files
+
+import (
+	"syscall"
+
+	"whitewater/ww"
+)
+
+func (d *Disk) open(c Call, at place) (uintptr, errno) {
+	if at.folder == nil && c.text(1) == "" {
+		return 0, syscall.ENOENT
+	}
+	return d.openAt(at, c.integer(2))
+}
+
+func (d *Disk) openAt(at place, flags int) (uintptr, errno) {
+	const exclusive = syscall.O_CREAT | syscall.O_EXCL
+	node, err := at.node, errno(0)
+	switch {
+	case flags&unnamedFile != 0:
+		return d.refuseOn("open with O_TMPFILE", Folder+at.path())
+	case node == nil && flags&syscall.O_CREAT == 0:
+		err = syscall.ENOENT
+	case node == nil && at.endsInSlash:
+		err = syscall.EISDIR
+	case node == nil:
+		node, err = d.create(at, ww.CreateFile)
+	case flags&exclusive == exclusive:
+		err = syscall.EEXIST
+	case node.isFolder() && flags&changingFlags != 0:
+		err = syscall.EISDIR
+	case !node.isFolder() && flags&syscall.O_DIRECTORY != 0:
+		err = syscall.ENOTDIR
+	}
+	if err == 0 && node.users == 0 && !node.isFolder() {
+		real, failure := syscall.Open(d.real+at.path(), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
+		node.real, err = real, d.check(failure)
+	}
+	if err != 0 {
+		return 0, err
+	}
+	descriptor := d.newDescriptor(&openFile{node: node, flags: flags, path: Folder + at.path()})
+	if flags&syscall.O_TRUNC != 0 {
+		err = d.resize(node, 0)
+	}
+	return descriptor, err
+}
+
+func (d *Disk) makeFolder(_ Call, at place) (uintptr, errno) {
+	if at.node != nil {
+		return 0, syscall.EEXIST
+	}
+	_, err := d.create(at, ww.CreateFolder)
+	return 0, err
+}
+
+func (d *Disk) create(at place, kind ww.FileChangeKind) (node *inode, err errno) {
+	change := ww.FileChange{Kind: kind, File: d.nextFile, Folder: at.folder.number, Name: at.name}
+	if d.fails(change, ww.DiskIsFull) {
+		return nil, syscall.ENOSPC
+	}
+	node = &inode{number: d.nextFile}
+	if kind == ww.CreateFolder {
+		node.names = map[string]*inode{}
+		err = d.check(syscall.Mkdir(d.real+at.path(), 0o700))
+	} else {
+		err = d.check(createFile(d.real + at.path()))
+	}
+	if err == 0 {
+		d.nextFile++
+		at.folder.add(at.name, node)
+		d.report(change, node, at.folder)
+	}
+	return node, err
+}
+
+func createFile(path string) error {
+	descriptor, err := syscall.Open(path, syscall.O_CREAT|syscall.O_EXCL|syscall.O_CLOEXEC, 0o600)
+	if err != nil {
+		return err
+	}
+	return syscall.Close(descriptor)
+}
+
+func (d *Disk) unlink(c Call, at place) (_ uintptr, err errno) {
+	switch {
+	case at.node == nil:
+		err = syscall.ENOENT
+	case c.integer(2)&removesFolder == 0 && at.folder == nil:
+		err = syscall.EISDIR
+	case c.integer(2)&removesFolder == 0:
+		err = d.check(syscall.Unlink(d.real + at.path()))
+	case at.folder == nil:
+		err = syscall.EBUSY // as for any mount point
+	default:
+		err = d.check(syscall.Rmdir(d.real + at.path()))
+	}
+	if err == 0 {
+		at.folder.remove(at.name)
+		d.report(ww.FileChange{Kind: ww.Unlink, Folder: at.folder.number, Name: at.name}, at.folder)
+	}
+	return 0, err
+}
+
+// target returns the second place of a rename or a link.
+func (d *Disk) target(c *Call, from place, call string) (place, errno) {
+	to, err := d.resolve(c, 3)
+	switch {
+	case err != 0:
+	case from.node == nil:
+		err = syscall.ENOENT
+	case to.isOutside():
+		err = d.deny(call, c.shownPath(3))
+	case from.folder == nil || to.folder == nil:
+		err = syscall.EBUSY
+	case to.endsInSlash && !from.node.isFolder():
+		err = syscall.ENOTDIR
+	}
+	return to, err
+}
+
+func (d *Disk) rename(c Call, from place) (uintptr, errno) {
+	const noReplace = 1 // RENAME_NOREPLACE
+	flags := 0
+	if c.Number == sysRenameat2 {
+		flags = c.integer(4)
+	}
+	to, err := d.target(&c, from, "rename")
+	switch {
+	case err != 0:
+		return 0, err
+	case flags&^noReplace != 0:
+		return d.refuseOn("RENAME_EXCHANGE or RENAME_WHITEOUT", Folder+from.path())
+	case flags == noReplace && to.node != nil:
+		return 0, syscall.EEXIST
+	case from.node == to.node: // both names stay
+		return 0, 0
+	}
+	if err = d.check(syscall.Rename(d.real+from.path(), d.real+to.path())); err == 0 {
+		from.folder.remove(from.name)
+		to.folder.add(to.name, from.node)
+		d.report(ww.FileChange{Kind: ww.Rename, Folder: from.folder.number, Name: from.name,
+			NewFolder: to.folder.number, NewName: to.name}, from.folder, to.folder)
+	}
+	return 0, err
+}
+
+func (d *Disk) link(c Call, from place) (uintptr, errno) {
+	to, err := d.target(&c, from, "link")
+	switch {
+	case err != 0:
+		return 0, err
+	case to.node != nil:
+		return 0, syscall.EEXIST
+	case from.node.isFolder():
+		return 0, syscall.EPERM
+	}
+	change := ww.FileChange{Kind: ww.Link, File: from.node.number, Folder: to.folder.number,
+		Name: to.name}
+	if d.fails(change, ww.DiskIsFull) {
+		return 0, syscall.ENOSPC
+	}
+	if err = d.check(syscall.Link(d.real+from.path(), d.real+to.path())); err == 0 {
+		to.folder.add(to.name, from.node)
+		d.report(change, to.folder)
+	}
+	return 0, err
+}

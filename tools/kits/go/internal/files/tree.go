@@ -1,0 +1,116 @@
+// The files and folders of a disk, and how a path leads to one.
+
+package files
+
+import (
+	"path"
+	"strings"
+	"syscall"
+)
+
+// An inode is a file or a folder.
+type inode struct {
+	number   uint64
+	size     int64
+	links    int   // its names
+	modified int64 // in nanoseconds on the server's clock; 0: before this start
+
+	users          int // the server's descriptors
+	real           int // of a file with users: the one real descriptor behind them
+	flock, ofdLock lock
+
+	names  map[string]*inode // nil for a file
+	parent *inode            // nil for the root
+	name   string            // in parent; of a file, the latest one
+}
+
+func (n *inode) isFolder() bool { return n.names != nil }
+
+func (n *inode) add(name string, child *inode) {
+	n.remove(name)
+	n.names[name], child.parent, child.name = child, n, name
+	child.links++
+}
+
+func (n *inode) remove(name string) {
+	if child := n.names[name]; child != nil {
+		child.links--
+		delete(n.names, name)
+	}
+}
+
+// path returns "/a/b", or "" for the root.
+func (n *inode) path() string {
+	if n.parent == nil {
+		return ""
+	}
+	return n.parent.path() + "/" + n.name
+}
+
+// A place is where a path leads. All fields are empty if that is outside of the disk.
+type place struct {
+	node        *inode // nil if nothing has that name
+	folder      *inode // nil if the path ends in no name, but in the root, ".", or ".."
+	name        string
+	endsInSlash bool
+}
+
+func (p place) isOutside() bool { return p.node == nil && p.folder == nil }
+
+func (p place) path() string {
+	if p.folder == nil {
+		return p.node.path()
+	}
+	return p.folder.path() + "/" + p.name
+}
+
+// resolve follows the path in argument i. If that passes through the disk and leaves it, as in
+// "/whitewater-disk/../etc", it changes the argument into one that the kernel can follow.
+func (d *Disk) resolve(c *Call, i int) (at place, err errno) {
+	name := c.text(i)
+	if file := d.fileOf(uintptr(c.folderOf(i))); file != nil && !path.IsAbs(name) {
+		at.node = file.node
+	} else if strings.Contains(name, Folder[1:]) {
+		name = absolute(c.folderOf(i), name)
+	} else {
+		return at, 0
+	}
+	outside := "/"
+	for _, part := range strings.FieldsFunc(name, func(r rune) bool { return r == '/' }) {
+		if !at.isOutside() {
+			if at, err = at.enter(part); err != 0 {
+				return at, err
+			}
+		} else if outside = path.Join(outside, part); outside == Folder {
+			at.node, outside = d.root, "/"
+		}
+	}
+	if at.isOutside() {
+		c.setText(i, outside)
+	} else if at.endsInSlash = strings.HasSuffix(name, "/"); at.endsInSlash && at.node != nil {
+		_, err = at.enter(".")
+	}
+	return at, err
+}
+
+func (p place) enter(name string) (place, errno) {
+	switch {
+	case p.node == nil || p.node.links == 0:
+		return p, syscall.ENOENT
+	case !p.node.isFolder():
+		return p, syscall.ENOTDIR
+	case name == ".":
+		return place{node: p.node}, 0
+	case name == "..":
+		return place{node: p.node.parent}, 0
+	}
+	return place{node: p.node.names[name], folder: p.node, name: name}, 0
+}
+
+// folderOf returns the descriptor at which a relative path in argument i begins.
+func (c *Call) folderOf(i int) int {
+	if i == 0 {
+		return workingFolder
+	}
+	return c.integer(i - 1)
+}

@@ -1,0 +1,62 @@
+// Connects the system calls of a server to package files.
+
+package sim
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"syscall"
+
+	"whitewater/internal/files"
+)
+
+func (n *Node) openDisk() {
+	var err error
+	if n.disk, err = files.Open(n.harness, n.Start, diskOwner{n}); err != nil {
+		n.harness.Unobservable(fmt.Sprint("the adapter can't read its real folder: ", err))
+		n.hasEnded = true
+	}
+	n.world.UseFiles(n.disk.Refuse)
+	// An adapter that takes n.Folder for sim.Folder is right, and the real path doesn't repeat.
+	n.Folder = Folder
+	n.term, n.votedFor = 0, 0 // until Recover
+}
+
+// answerCall gets each system call that a goroutine of a world makes.
+func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
+	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
+	if n != nil && n.HasFiles() {
+		return n.disk.Answer(call)
+	} else if n != nil && !n.hasWarned {
+		if name, file := files.ChangeOf(call); name != "" {
+			n.hasWarned = true
+			n.harness.Warn(fmt.Sprintf("%s changes the real file %q, which no crash touches; "+
+				"if it holds state, use Save, or keep it in sim.Folder in a run with files "+
+				"(see files.md)", placeOfCall(), file))
+		}
+	}
+	return call.Pass()
+}
+
+// diskOwner is a server as package files sees it.
+type diskOwner struct{ node *Node }
+
+func (o diskOwner) HasStarted() bool { return o.node.server != nil }
+
+func (o diskOwner) Place() string { return placeOfCall() }
+
+func (o diskOwner) End() { o.node.endProcess() }
+
+// placeOfCall returns the innermost caller that does more than pass a system call on.
+func placeOfCall() string {
+	stack := make([]uintptr, 64)
+	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
+		switch name, _, _ := strings.Cut(place, "."); name {
+		case "syscall", "unix", "os", "exec", "io", "ioutil", "bufio", "fmt", "log":
+		default:
+			return place
+		}
+	}
+	return "a goroutine"
+}

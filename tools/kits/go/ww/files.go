@@ -1,0 +1,115 @@
+// The reports of a server that runs its own storage code. Package sim makes them by itself.
+
+package ww
+
+// RootFolder is the number of Start.Folder.
+const RootFolder = 1
+
+// File is a name in Start.Folder. Files and folders have numbers, like inodes.
+type File struct {
+	Number uint64
+	Path   string // relative to Start.Folder
+}
+
+// FileChangeKind says what a call has done, and which fields of the FileChange tell more.
+type FileChangeKind uint64
+
+const (
+	CreateFile   FileChangeKind = iota + 1 // File, Folder, Name; File counts from Start.NextFile
+	CreateFolder                           // the same
+	Link                                   // File gets another Name, in Folder
+	Unlink                                 // Folder, Name: of a file or an empty folder
+	Rename                                 // Folder, Name, NewFolder, NewName
+	Write                                  // File, Offset, Data
+	Resize                                 // File; Offset is the new size
+	Sync                                   // File, ID: fsync. Don't make the real call
+	SyncData                               // the same for fdatasync
+	ReadFile                               // File, Offset: only if it has failed
+)
+
+// DiskFaults is a set of reasons for which file calls must fail.
+type DiskFaults uint64
+
+const (
+	WritesFail DiskFaults = 1 << iota
+	WriteFailsOnce
+	ReadsFail
+	ReadFailsOnce
+	SyncsFail     // only for a sync with the ID 0; FileSynced has the result of any other
+	SyncFailsOnce // the same
+	DiskIsFull    // nothing is created, and no file grows
+)
+
+// FileChange is one call on a file or a folder.
+type FileChange struct {
+	Kind              FileChangeKind
+	Error             DiskFaults // the fault because of which the call has changed nothing, or 0
+	File, Offset      uint64
+	Data              []byte
+	ID                uint64 // for the event FileSynced; with 0, the whole server waits
+	Folder, NewFolder uint64
+	Name, NewName     string
+}
+
+// DiskFaults returns the faults of this server's disk during the current event. One that strikes
+// only once is gone when ChangeFile has reported it.
+func (h *Harness) DiskFaults() DiskFaults { return h.diskFaults }
+
+// ChangeFile reports a call in Start.Folder. The next start finds the changes that have survived.
+func (h *Harness) ChangeFile(c FileChange) {
+	h.diskFaults &^= c.Error & (WriteFailsOnce | ReadFailsOnce | SyncFailsOnce)
+	h.out.begin('O').numbers(uint64(c.Kind), uint64(c.Error), c.File, c.Offset).bytes(c.Data)
+	h.out.numbers(c.ID, c.Folder, c.NewFolder).text(c.Name).text(c.NewName).end()
+}
+
+// Recovered says all that the store holds, once for each start, before the server takes part. If
+// the log has a gap, give the entries after it. Whitewater restores the snapshot's state.
+func (h *Harness) Recovered(all Save) { h.out.begin('Y').save(&all).end() }
+
+// Intend says that the store begins a change, so a crash may leave any part of it. Its ID must be
+// greater than the one before. If Term is 0, term and vote stay as they are. Intents may overlap.
+func (h *Harness) Intend(change Save) { h.out.begin('J').save(&change).end() }
+
+// Settle ends an intent. If err is nil, the store promises that the change is durable. Otherwise,
+// the server goes on without the change, although any part of it may show later.
+func (h *Harness) Settle(id uint64, err error) { h.out.begin('K').numbers(id).failure(err).end() }
+
+// Loaded says what the store has read at an index. entry is nil if it has found none.
+func (h *Harness) Loaded(index uint64, entry *Entry, err error) {
+	h.out.begin('U').numbers(index).failure(err)
+	if entry != nil && err == nil {
+		h.out.entry(*entry)
+	}
+	h.out.end()
+}
+
+// Halt says that the process ends on purpose. That is a finding unless its disk has failed.
+func (h *Harness) Halt(reason string) { h.out.begin('B').text(reason).end() }
+
+// Unobservable ends the run without blame, because the adapter can't report a call of the library.
+func (h *Harness) Unobservable(sentence string) { h.out.begin('E').text(sentence).end() }
+
+// Warn adds a warning to the result of the run, unless Whitewater is too old. It needs no files.
+func (h *Harness) Warn(sentence string) {
+	if h.headerVersion >= 6 {
+		h.out.begin('C').text(sentence).end()
+	}
+}
+
+// failure writes an empty text only for success.
+func (out *writer) failure(err error) *writer {
+	if err == nil {
+		return out.text("")
+	} else if text := err.Error(); text != "" {
+		return out.text(text)
+	}
+	return out.text("an error without a message")
+}
+
+func (in *reader) files(s *Start) {
+	s.Folder = string(in.bytes())
+	for count := in.number(); count > 0; count-- {
+		s.Files = append(s.Files, File{in.number(), string(in.bytes())})
+	}
+	s.NextFile = in.number()
+}
