@@ -4,6 +4,7 @@ package sim
 
 import (
 	"fmt"
+	"path"
 	"runtime"
 	"strings"
 	"syscall"
@@ -51,11 +52,16 @@ func (o diskOwner) End() { o.node.endProcess() }
 // placeOfCall returns the innermost caller that does more than pass a system call on.
 func placeOfCall() string {
 	stack := make([]uintptr, 64)
-	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
-		switch name, _, _ := strings.Cut(place, "."); name {
-		case "syscall", "unix", "os", "exec", "io", "ioutil", "bufio", "fmt", "log":
+	frames := runtime.CallersFrames(stack[:runtime.Callers(0, stack)])
+	for frame, hasMore := frames.Next(); hasMore; frame, hasMore = frames.Next() {
+		name := packageOf(frame.Function)
+		switch root, _, _ := strings.Cut(name, "/"); root {
+		case "runtime", "internal", "whitewater", "syscall", "os", "io", "bufio", "fmt", "log":
 		default:
-			return place
+			// If os.Symlink is inlined, its closure is named after the caller.
+			if name != "golang.org/x/sys/unix" && path.Base(path.Dir(frame.File)) != "os" {
+				return placeOf(frame)
+			}
 		}
 	}
 	return "a goroutine"

@@ -15,6 +15,7 @@ const (
 	calls          = "syscall/syscall_linux.go"
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
 	locks          = "@ wwInterrupt(sys.GetCallerPC());"
+	diverts        = " { return wwDivert(runtime.PlaceOfStack(), trap, a1, a2, a3, "
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
 )
 
@@ -41,12 +42,9 @@ var hooks = []hook{
 	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforePanic(&p); @"},
 
 	// Files
-	{calls, "func Syscall(trap, …{",
-		"@ if wwDiverts(trap) { return wwDivert(trap, a1, a2, a3, 0, 0, 0) };"},
-	{calls, "func Syscall6(trap, …{",
-		"@ if wwDiverts(trap) { return wwDivert(trap, a1, a2, a3, a4, a5, a6) };"},
-	{calls, "func RawSyscall6(trap, …{",
-		"@ if wwDivertsRaw(trap) { return wwDivert(trap, a1, a2, a3, a4, a5, a6) };"},
+	{calls, "func Syscall(trap, …{", "@ if wwDiverts(trap)" + diverts + "0, 0, 0) };"},
+	{calls, "func Syscall6(trap, …{", "@ if wwDiverts(trap)" + diverts + "a4, a5, a6) };"},
+	{calls, "func RawSyscall6(trap, …{", "@ if wwDivertsRaw(trap)" + diverts + "a4, a5, a6) };"},
 	{"syscall/exec_unix.go", "func forkExec(…{",
 		`@ runtime.RefuseWithFiles("the child process " + argv0);`},
 	{proc, "func entersyscall() {", "@ wwEntersKernel();"},

@@ -3,6 +3,7 @@
 package files
 
 import (
+	"runtime"
 	"syscall"
 	"unsafe"
 )
@@ -30,18 +31,20 @@ const (
 	unnamedFile   = 0x400000 // the bit that only O_TMPFILE has
 )
 
-// Pass lets the kernel answer the call. The stack can't move between here and the kernel.
-//
-//go:nosplit
+// Pass lets the kernel answer the call.
 func (c *Call) Pass() (uintptr, syscall.Errno) {
-	var words [6]uintptr
-	for i := range words {
-		if words[i] = uintptr(c.Arguments[i].OnStack); words[i] == 0 {
-			words[i] = c.Arguments[i].Word
+	a := c.Arguments
+	for i := range a {
+		if a[i].OnStack != nil {
+			a[i].Word = 0
 		}
 	}
-	result, _, err := syscall.Syscall6(c.Number, words[0], words[1], words[2], words[3], words[4],
-		words[5])
+	// The call of a helper could move the stack after an address has become a number.
+	result, _, err := syscall.Syscall6(c.Number,
+		a[0].Word+uintptr(a[0].OnStack), a[1].Word+uintptr(a[1].OnStack),
+		a[2].Word+uintptr(a[2].OnStack), a[3].Word+uintptr(a[3].OnStack),
+		a[4].Word+uintptr(a[4].OnStack), a[5].Word+uintptr(a[5].OnStack))
+	runtime.KeepAlive(c) // for setText
 	return result, err
 }
 

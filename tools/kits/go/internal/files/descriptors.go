@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// firstDescriptor is far above those of the kernel, and unlikely as any other argument of a call.
-const firstDescriptor = 0x57574431
+// lowestDescriptor is far above those of the kernel, and unlikely as any other argument of a call.
+const lowestDescriptor = 0x57574431
 
 // An openFile is the result of one open. Duplicates of a descriptor share it.
 type openFile struct {
@@ -27,7 +27,7 @@ func (f *openFile) canWrite() bool { return f.flags&syscall.O_ACCMODE != syscall
 
 // fileOf returns nil for anything but an open descriptor of this disk.
 func (d *Disk) fileOf(descriptor uintptr) *openFile {
-	if i := descriptor - firstDescriptor; i < uintptr(len(d.descriptors)) {
+	if i := descriptor - d.firstDescriptor; i < uintptr(len(d.descriptors)) {
 		return d.descriptors[i]
 	}
 	return nil
@@ -35,11 +35,11 @@ func (d *Disk) fileOf(descriptor uintptr) *openFile {
 
 // newDescriptor takes the lowest free number, so a second close does the same harm as on Linux.
 func (d *Disk) newDescriptor(file *openFile) uintptr {
-	descriptor := uintptr(firstDescriptor)
+	descriptor := d.firstDescriptor
 	for d.fileOf(descriptor) != nil {
 		descriptor++
 	}
-	if int(descriptor-firstDescriptor) == len(d.descriptors) {
+	if int(descriptor-d.firstDescriptor) == len(d.descriptors) {
 		d.descriptors = append(d.descriptors, nil)
 	}
 	d.assign(descriptor, file)
@@ -57,14 +57,14 @@ func (d *Disk) replaceDescriptor(descriptor uintptr, file *openFile) (uintptr, e
 }
 
 func (d *Disk) assign(descriptor uintptr, file *openFile) {
-	d.descriptors[descriptor-firstDescriptor] = file
+	d.descriptors[descriptor-d.firstDescriptor] = file
 	file.users++
 	file.node.users++
 }
 
 func (d *Disk) close(descriptor uintptr) {
 	file := d.fileOf(descriptor)
-	d.descriptors[descriptor-firstDescriptor] = nil
+	d.descriptors[descriptor-d.firstDescriptor] = nil
 	if file.users--; file.users == 0 {
 		file.node.flock.release(file)
 		file.node.ofdLock.release(file)

@@ -41,11 +41,12 @@ type Disk struct {
 	root     *inode
 	nextFile uint64
 
-	descriptors []*openFile // from firstDescriptor on; nil for a free one
-	mappings    []mapping
-	syncs       []pendingSync
-	lastSync    uint64          // its ID
-	denied      map[string]bool // the files outside that have got a warning
+	firstDescriptor uintptr
+	descriptors     []*openFile // from firstDescriptor on; nil for a free one
+	mappings        []mapping
+	syncs           []pendingSync
+	lastSync        uint64          // its ID
+	denied          map[string]bool // the files outside that have got a warning
 }
 
 // Open takes over the folder that Whitewater has built for a start.
@@ -53,6 +54,8 @@ func Open(harness *ww.Harness, from *ww.Start, server Server) (*Disk, error) {
 	d := &Disk{harness: harness, server: server, real: from.Folder, nextFile: from.NextFile,
 		denied: map[string]bool{},
 		root:   &inode{number: ww.RootFolder, links: 1, names: map[string]*inode{}}}
+	// If n1 puts its log file into a package variable, n2 must not reach its own store through it.
+	d.firstDescriptor = lowestDescriptor + uintptr(from.ID%64*64+from.Incarnation%64)<<16
 	folders, byNumber := map[string]*inode{".": d.root}, map[uint64]*inode{}
 	for _, file := range from.Files {
 		if byNumber[file.Number] == nil {

@@ -167,6 +167,9 @@ func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 	case syscall.SYS_DUP:
 		return d.newDescriptor(file), 0
 	case syscall.SYS_DUP3:
+		if c.word(0) == c.word(1) {
+			return 0, syscall.EINVAL
+		}
 		return d.replaceDescriptor(c.word(1), file)
 	case syscall.SYS_FCNTL:
 		return d.control(c, file)

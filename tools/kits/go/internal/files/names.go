@@ -148,6 +148,9 @@ func (d *Disk) rename(c Call, from place) (uintptr, errno) {
 }
 
 func (d *Disk) link(c Call, from place) (uintptr, errno) {
+	if from.node == nil {
+		return 0, syscall.ENOENT
+	}
 	to, err := d.target(&c, from, "link")
 	switch {
 	case err != 0:

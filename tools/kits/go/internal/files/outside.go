@@ -81,7 +81,7 @@ func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 		err, _ := syscall.Fstat(c.integer(0), &status).(errno)
 		return 0, err
 	case syscall.SYS_FLOCK:
-		if c.integer(0) < firstDescriptor { // another server may hold it, or a crashed one
+		if c.integer(0) < lowestDescriptor { // another server may hold it, or a crashed one
 			return 0, d.deny("flock", pathOf(c.integer(0)))
 		}
 	}

@@ -2,6 +2,8 @@
 
 package runtime
 
+import "unsafe"
+
 var wwHasUsedFiles bool
 
 // UseFiles says that no call of this world may go unobserved. A goroutine that is about to make
@@ -23,8 +25,6 @@ func IsObserved() bool {
 func IsObservedWithFiles() bool { return IsObserved() && wwOf(getg()).refuse != nil }
 
 // PauseObserver lets the calls of this goroutine go straight to the kernel.
-//
-//go:nosplit
 func PauseObserver() { getg().ww.isUnobserved = true }
 
 // ResumeObserver undoes PauseObserver.
@@ -65,9 +65,21 @@ func wwAwaitsFile(semaphore *uint32) bool {
 	return true
 }
 
-// IsOnStack returns true for an address in the caller's stack.
+// StackPlace is where the stack of a goroutine was at some moment. Any call may move it.
+type StackPlace stack
+
+// PlaceOfStack returns where the caller's stack is now.
 //
 //go:nosplit
-func IsOnStack(address uintptr) bool {
-	return getg().stack.lo <= address && address < getg().stack.hi
+func PlaceOfStack() StackPlace { return StackPlace(getg().stack) }
+
+// Follow returns where an address in the stack has moved to, or nil for any other number.
+//
+//go:nosplit
+func (old StackPlace) Follow(address uintptr) unsafe.Pointer {
+	if address < old.lo || address >= old.hi {
+		return nil
+	}
+	moved := getg().stack.hi - (old.hi - address)
+	return *(*unsafe.Pointer)(unsafe.Pointer(&moved))
 }

@@ -30,17 +30,15 @@ func wwDivertsRaw(number uintptr) bool {
 	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
 }
 
-//go:nosplit
-func wwDivert(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Errno) {
+// wwDivert gets the place that the stack had when the caller turned its pointers into numbers.
+func wwDivert(old runtime.StackPlace, number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr,
+	errno Errno) {
 	if !runtime.IsObserved() {
 		return ^uintptr(0), 0, EINVAL // see MayUnmap
 	}
-	arguments := wwArguments{{Word: a1}, {Word: a2}, {Word: a3}, {Word: a4}, {Word: a5}, {Word: a6}}
-	for i := range arguments {
-		if each := &arguments[i]; runtime.IsOnStack(each.Word) {
-			// This stores a number, because the callers have no room for a write barrier.
-			*(*uintptr)(unsafe.Pointer(&each.OnStack)) = each.Word
-		}
+	var arguments wwArguments
+	for i, word := range [...]uintptr{a1, a2, a3, a4, a5, a6} {
+		arguments[i].Word, arguments[i].OnStack = word, old.Follow(word)
 	}
 	runtime.PauseObserver()
 	r1, errno = Observer(number, arguments)
