@@ -61,15 +61,19 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
 		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
 	}
-	save := ww.Save{FirstIndex: first, Entries: make([]ww.Entry, len(entries))}
-	for i, entry := range entries {
-		save.Entries[i] = entryOf(entry)
-	}
-	s.node.Save(save)
+	s.node.Save(appending(entries))
 	for _, entry := range entries {
 		s.put(*entry)
 	}
 	return nil
+}
+
+func appending(entries []*raft.Log) ww.Save {
+	save := ww.Save{FirstIndex: entries[0].Index, Entries: make([]ww.Entry, len(entries))}
+	for i, entry := range entries {
+		save.Entries[i] = entryOf(entry)
+	}
+	return save
 }
 
 // DeleteRange removes entries that a snapshot covers, a suffix that conflicts, or everything.
@@ -77,17 +81,26 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return err
 	}
-	if from <= s.first && to <= s.snapshots.saved {
-		s.node.Save(ww.Save{CompactIndex: to})
-	} else {
-		s.node.Save(ww.Save{FirstIndex: from})
+	s.node.Save(s.removing(from, to, s.first))
+	s.remove(from, to)
+	return nil
+}
+
+// removing tells a compaction from a truncation, for a log that begins at `first`.
+func (s *logStore) removing(from, to, first uint64) ww.Save {
+	if from <= first && to <= s.snapshots.saved {
+		return ww.Save{CompactIndex: to}
 	}
+	return ww.Save{FirstIndex: from}
+}
+
+func (s *logStore) remove(from, to uint64) {
 	for index := from; index <= to; index++ {
 		delete(s.entries, index)
 	}
 	if len(s.entries) == 0 {
 		s.first, s.last = 0, 0
-		return nil
+		return
 	}
 	for s.entries[s.first] == nil {
 		s.first++
@@ -95,7 +108,6 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	for s.entries[s.last] == nil {
 		s.last--
 	}
-	return nil
 }
 
 func entryOf(entry *raft.Log) ww.Entry {

@@ -68,7 +68,9 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	var restored image
 	sim.Decode(data, &restored)
 	m.applied = restored.Index
-	if m.server.raft != nil { // before that, Whitewater has restored the state itself
+	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
+	// one's file, it takes an older one.
+	if m.server.raft != nil || restored.Index != m.server.snapshots.saved {
 		m.server.Restore(restored.Index, restored.State)
 	}
 	return nil
@@ -101,7 +103,7 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 type statesByIndex map[uint64][]byte
 
 func (states statesByIndex) Persist(sink raft.SnapshotSink) error {
-	index := sink.(*snapshot).Index
+	index := sink.(interface{ index() uint64 }).index()
 	state, ok := states[index]
 	if !ok {
 		return fmt.Errorf("there is no state for index %d", index)

@@ -31,12 +31,15 @@ func main() {
 			Version: version,
 			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsTransfer |
 				ww.SupportsMembership | ww.SupportsLearners | ww.PlannedChanges |
-				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | ww.LearnersNeverStand | preVote,
-			Obeys:      ww.ObeysBatch | ww.ObeysKeep,
-			Options:    append(options, newerOptions...),
-			FirstEntry: firstEntry,
+				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | ww.LearnersNeverStand | preVote |
+				ww.SupportsFiles | ww.SupportsShutdown,
+			Obeys:       ww.ObeysBatch | ww.ObeysKeep,
+			Options:     append(append(options, newerOptions...), storeOption),
+			FilesOption: storeOption.Name,
+			FirstEntry:  firstEntry,
 		},
 		Library: raft.NewRaft,
+		Stores:  storeCode,
 		// The library has constants, such as its backoff, that only fit timeouts near the default.
 		FixedElectionTimeout: raft.DefaultConfig().ElectionTimeout,
 	}, start)
@@ -49,12 +52,14 @@ type server struct {
 	stable    *stableStore
 	log       *logStore
 	snapshots *snapshotStore
+	files     store // nil with `store save`
 	machine   *machine
 	roster    roster
 	promises  promises
 	traffic   traffic
 
 	barrierTerm uint64 // the last term in which it has led, and passed a barrier
+	isStopping  bool
 }
 
 func start(n *sim.Node) *server {
@@ -73,6 +78,11 @@ func start(n *sim.Node) *server {
 		go s.followLeadership(leadership)
 	}
 	var log raft.LogStore = s.log
+	var stable raft.StableStore = s.stable
+	var snapshots raft.SnapshotStore = s.snapshots
+	if n.HasFiles() {
+		log, stable, snapshots = s.openFiles()
+	}
 	if n.Options["log-cache"] == "on" {
 		log = must(raft.NewLogCache(512, log))
 	}
@@ -80,7 +90,7 @@ func start(n *sim.Node) *server {
 	if n.Options["batching-fsm"] == "on" {
 		fsm = batchingMachine{s.machine}
 	}
-	s.raft = must(raft.NewRaft(config, fsm, log, s.stable, s.snapshots, s.transport))
+	s.raft = must(raft.NewRaft(config, fsm, log, stable, snapshots, s.transport))
 
 	if n.Options["store-errors"] == "on" {
 		faults.begin() // only now, because NewRaft gives up at an error
@@ -98,10 +108,19 @@ func start(n *sim.Node) *server {
 	return s
 }
 
+// Shutdown waits for the library's goroutines, and then closes the store.
+func (s *server) Shutdown() {
+	s.isStopping = true
+	check(s.raft.Shutdown().Error())
+	if s.files != nil {
+		check(s.files.Close())
+	}
+}
+
 // leaveAfterShutdown ends the process once the library has shut itself down.
 func (s *server) leaveAfterShutdown() {
 	shutdowns := make(chan raft.Observation, 1)
-	isShutdown := func(o *raft.Observation) bool { return o.Data == raft.Shutdown }
+	isShutdown := func(o *raft.Observation) bool { return o.Data == raft.Shutdown && !s.isStopping }
 	s.raft.RegisterObserver(raft.NewObserver(shutdowns, false, isShutdown))
 	go func() {
 		<-shutdowns

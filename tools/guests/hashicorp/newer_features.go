@@ -21,7 +21,7 @@ const (
 var version = ww.VersionOf("github.com/hashicorp/raft")
 
 var newerOptions = []ww.Option{
-	// The store allows gaps, as BoltDB does, or it is a MonotonicLogStore, as raft-wal is.
+	// `store save` allows gaps, as BoltDB does, or it is a MonotonicLogStore, as raft-wal is.
 	{Name: "log-store", Values: "gaps monotonic"},
 	// BatchApplyCh.
 	{Name: "batch-apply", Values: "off on"},

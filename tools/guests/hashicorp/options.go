@@ -45,9 +45,12 @@ var options = []ww.Option{
 	{Name: "autopilot", Values: "off on"},
 	// The application also makes needless calls, and checks answers and notifications.
 	{Name: "promises", Values: "trusted checked"},
-	// The stores sometimes return an error.
+	// With `store save`, the stores sometimes return an error. Real ones get those of the disk.
 	{Name: "store-errors", Values: "off on"},
 }
+
+// The stores are the adapter's own, or real ones that write files, beside a FileSnapshotStore.
+var storeOption = ww.Option{Name: "store", Values: storeNames}
 
 func newConfig(n *sim.Node) *raft.Config {
 	const largestBatch = 1024 // that the library accepts

@@ -14,6 +14,9 @@ import (
 	"whitewater/ww"
 )
 
+// retained is the number of snapshots that a store keeps.
+const retained = 3
+
 // snapshotStore orders its snapshots as the library's store for files does: the newest is first.
 // Whitewater's disk holds only that one.
 type snapshotStore struct {
@@ -72,6 +75,7 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 }
 
 func (k *snapshot) ID() string    { return k.SnapshotMeta.ID }
+func (k *snapshot) index() uint64 { return k.Index }
 func (k *snapshot) Cancel() error { return nil }
 
 func (k *snapshot) Write(data []byte) (int, error) {
@@ -97,17 +101,24 @@ func (k *snapshot) Close() error {
 	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
 		return err
 	}
-	const retained = 3
 	s, save := k.store, ww.Save{KeepsLog: true}
 	if k.Size = int64(len(k.data)); k.Index > s.saved {
-		var written image
-		sim.Decode(k.data, &written)
-		s.saved, save.Snapshot = k.Index, ww.Snapshot{Index: k.Index, Term: k.Term,
-			State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}
+		s.saved, save.Snapshot = k.Index, k.describe()
 	}
 	s.node.Save(save)
-	s.all = append(s.all, k)
+	s.add(k)
+	return nil
+}
+
+func (k *snapshot) describe() ww.Snapshot {
+	var written image
+	sim.Decode(k.data, &written)
+	return ww.Snapshot{Index: k.Index, Term: k.Term,
+		State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}
+}
+
+func (s *snapshotStore) add(k *snapshot) {
+	s.all, s.saved = append(s.all, k), max(s.saved, k.Index)
 	slices.SortStableFunc(s.all, func(a, b *snapshot) int { return int(b.Index) - int(a.Index) })
 	s.all = s.all[:min(len(s.all), retained)]
-	return nil
 }

@@ -55,9 +55,7 @@ func (s *stableStore) Set(name, value []byte) error {
 	keys := []ww.Key{{Name: string(name), Value: value}}
 	switch string(name) {
 	case termKey:
-		if term := binary.BigEndian.Uint64(value); term != s.term {
-			s.term, s.votedFor = term, 0
-		}
+		s.enter(binary.BigEndian.Uint64(value))
 	case voteTermKey:
 		if s.node.Options["votes"] == "atomic" {
 			s.heldBack = keys
@@ -78,6 +76,12 @@ func (s *stableStore) Set(name, value []byte) error {
 		s.durable[key.Name] = key.Value
 	}
 	return nil
+}
+
+func (s *stableStore) enter(term uint64) {
+	if term != s.term {
+		s.term, s.votedFor = term, 0
+	}
 }
 
 func (s *stableStore) number(key string) uint64 {
