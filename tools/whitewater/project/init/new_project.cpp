@@ -77,7 +77,10 @@ Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& f
     const Result<Words> entries = entries_of(library.folder);
     if (!entries) return entries.errors();
     const std::string version = first_version_of(fork);
-    const TextPairs changes{{library.library, fork},
+    // Other modules may begin with the library's name, as hashicorp/raft-wal does.
+    const TextPairs changes{{library.library + '/', fork + '/'},
+                            {library.library + '"', fork + '"'},
+                            {library.library + ' ', fork + ' '},
                             {fork + " " + library.version, fork + " " + version},
                             {'"' + library.version + '"', '"' + version + '"'}};
     TextPairs files;
