@@ -96,14 +96,22 @@ func newJob(request Request) (*job, error) {
 // compileSomeVariant stops at the first variant that fits. If none does, it shows the errors of the
 // one that has the fewest, because that is the best start for adapting.
 func (j *job) compileSomeVariant() error {
-	var closest misfit
+	var first, closest misfit
 	for _, tag := range append([]string{""}, j.manifest.Variants...) {
 		err := j.compile(tag)
+		if err == nil && tag != "" && j.Version == "" && j.Source == "" {
+			// Nobody has asked for another version, so the variant may hide a mistake, such as a
+			// typo in a store that it leaves out.
+			fmt.Fprintf(os.Stderr, "warning: the adapter compiles only as its variant %s:\n%s\n",
+				tag, builder.Indent(first.Error()))
+		}
 		errors, isMisfit := err.(misfit)
 		if !isMisfit {
 			return err
 		}
-		if closest == "" || errors.count() < closest.count() {
+		if tag == "" {
+			first, closest = errors, errors
+		} else if errors.count() < closest.count() {
 			closest = errors
 		}
 	}
