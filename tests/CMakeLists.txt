@@ -42,8 +42,10 @@ whitewater_script(stored/files stored
 set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/5f5205e2 stored ${check} PROPERTIES RESOURCE_LOCK ports)
 whitewater_script(stored/5f5205e2/go stored TIER ci ${check} --go)
-whitewater_script(stored/version_5 stored
-  COMMAND ${tests}/stored/guests/version_5/check ${whitewater} ${PROJECT_SOURCE_DIR})
+foreach(version version_5 version_6)
+  whitewater_script(stored/${version} stored
+    COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
+endforeach()
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})
@@ -68,6 +70,8 @@ endif()
 set(run_example COMMAND ${tests}/raft/guest/run_example ${whitewater})
 set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
+whitewater_script(guests/real_folders guests
+  COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
 foreach(name etcd hashicorp libraft)
   whitewater_script(libraries/${name} guests TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})

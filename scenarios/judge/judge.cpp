@@ -43,6 +43,13 @@ std::string wrong_answer_before(const Finding& step, const RunResult& result) {
     return {};
 }
 
+// n2 restarts without entry 7, which its store had promised. If n2 had acknowledged that entry, a
+// checker objects at the same moment. That is one bug, and the store's finding names it.
+bool repeats(const Finding& violation, const Finding& of_store) {
+    return of_store.name == "storage" && violation.at == of_store.at &&
+           violation.servers == of_store.servers && raft::check_named(violation.name);
+}
+
 // The checkers have already looked for the causes of their own violations.
 std::string known_cause_of(const Finding& finding, const RunResult& result,
                            const raft::Findings& violations, const SymptomCause& cause_of) {
@@ -52,6 +59,8 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
         for (const sim::Seq answer : finding.events) last = std::max(last, answer);
         return cause_of_wrong_answer(last, finding.servers, violations.excused());
     }
+    for (const ExcusedFinding& each : result.excused)
+        if (repeats(finding, each.finding)) return each.word;
     if (raft::check_named(finding.name)) return {};
     // The liveness phase follows a failed step only if that was a timeout.
     if (verdict == Verdict::liveness || verdict == Verdict::expectation)
@@ -104,6 +113,10 @@ void put_in_order(std::vector<Finding>& findings) {
     for (auto each = early; has_wrong_answer && each != findings.end(); ++each)
         each->verdict = Verdict::not_linearizable;
     rank(findings);
+    const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& each) {
+        return repeats(findings.front(), each);
+    });
+    if (cause != findings.end()) std::rotate(findings.begin(), cause, cause + 1);
 }
 
 void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
