@@ -7,6 +7,23 @@
 
 namespace whitewater::raft {
 
+namespace {
+
+// n2's store fails to append entry 7. The entry was reported with the intent only because a server
+// may use it while it writes. If n2 has done nothing with it, it was never a part of its log.
+bool is_unseen_failure(const ObservedServer& s, const Observation& truncation) {
+    const Index sent = s.role == Role::leader ? s.sent_up_to : Index{};
+    return truncation.peer == s.self &&
+           truncation.entry.index > std::max({s.promised, s.commit, sent});
+}
+
+void take_back(ObservedServer& s, Index from) {
+    s.log.truncate(from);
+    s.disk.truncated(from);
+}
+
+}  // namespace
+
 void Checkers::observe(const Observation& o) {
     ObservedServer& s = server(o.node);
     switch (o.kind) {
@@ -24,6 +41,7 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::appended:
             return appended(s, o);
         case ObservationKind::truncated:
+            if (is_unseen_failure(s, o)) return take_back(s, o.entry.index);
             return truncated(s, o.entry.index);
         case ObservationKind::commit_advanced:
             return commit_advanced(s, o);

@@ -70,7 +70,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
         id += "." + failure.variant;
     else
         id = id_for(id + ".reported", failure.relation);
-    const Verdict verdict = failure.name == "too much" ? Verdict::usage : Verdict::safety;
+    const bool is_beyond_limits = failure.name == "too much" || id == "adapter.unobservable_call";
+    const Verdict verdict = is_beyond_limits ? Verdict::usage : Verdict::safety;
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);

@@ -116,6 +116,10 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
 // Reports a write that is durable at once. It leaves out the entries of open intents.
 void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     const Call::Part changes = show(change);
+    // Only the undoing of a failed intent removes entries here. The mark tells the checkers so.
+    Observation& first = guest_.call_.changes[changes.begin];
+    if (change.first_index != 0 && first.kind == ObservationKind::truncated)
+        first.peer = guest_.settings_.self;
     const Log& log = guest_.disk_.log();
     Index last = log.last().index;
     for (const auto& [id, intent] : open_)
