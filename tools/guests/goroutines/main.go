@@ -14,8 +14,9 @@ var race = flag.String("race", "", "switch on a mistake: late-vote, check-then-l
 
 func main() {
 	flag.Parse()
-	sim.Main(sim.Adapter{Library: raft.New, Raft: ww.Raft{Name: "example", Version: *race,
-		Supports: ww.NeverPreVote | ww.NeverCheckQuorum | ww.SupportsLateApplying}}, start)
+	adapter := sim.Adapter{Library: raft.New, Raft: ww.Raft{Name: "example", Version: *race,
+		Supports: ww.NeverPreVote | ww.NeverCheckQuorum | ww.SupportsLateApplying}}
+	sim.Main(withFiles(adapter)) // without files.go: sim.Main(adapter, start)
 }
 
 // server is the Host of the library, and the Server for Whitewater.
@@ -30,12 +31,17 @@ func start(n *sim.Node) *server {
 	for _, entry := range n.Entries {
 		saved.Log = append(saved.Log, raft.Entry{Term: int(entry.Term), Command: entry.Data})
 	}
+	s.startRaft(s, saved)
+	return s
+}
+
+func (s *server) startRaft(host raft.Host, saved raft.State) {
+	n := s.node
 	s.raft = raft.New(raft.Config{ID: int(n.ID), Servers: len(n.Members), Race: raft.Race(*race),
-		ElectionTimeout: n.ElectionTimeoutMin, Heartbeat: n.HeartbeatInterval}, s, saved)
+		ElectionTimeout: n.ElectionTimeoutMin, Heartbeat: n.HeartbeatInterval}, host, saved)
 	s.role, s.leader = sim.Field[int](s.raft, "role"), sim.Field[int](s.raft, "leader")
 	s.term = sim.Field[int](s.raft, "state.Term")
 	s.commitIndex = sim.Field[int](s.raft, "commitIndex")
-	return s
 }
 
 func (s *server) Status() ww.Status {
@@ -52,17 +58,20 @@ func (s *server) Apply(index int, command []byte) {
 }
 
 func (s *server) Save(state raft.State, first int) {
-	save := ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor),
-		FirstIndex: uint64(first)}
-	for _, entry := range state.Log[first-1:] {
+	s.node.Save(ww.Save{Term: uint64(state.Term), VotedFor: uint64(state.VotedFor),
+		FirstIndex: uint64(first), Entries: entriesOf(state.Log[first-1:]...)})
+}
+
+func entriesOf(log ...raft.Entry) (entries []ww.Entry) {
+	for _, entry := range log {
 		kind := ww.Command
 		if len(entry.Command) == 0 {
 			kind = ww.Noop
 		}
-		save.Entries = append(save.Entries,
+		entries = append(entries,
 			ww.Entry{Term: uint64(entry.Term), Kind: kind, Data: entry.Command})
 	}
-	s.node.Save(save)
+	return entries
 }
 
 func (s *server) RequestVote(to int, request raft.VoteRequest) (raft.VoteReply, error) {

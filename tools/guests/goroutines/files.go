@@ -1,0 +1,124 @@
+// Runs the Raft on its own storage code, ./raft/store, if the option `store` is `files`.
+
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"time"
+
+	"example/raft"
+	"example/raft/store"
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+var mistake store.Mistake
+
+func init() {
+	choices := fmt.Sprint("one of ", store.Mistakes)
+	flag.Func("mistake", "use files, with a mistake: "+choices, func(name string) error {
+		if mistake = store.Mistake(name); !slices.Contains(store.Mistakes, mistake) {
+			return errors.New("choose " + choices)
+		}
+		return nil
+	})
+}
+
+// withFiles adds the option `store` to an adapter, and returns the arguments for sim.Main.
+func withFiles(adapter sim.Adapter) (sim.Adapter, func(*sim.Node) sim.Server) {
+	adapter.Supports |= ww.SupportsFiles | ww.SupportsShutdown
+	adapter.Options = []ww.Option{{Name: "store", Values: "save files"}}
+	adapter.FilesOption = "store"
+	if mistake != "" { // without a FilesOption, each run has files
+		adapter.Version, adapter.FilesOption = string(mistake), ""
+		adapter.Options[0].Values = "files"
+	}
+	return adapter, func(n *sim.Node) sim.Server {
+		if n.HasFiles() {
+			return startWithFiles(n)
+		}
+		return start(n)
+	}
+}
+
+// serverWithFiles replaces those methods of a server that concern the disk.
+type serverWithFiles struct {
+	server
+	store *store.Store
+}
+
+func startWithFiles(n *sim.Node) *serverWithFiles {
+	files, saved, err := store.Open(sim.Folder+"/data", mistake)
+	if err != nil {
+		n.Halt(err)
+	}
+	n.Recover(func() (ww.Save, error) {
+		return ww.Save{Term: uint64(saved.Term), VotedFor: uint64(saved.VotedFor),
+			FirstIndex: 1, Entries: entriesOf(saved.Log...)}, nil
+	})
+	s := &serverWithFiles{server{node: n}, files}
+	s.startRaft(s, saved)
+	return s
+}
+
+// Save relies on the Raft to change either its log, or its term and vote.
+func (s *serverWithFiles) Save(state raft.State, first int) {
+	s.retry(func() error {
+		if first <= len(state.Log) {
+			return s.saveEntries(first, state.Log[first-1:])
+		}
+		return s.saveVote(state.Term, state.VotedFor)
+	})
+}
+
+func (s *serverWithFiles) saveVote(term, votedFor int) error {
+	change := ww.Save{Term: uint64(term), VotedFor: uint64(votedFor)}
+	return s.node.Persist(change, func() error { return s.store.SaveVote(term, votedFor) })
+}
+
+func (s *serverWithFiles) saveEntries(first int, entries []raft.Entry) error {
+	change := ww.Save{FirstIndex: uint64(first), Entries: entriesOf(entries...)}
+	return s.node.Persist(change, func() error {
+		if err := s.store.Append(first, entries); err != nil {
+			return err
+		}
+		return s.store.Sync()
+	})
+}
+
+// Apply reads the command back from the file, like a Raft whose log doesn't fit into memory.
+func (s *serverWithFiles) Apply(index int, _ []byte) {
+	var entry *raft.Entry
+	s.retry(func() (err error) {
+		s.node.Load(uint64(index), func() (*ww.Entry, error) {
+			if entry, err = s.store.Entry(index); entry == nil {
+				return nil, err
+			}
+			return &entriesOf(*entry)[0], nil
+		})
+		return err
+	})
+	s.server.Apply(index, entry.Command)
+}
+
+// retry waits out a failed read, a failed write, or a full disk. It halts after a failed sync.
+func (s *serverWithFiles) retry(call func() error) {
+	for err := call(); err != nil; err = call() {
+		if errors.Is(err, store.ErrBroken) {
+			s.node.Halt(err)
+		}
+		time.Sleep(s.node.HeartbeatInterval)
+	}
+}
+
+func (s *serverWithFiles) Shutdown() {
+	if err := s.store.Close(); err != nil {
+		s.node.Halt(err)
+	}
+}
+
+// Shutdown has nothing to close in a run without files.
+func (s *server) Shutdown() {}

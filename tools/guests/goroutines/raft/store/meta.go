@@ -1,0 +1,60 @@
+// The file `meta`: one line with the term and the vote.
+
+package store
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+const metaFormat = "term %d vote %d\n"
+
+// SaveVote returns once the term and the vote are durable. A crash leaves both old or both new.
+func (s *Store) SaveVote(term, votedFor int) error {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	if s.refusal != nil {
+		return s.refusal
+	}
+	meta, line := filepath.Join(s.folder, "meta"), fmt.Sprintf(metaFormat, term, votedFor)
+	if s.mistake == NoRename {
+		return s.writeFile(meta, line)
+	}
+	if err := s.writeFile(meta+".tmp", line); err != nil {
+		return err
+	}
+	if err := os.Rename(meta+".tmp", meta); err != nil {
+		return err
+	}
+	if s.mistake == NoFolderSync {
+		return nil
+	}
+	return s.syncFolder(s.folder)
+}
+
+// writeFile is os.WriteFile with a sync. Without that, a rename can reach the disk before the data.
+func (s *Store) writeFile(path, content string) error {
+	file, err := os.Create(path)
+	if err != nil {
+		return err
+	}
+	if _, err = file.WriteString(content); err == nil {
+		err = s.sync(file)
+	}
+	return errors.Join(err, file.Close())
+}
+
+func (s *Store) readVote() (term, votedFor int, err error) {
+	line, err := os.ReadFile(filepath.Join(s.folder, "meta"))
+	if errors.Is(err, os.ErrNotExist) {
+		return 0, 0, nil
+	} else if err != nil {
+		return 0, 0, err
+	}
+	if _, err := fmt.Sscanf(string(line), metaFormat, &term, &votedFor); err != nil {
+		return 0, 0, errors.New("meta is damaged")
+	}
+	return term, votedFor, nil
+}
