@@ -107,16 +107,14 @@ func (d *driver) enter(now time.Duration) {
 // algorithm, and the checks need their order.
 func (d *driver) runAndLeave() {
 	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
-		if d.world.RunOne(); d.hasEnded {
-			break
-		}
+		d.world.RunOne()
 		hasChanged := d.server != nil && d.observe()
-		if hasWork = d.world.HasWork(); hasWork && hasChanged {
+		if hasWork = !d.hasEnded && d.world.HasWork(); hasWork && hasChanged {
 			d.harness.Report(d.status)
 		}
 	}
 	if d.server == nil && d.HasFiles() {
-		d.status.Term, d.status.CommitIndex = d.term, d.snapshotIndex
+		d.status.Term, d.status.CommitIndex = d.shownTerm, d.snapshotIndex
 	}
 	d.status.NextTick = 0
 	if next := d.nextWakeUp(d.world.Leave()); next != 0 && !d.hasEnded {
@@ -136,12 +134,26 @@ func (d *driver) observe() bool {
 		now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
 	}
 	// While a library saves a new term, it has changed only some of its fields, or none.
-	if d.newTerms > 0 && (now.Term < d.term || now.Role == ww.Leader && d.votedFor != d.ID) {
-		now.Term, now.Leader, now.MatchIndex, now.VotesReceived = d.term, 0, nil, nil
-		if now.Role != ww.Learner {
-			now.Role = ww.Follower
+	switch leads := now.Role == ww.Leader; {
+	case d.hasEnded && leads && role == ww.Leader && now.Term != term: // that save has failed
+		d.showAsFollower(now.Term)
+	case d.newTerms == 0:
+	case d.HasFiles() && d.shownTerm <= now.Term && now.Term < d.term:
+		// n1 is in term 4, and writes term 5. If that fails, it may stay in term 4.
+		if now.VotesReceived = nil; !leads {
+			now.Leader = 0
 		}
+	case now.Term < d.term || leads && d.votedFor != d.ID:
+		d.showAsFollower(d.term)
 	}
 	return now.Role != role || now.Term != term ||
 		now.CommitIndex != commitIndex || now.MembersIndex != membersIndex
+}
+
+func (d *driver) showAsFollower(term uint64) {
+	now := &d.status
+	now.Term, now.Leader, now.MatchIndex, now.VotesReceived = term, 0, nil, nil
+	if now.Role != ww.Learner {
+		now.Role = ww.Follower
+	}
 }

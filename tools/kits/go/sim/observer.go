@@ -21,7 +21,6 @@ func (n *Node) openDisk() {
 	n.world.UseFiles(n.disk.Refuse)
 	// An adapter that takes n.Folder for sim.Folder is right, and the real path doesn't repeat.
 	n.Folder = Folder
-	n.term, n.votedFor = 0, 0 // until Recover
 }
 
 // answerCall gets each system call that a goroutine of a world makes.

@@ -17,6 +17,7 @@ type store struct {
 	disk          *files.Disk // nil without files
 	hasRecovered  bool
 	snapshotIndex uint64 // as recovered
+	shownTerm     uint64 // the latest one that the checks know from the store
 	lastIntent    uint64 // its ID
 	openIntents   int
 }
@@ -42,7 +43,7 @@ func (n *Node) Recover(read func() (ww.Save, error)) {
 		n.Halt(err)
 	}
 	n.hasRecovered, n.snapshotIndex = true, all.Snapshot.Index
-	n.term, n.votedFor = all.Term, all.VotedFor
+	n.term, n.votedFor, n.shownTerm = all.Term, all.VotedFor, all.Term
 	n.harness.Recovered(all)
 }
 
@@ -57,6 +58,10 @@ func (n *Node) Persist(change ww.Save, write func() error) error {
 		n.misused("the adapter calls Persist before Recover; first say what the store holds")
 	}
 	term, votedFor := n.term, n.votedFor
+	// Whitewater takes up the term of new entries at once, and any other with its promise.
+	if change.FirstIndex != 0 && change.Term != 0 {
+		n.shownTerm = change.Term
+	}
 	if change.Term > n.term {
 		n.newTerms++
 		defer func() { n.newTerms-- }()
@@ -71,7 +76,9 @@ func (n *Node) Persist(change ww.Save, write func() error) error {
 	err := write()
 	n.openIntents--
 	n.harness.Settle(change.ID, err)
-	if err != nil && change.Term == n.term {
+	if err == nil && change.Term != 0 {
+		n.shownTerm = change.Term
+	} else if err != nil && change.Term == n.term {
 		n.term, n.votedFor = term, votedFor
 	}
 	return err
@@ -106,8 +113,8 @@ func (n *Node) requireFiles(method string) {
 	}
 }
 
-// misused ends the run because of a mistake in the adapter.
+// misused ends the run because of a mistake in the adapter, so the library gets no blame.
 func (n *Node) misused(sentence string) {
-	n.harness.Fail(sentence)
+	n.harness.Unobservable(sentence)
 	n.endProcess()
 }

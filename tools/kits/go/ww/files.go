@@ -87,7 +87,13 @@ func (h *Harness) Loaded(index uint64, entry *Entry, err error) {
 func (h *Harness) Halt(reason string) { h.out.begin('B').text(reason).end() }
 
 // Unobservable ends the run without blame, because the adapter can't report a call of the library.
-func (h *Harness) Unobservable(sentence string) { h.out.begin('E').text(sentence).end() }
+func (h *Harness) Unobservable(sentence string) {
+	if h.headerVersion < 6 {
+		h.Fail(sentence)
+		return
+	}
+	h.out.begin('E').text(sentence).end()
+}
 
 // Warn adds a warning to the result of the run, unless Whitewater is too old. It needs no files.
 func (h *Harness) Warn(sentence string) {
