@@ -55,7 +55,7 @@ void World::State::change_file(Host& host, const FileChange& change) {
                {}, words);
     if (has_error) use_fault(host, change.error);
     if (change.is_sync()) return begin_file_sync(host, change, event);
-    if (!has_error) files.change(change, event, words);
+    if (!has_error) files.change(change, event, now, words);
 }
 
 // A server runs ahead of its blocking syncs, so the fault may have ended by now.

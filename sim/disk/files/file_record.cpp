@@ -2,69 +2,81 @@
 #include "sim/disk/files/file_record.hpp"
 
 #include <algorithm>
-#include <map>
-#include <set>
-#include <utility>
+#include <limits>
 
 namespace whitewater::sim {
 
-template <class Predicate>
-void FileRecord::save_if(Predicate is_saved) {
-    std::vector<Pending> left;
-    bool has_open_names = false;
-    for (Pending& each : pending_) {
-        if (each.has_failed || !is_saved(each)) {
-            has_open_names = has_open_names || each.change.is_of_name();
-            left.push_back(std::move(each));
-            continue;
-        }
-        save(each);
-        if (each.shrinks) cut_writes(left, each.change);
-    }
-    pending_.assign(std::make_move_iterator(left.begin()), std::make_move_iterator(left.end()));
-    if (has_open_names || !std::exchange(may_have_nameless_, false)) return;
-    durable_.remove_nameless();
-    std::erase_if(pending_, [this](const Pending& each) {
-        return durable_.find(each.change.file) == nullptr;
-    });
+void FileRecord::change(const FileChange& change, Seq event, Time now, const std::string& words) {
+    limit_pending(event);
+    if (change.is_of_name()) return add_name({event, change, words});
+    if (cached_.find(change.file) == nullptr) return;
+    if (change.kind == FileChange::Kind::write) return add_write(change, event, now, words);
+    add_resize({event, change, words});
 }
 
-void FileRecord::change(const FileChange& change, Seq event, const std::string& words) {
+// Linux, too, writes back once much is dirty. So a store that never syncs can't fill our memory.
+void FileRecord::limit_pending(Seq now) {
+    constexpr std::uint64_t most_pending = 16'384;
+    constexpr std::uint64_t count_every = 1'024;
+    if (uncounted_ < count_every) return;
+    uncounted_ = 0;
+    std::uint64_t count = journal_.size();
+    for (const auto& [number, inode] : inodes_)
+        for (const auto& [position, page] : inode.pages)
+            count += page.has_failed ? 0 : page.writes.size();
+    if (count < most_pending) return;
+    save_journal(now, {});
+    for (auto& [number, inode] : inodes_) save_data(inode, now);
+}
+
+void FileRecord::add_name(Pending added) {
     using enum FileChange::Kind;
-    // Linux, too, writes back once much is dirty. So a store that never syncs can't fill our
-    // memory.
-    constexpr std::size_t most_pending = 16'384;
-    if (pending_.size() >= most_pending) save_if([](const Pending&) { return true; });
-
-    const FileTree::File* file = cached_.find(change.file);
-    if (!change.is_of_name() && file == nullptr) return;
-    if (change.kind == write) return add_write(change, event, words);
-    Pending added{event, change, words};
-    added.shrinks = change.kind == resize && change.offset < file->size;
+    FileChange& change = added.change;
     if (change.kind == create || change.kind == create_folder) durable_.add(change);
+    if (change.kind == rename) added.replaced = cached_.find(change.new_name);
     if (change.kind == unlink || change.kind == rename) {
-        added.change.file = cached_.find(change.name);
-        may_have_nameless_ = true;
+        change.file = cached_.find(change.name);
+        if (change.file == added.replaced) return;
+        const bool stays = change.kind == rename && change.name.folder == change.new_name.folder;
+        added.needs_all_names =
+            cached_.find(change.file)->is_folder && (!stays || added.replaced != 0);
     }
-    pending_.push_back(std::move(added));
     cached_.apply(change);
+    journal_.push_back(std::move(added));
+    ++uncounted_;
 }
 
-void FileRecord::add_write(const FileChange& write, Seq event, const std::string& words) {
+void FileRecord::add_resize(Pending added) {
+    const FileTree::File& file = *cached_.find(added.change.file);
+    added.shrinks = added.change.offset < file.size;
+    cached_.apply(added.change);
+    if (added.shrinks && file.blocks.contains(added.position())) {
+        added.end = (added.position() + 1) * FileTree::block_size;
+        added.block = file.blocks.at(added.position());
+        inodes_[added.change.file].pages[added.position()].has_failed = false;
+    }
+    journal_.push_back(std::move(added));
+    ++uncounted_;
+}
+
+void FileRecord::add_write(const FileChange& write, Seq event, Time now, const std::string& words) {
     cached_.apply(write);
-    const FileTree::File& file = *cached_.find(write.file);
+    Inode& inode = inodes_[write.file];
+    constexpr Duration tick = milliseconds(4);  // of the kernel's clock for files, with HZ=250
+    const std::int64_t timestamp = now.us / tick.us;
+    if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.stamped = event;
+
     const std::uint64_t end = write.offset + write.data.size();
-    for (std::uint64_t at = write.offset; at < end; at = pending_.back().end) {
+    for (std::uint64_t at = write.offset; at < end; ++uncounted_) {
         const std::uint64_t position = at / FileTree::block_size;
-        if (has_failed_writes_)
-            for (Pending& each : pending_)
-                if (each.change.file == write.file && each.position() == position)
-                    each.has_failed = false;
-        pending_.push_back({event,
-                            {.kind = write.kind, .file = write.file, .offset = at},
-                            words,
-                            std::min(end, (position + 1) * FileTree::block_size),
-                            file.blocks.at(position)});
+        Page& page = inode.pages[position];
+        page.has_failed = false;
+        page.writes.push_back({event,
+                               {.kind = write.kind, .file = write.file, .offset = at},
+                               words,
+                               std::min(end, (position + 1) * FileTree::block_size),
+                               cached_.find(write.file)->blocks.at(position)});
+        at = page.writes.back().end;
     }
 }
 
@@ -75,45 +87,84 @@ bool FileRecord::is_overwrite(const Pending& write) const {
 
 // Returns the last event whose place in the journal the sync must wait for; 0 if there is none.
 Seq FileRecord::journal_forced_by(const Sync& sync) const {
+    using Call = FileChange::Kind;
+    const FileTree::File* file = durable_.find(sync.file);
+    if (file == nullptr) return 0;
+    const bool is_full = sync.kind == Call::sync || file->is_folder;
     Seq last = 0;
-    bool has_shrunk = false;
-    for (const Pending& each : pending_) {
+    std::uint64_t shortest = std::numeric_limits<std::uint64_t>::max();
+    for (const Pending& each : journal_) {
         if (each.event > sync.begun) break;
-        if (each.change.file != sync.file && !each.is_in(sync.file)) continue;
-        has_shrunk = has_shrunk || each.shrinks;
-        const bool is_only_data = each.is_write() && !has_shrunk && is_overwrite(each);
-        if (sync.kind == FileChange::Kind::sync || !is_only_data) last = each.event;
+        if (each.change.file != sync.file && each.replaced != sync.file && !each.is_in(sync.file))
+            continue;
+        if (each.shrinks) shortest = std::min(shortest, each.change.offset);
+        if (is_full || each.change.kind == Call::create || each.change.kind == Call::resize)
+            last = each.event;
     }
+    const auto inode = inodes_.find(sync.file);
+    if (inode == inodes_.end()) return last;
+    if (is_full) last = std::max(last, std::min(inode->second.stamped, sync.begun));
+    for (const auto& [position, page] : inode->second.pages)
+        for (const Pending& each : page.writes)
+            if (each.event < sync.begun && (each.end > shortest || !is_overwrite(each)))
+                last = std::max(last, each.event);
     return last;
+}
+
+// A sync of a folder saves the names in it, and the earlier changes on which those build. Returns
+// the other changes of names up to `forced`.
+std::set<Seq> FileRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
+    std::set<Seq> left;
+    RelatedNames saved;
+    for (auto each = journal_.rbegin(); each != journal_.rend(); ++each) {
+        if (each->event > forced || !each->change.is_of_name()) continue;
+        if (!each->is_in(synced) && !saved.includes(*each))
+            left.insert(left.begin(), each->event);
+        else if (each->needs_all_names)
+            break;
+        else
+            saved.add(*each);
+    }
+    return left;
 }
 
 void FileRecord::end_sync(const Sync& sync) {
     const Seq forced = journal_forced_by(sync);
-    // Under POSIX, a file that was moved into the synced folder takes its earlier names along.
-    std::map<FileNumber, Seq> named_until;
-    for (Pending& each : pending_) {
-        if (each.event > forced || !each.change.is_of_name()) continue;
-        each.is_in_journal = true;
-        if (each.is_in(sync.file)) named_until[each.change.file] = each.event;
-    }
-    save_if([&](const Pending& each) {
-        // A new block enters the journal only when its data is written back.
-        if (each.is_write()) return each.change.file == sync.file && each.event < sync.begun;
-        if (model_ == Model::posix && each.change.is_of_name())
-            return each.event <= named_until[each.change.file];
-        return each.event <= forced;
-    });
+    save_journal(forced,
+                 model_ == Model::posix ? names_left_by_posix(sync.file, forced) : std::set<Seq>{});
+    if (inodes_.contains(sync.file)) save_data(inodes_.at(sync.file), sync.begun);
 }
 
 void FileRecord::fail_sync(const Sync& sync) {
-    std::set<std::uint64_t> written_again;
-    for (auto each = pending_.rbegin(); each != pending_.rend(); ++each) {
-        if (!each->is_write() || each->change.file != sync.file) continue;
-        if (each->event > sync.begun)
-            written_again.insert(each->position());
-        else if (!written_again.contains(each->position()))
-            each->has_failed = has_failed_writes_ = true;
+    if (!inodes_.contains(sync.file)) return;
+    for (auto& [position, page] : inodes_.at(sync.file).pages)
+        if (!page.writes.empty() && page.writes.back().event < sync.begun) page.has_failed = true;
+}
+
+// This saves no new block of any file: that enters the journal only when its data is written back.
+void FileRecord::save_journal(Seq last, const std::set<Seq>& except) {
+    for (Pending& each : journal_) {
+        if (each.event > last) break;
+        each.is_in_journal = true;
+        if (except.contains(each.event)) continue;
+        save(each);
+        if (each.shrinks) cut_writes(each);
+        for (const FileNumber number : {each.change.file, each.replaced})
+            if (durable_.find(number) == nullptr) inodes_.erase(number);
     }
+    std::erase_if(journal_, [&](const Pending& each) {
+        return each.event <= last && !except.contains(each.event);
+    });
+}
+
+void FileRecord::save_data(Inode& inode, Seq before) {
+    for (auto& [position, page] : inode.pages) {
+        if (page.has_failed) continue;
+        auto each = page.writes.begin();
+        for (; each != page.writes.end() && each->event < before; ++each) save(*each);
+        page.writes.erase(page.writes.begin(), each);
+    }
+    std::erase_if(inode.pages, [](const auto& page) { return page.second.writes.empty(); });
 }
 
 void FileRecord::save(const Pending& pending) {
@@ -125,19 +176,35 @@ void FileRecord::save(const Pending& pending) {
 
 // A program writes 100 bytes to `log`, cuts it to 40, and syncs another file. That saves the new
 // size, so bytes 40 to 99 can never come back.
-void FileRecord::cut_writes(std::vector<Pending>& earlier, const FileChange& resize) {
-    const auto is_of_file = [&resize](const Pending& each) {
-        return each.is_write() && each.change.file == resize.file;
-    };
-    std::erase_if(earlier, [&](const Pending& each) {
-        return is_of_file(each) && each.change.offset >= resize.offset;
-    });
-    for (Pending& each : earlier) {
-        if (!is_of_file(each)) continue;
-        each.end = std::min(each.end, resize.offset);
-        each.block =
-            FileTree::cut(each.block, resize.offset - each.position() * FileTree::block_size);
+void FileRecord::cut_writes(const Pending& resize) {
+    const std::uint64_t size = resize.change.offset;
+    auto& pages = inodes_[resize.change.file].pages;
+    for (auto page = pages.lower_bound(resize.position()); page != pages.end(); ++page) {
+        std::erase_if(page->second.writes, [&](const Pending& each) {
+            return each.event < resize.event && each.change.offset >= size;
+        });
+        for (Pending& each : page->second.writes) {
+            if (each.event > resize.event) break;
+            each.end = std::min(each.end, size);
+            each.block = FileTree::cut(each.block, size % FileTree::block_size);
+        }
     }
+}
+
+void FileRecord::RelatedNames::add(const Pending& pending) {
+    const FileChange& change = pending.change;
+    files_.insert(change.file);
+    names_.emplace(change.name.folder, change.name.text);
+    if (pending.replaced != 0) files_.insert(pending.replaced);
+    if (change.kind == FileChange::Kind::rename)
+        names_.emplace(change.new_name.folder, change.new_name.text);
+}
+
+bool FileRecord::RelatedNames::includes(const Pending& pending) const {
+    const FileChange& change = pending.change;
+    return files_.contains(change.file) || files_.contains(pending.replaced) ||
+           names_.contains({change.name.folder, change.name.text}) ||
+           names_.contains({change.new_name.folder, change.new_name.text});
 }
 
 }  // namespace whitewater::sim

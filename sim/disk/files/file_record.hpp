@@ -4,20 +4,26 @@
 //
 //   1. Names, sizes, and new blocks pass through one ordered journal. A crash keeps a prefix of it.
 //   2. A sync saves the data of its file, and the journal up to the last change of that file.
-//      fdatasync after a mere overwrite forces no journal.
+//      For fdatasync, a mere overwrite, a rename, or a link is no such change. For fsync, an
+//      overwrite is one only if it gives the file a new timestamp.
 //   3. Each overwritten sector holds any version since its last sync. Each new block is whole,
-//      zero, or missing.
+//      zero, or missing. A truncation within a block overwrites the rest of that block with zeros,
+//      which can survive without the new size.
 //   4. A rename is atomic, but saves no data.
 //   5. After a failed sync, the data stays readable, and is never saved unless its block is written
 //      again (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
 //
-// POSIX promises less: only a sync of its folder saves a name, and names have no order.
+// POSIX promises less: only a sync of its folder saves a name, and unrelated names have no order.
 #pragma once
 
 #include <any>
+#include <map>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "sim/base/time.hpp"
 #include "sim/details.hpp"
 #include "sim/disk/crash.hpp"
 #include "sim/disk/files/file_tree.hpp"
@@ -27,7 +33,7 @@ namespace whitewater::sim {
 // Says what a power loss did to a change that wasn't durable. Traces store these numbers.
 enum class FileFate : std::uint8_t {
     lost,
-    torn,         // a part of the write survived
+    torn,         // a part of the write survived, or only the zeros of a truncation
     zeroed,       // the file has grown, but holds zeros there
     sync_failed,  // rule 5
     posix,        // it is lost, although ext4 and XFS would have kept it
@@ -44,7 +50,7 @@ class FileRecord {
 
     // Makes a change in the page cache. `event` must grow from call to call, and Loss returns it
     // with `words`. REQUIRES: files() has no problem with the change, and that is no sync or read.
-    void change(const FileChange& change, Seq event, const std::string& words = {});
+    void change(const FileChange& change, Seq event, Time now, const std::string& words);
 
     // A sync covers the changes before the event with which it began.
     struct Sync {
@@ -63,7 +69,7 @@ class FileRecord {
     };
     // Makes some of the other changes durable, and returns those that didn't survive whole.
     // `losing` keeps none, `keeping` all, and `prefix` the oldest ones. The model tears no sector,
-    // so the other styles are all the same.
+    // so the other styles are all the same. REQUIRES: the sector size divides the block size.
     std::vector<Loss> lose_power(const CrashDraw& draw);
 
   private:
@@ -72,11 +78,12 @@ class FileRecord {
         Seq event = 0;
         FileChange change;  // without data
         std::string words;
-        std::uint64_t end = 0;    // of a write
-        FileTree::Block block{};  // after that write
+        std::uint64_t end = 0;    // of the bytes that have changed
+        FileTree::Block block{};  // after the change; null if it touched none
+        FileNumber replaced = 0;  // by a rename
         bool shrinks = false;
-        bool has_failed = false;
-        bool is_in_journal = false;  // so only Model::posix can lose it
+        bool needs_all_names = false;  // it removes a folder, or moves one to another
+        bool is_in_journal = false;    // so only Model::posix can lose it
 
         bool is_write() const { return change.kind == FileChange::Kind::write; }
         std::uint64_t position() const { return change.offset / FileTree::block_size; }
@@ -84,22 +91,48 @@ class FileRecord {
             return change.name.folder == folder || change.new_name.folder == folder;
         }
     };
+    // The pending writes to one block, oldest first.
+    struct Page {
+        std::vector<Pending> writes;
+        bool has_failed = false;  // rule 5
+    };
+    struct Inode {
+        std::map<std::uint64_t, Page> pages;  // by position
+        std::int64_t timestamp = -1;
+        Seq stamped = 0;  // the write that set it
+    };
+    // Even under POSIX, changes of one file or of one name keep their order. Otherwise, a program
+    // that renames `log` to `old` and creates another `log` could lose the first file altogether.
+    class RelatedNames {
+      public:
+        void add(const Pending& pending);
+        bool includes(const Pending& pending) const;
+        bool is_empty() const { return files_.empty(); }
+
+      private:
+        std::set<FileNumber> files_;
+        std::set<std::pair<FileNumber, std::string>> names_;
+    };
     class PowerLoss;
 
-    void add_write(const FileChange& write, Seq event, const std::string& words);
+    void add_name(Pending added);
+    void add_resize(Pending added);
+    void add_write(const FileChange& write, Seq event, Time now, const std::string& words);
+    void limit_pending(Seq now);
     bool is_overwrite(const Pending& write) const;
     Seq journal_forced_by(const Sync& sync) const;
-    template <class Predicate>
-    void save_if(Predicate is_saved);
+    std::set<Seq> names_left_by_posix(FileNumber synced, Seq forced) const;
+    void save_journal(Seq last, const std::set<Seq>& except);
+    void save_data(Inode& inode, Seq before);
     void save(const Pending& pending);
-    static void cut_writes(std::vector<Pending>& earlier, const FileChange& resize);
+    void cut_writes(const Pending& resize);
 
     Model model_;
     FileTree cached_;
     FileTree durable_;
-    std::vector<Pending> pending_;  // oldest first
-    bool has_failed_writes_ = false;
-    bool may_have_nameless_ = false;  // in durable_
+    std::vector<Pending> journal_;  // names and sizes, oldest first
+    std::map<FileNumber, Inode> inodes_;
+    std::uint64_t uncounted_ = 0;  // changes since limit_pending() has last counted
 };
 
 // All that a machine keeps for a program with files of its own.

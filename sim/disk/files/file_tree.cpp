@@ -2,6 +2,7 @@
 #include "sim/disk/files/file_tree.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <set>
 
 namespace whitewater::sim {
@@ -21,7 +22,7 @@ FileNumber FileTree::find(const FileName& name) const {
 std::string FileTree::path_of(FileNumber file) const {
     if (file == root_folder) return ".";
     const File* found = find(file);
-    return found == nullptr ? "(removed)" : path_of(found->name);
+    return found == nullptr ? "(removed)" : path_of(found->links.back());
 }
 
 std::string FileTree::path_of(const FileName& name) const {
@@ -49,7 +50,7 @@ const char* FileTree::problem_with(const FileChange& change) const {
     constexpr std::uint64_t largest_file = std::uint64_t{1} << 40;
     if (change.is_of_name()) return problem_with_name(change);
     if (change.file == 0 || change.file >= next_number_) return "no file has that number";
-    if (change.offset > largest_file) return "a file may have at most 1 TiB";
+    if (change.offset > largest_file - change.data.size()) return "a file may have at most 1 TiB";
     const File* file = find(change.file);
     const bool is_folder = file != nullptr && file->is_folder;
     return is_folder && !change.is_sync() ? "a folder has no data" : nullptr;
@@ -61,16 +62,16 @@ const char* FileTree::problem_with_name(const FileChange& change) const {
     const File* folder = find(name.folder);
     if (folder == nullptr || !folder->is_folder) return "no folder has that number";
     if (name.text.empty() || name.text == "." || name.text == ".." ||
-        name.text.find('/') != std::string::npos)
+        name.text.find('/') != std::string::npos || name.text.find('\0') != std::string::npos)
         return "a name must be one part of a path";
     const FileNumber named = find(change.name);
     if (change.kind == unlink || change.kind == rename) {
         if (named == 0) return "there is no such name";
-        for (FileNumber at = name.folder; at != root_folder; at = find(at)->name.folder)
-            if (at == named) return "a folder can't move into itself";
-        return nullptr;
+        if (change.kind == rename) return problem_with_rename(change);
+        return find(named)->names.empty() ? nullptr : "that folder isn't empty";
     }
     if (named != 0) return "that name exists";
+    if (change.file == std::numeric_limits<FileNumber>::max()) return "that number is too high";
     if (change.kind != link)
         return change.file < next_number_ ? "a new file needs a higher number" : nullptr;
     const File* file = find(change.file);
@@ -78,12 +79,21 @@ const char* FileTree::problem_with_name(const FileChange& change) const {
                                               : nullptr;
 }
 
+const char* FileTree::problem_with_rename(const FileChange& change) const {
+    const File* moved = find(find(change.name));
+    const File* replaced = find(find(change.new_name));
+    for (FileNumber at = change.new_name.folder; at != root_folder; at = find(at)->links[0].folder)
+        if (find(at) == moved) return "a folder can't move into itself";
+    if (replaced == nullptr || replaced == moved) return nullptr;
+    if (replaced->is_folder != moved->is_folder)
+        return "a file and a folder can't replace each other";
+    return replaced->names.empty() ? nullptr : "that folder isn't empty";
+}
+
 void FileTree::apply(const FileChange& change) {
     using enum FileChange::Kind;
     if (change.kind == unlink || change.kind == rename) {
-        const bool may_end_a_file = change.kind == unlink || find(change.new_name) != 0;
         change_name({change.kind, find(change.name), change.name, change.new_name});
-        if (may_end_a_file) remove_nameless();
     } else if (change.is_of_name()) {
         if (change.kind != link) add(change);
         change_name(change);
@@ -99,16 +109,25 @@ void FileTree::add(const FileChange& creation) {
 }
 
 void FileTree::change_name(const FileChange& change) {
+    if (change.kind == FileChange::Kind::unlink) return remove_name(change.name);
     const bool is_rename = change.kind == FileChange::Kind::rename;
-    const bool is_unlink = change.kind == FileChange::Kind::unlink;
-    // POSIX: a rename between two names of one file does nothing.
-    if (is_rename && find(change.new_name) == change.file) return;
-    if ((is_rename || is_unlink) && find(change.name) == change.file)
-        files_.at(change.name.folder).names.erase(change.name.text);
-    if (is_unlink) return;
     const FileName& name = is_rename ? change.new_name : change.name;
+    const FileNumber replaced = find(name);
+    if (replaced == change.file) return;  // a rename between two names of one file does nothing
+    if (replaced != 0) remove_name(name);
     files_.at(name.folder).names[name.text] = change.file;
-    files_.at(change.file).name = name;
+    files_.at(change.file).links.push_back(name);
+    if (is_rename) remove_name(change.name);
+}
+
+void FileTree::remove_name(const FileName& name) {
+    const FileNumber number = find(name);
+    files_.at(name.folder).names.erase(name.text);
+    auto& links = files_.at(number).links;
+    std::erase_if(links, [&name](const FileName& each) {
+        return each.folder == name.folder && each.text == name.text;
+    });
+    if (links.empty()) files_.erase(number);
 }
 
 void FileTree::write(File& file, std::uint64_t offset, ByteView data) {
@@ -151,10 +170,13 @@ FileTree::Block FileTree::cut(const Block& block, std::uint64_t size) {
     return shorter;
 }
 
-void FileTree::remove_nameless() {
+void FileTree::remove_unreachable() {
     std::set<FileNumber> named{root_folder};
     for (const Listed& each : list()) named.insert(each.number);
     std::erase_if(files_, [&named](const auto& file) { return !named.contains(file.first); });
+    for (auto& [number, file] : files_)
+        std::erase_if(file.links,
+                      [&named](const FileName& each) { return !named.contains(each.folder); });
 }
 
 }  // namespace whitewater::sim

@@ -20,8 +20,8 @@ class FileTree {
 
     struct File {
         bool is_folder = false;
-        FileName name{};  // the latest one that it got
-        std::map<std::string, FileNumber> names{};
+        std::vector<FileName> links{};              // its own names, oldest first
+        std::map<std::string, FileNumber> names{};  // in a folder
         std::uint64_t size = 0;
         std::map<std::uint64_t, Block> blocks{};  // by position; all other bytes are zero
     };
@@ -44,21 +44,23 @@ class FileTree {
     std::vector<Listed> list() const;
     std::uint64_t stored_bytes() const;
 
-    // A disk makes the parts of a change durable one by one. These never end a file.
+    // A disk makes the parts of a change durable one by one.
     void add(const FileChange& creation);
     // REQUIRES: `change.file` is set, for any kind.
     void change_name(const FileChange& change);
     void resize(FileNumber file, std::uint64_t size);
     // Replaces the block that holds the byte before `end`, and lets the file grow to `end`.
     void put(FileNumber file, std::uint64_t end, const Block& block);
-    void remove_nameless();
+    void remove_unreachable();
 
     // Returns the block with zeros after its first `size` bytes.
     static Block cut(const Block& block, std::uint64_t size);
 
   private:
     void write(File& file, std::uint64_t offset, ByteView data);
+    void remove_name(const FileName& name);
     const char* problem_with_name(const FileChange& change) const;
+    const char* problem_with_rename(const FileChange& change) const;
 
     std::map<FileNumber, File> files_{{root_folder, File{.is_folder = true}}};
     FileNumber next_number_ = root_folder + 1;

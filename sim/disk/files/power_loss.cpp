@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/base/check.hpp"
 #include "sim/disk/files/file_record.hpp"
 
 namespace whitewater::sim {
@@ -13,8 +14,8 @@ class FileRecord::PowerLoss {
   public:
     // Most bugs need an extreme, such as a whole journal without any data. Independent draws for
     // each change would rarely give one.
-    PowerLoss(FileRecord& record, const CrashDraw& draw) : record_(record), draw_(draw) {
-        const std::uint64_t all = record.pending_.size();
+    PowerLoss(FileRecord& record, const CrashDraw& draw, std::uint64_t all)
+        : record_(record), draw_(draw) {
         const std::uint64_t some = uniform(draw.key.with("journal"), 0, all);
         if (draw.style == CrashStyle::losing) return;
         if (draw.style == CrashStyle::keeping || draw.style == CrashStyle::prefix) {
@@ -27,14 +28,13 @@ class FileRecord::PowerLoss {
         share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
     }
 
-    FileFate decide(std::size_t at) {
-        const Pending& pending = record_.pending_[at];
-        const bool is_in_journal = at < journal_end_ || pending.is_in_journal;
-        if (pending.has_failed) return FileFate::sync_failed;
+    FileFate decide(const Pending& pending) {
+        const bool is_in_journal = ++decided_ <= journal_end_ || pending.is_in_journal;
         if (!pending.is_write()) return is_in_journal ? from_journal(pending) : lose(pending);
-        if (at >= data_end_ || uncut_.contains(pending.change.file)) return FileFate::lost;
-        if (record_.is_overwrite(pending)) return overwrite(pending);
-        return is_in_journal ? extend(pending) : FileFate::lost;
+        if (record_.inodes_.at(pending.change.file).pages.at(pending.position()).has_failed)
+            return FileFate::sync_failed;
+        return is_in_journal && !record_.is_overwrite(pending) ? extend(pending)
+                                                               : overwrite(pending);
     }
 
   private:
@@ -44,15 +44,20 @@ class FileRecord::PowerLoss {
     bool is_written_back() { return chance(draw_.key.with(++draws_), share_); }
 
     FileFate lose(const Pending& pending) {
-        if (pending.shrinks) uncut_.insert(pending.change.file);
-        return FileFate::lost;
+        if (!pending.shrinks) return FileFate::lost;
+        const std::uint64_t size = pending.change.offset;
+        std::uint64_t& shortest = lost_cuts_.try_emplace(pending.change.file, size).first->second;
+        shortest = std::min(shortest, size);
+        return pending.block && overwrite(pending) != FileFate::lost ? FileFate::torn
+                                                                     : FileFate::lost;
     }
 
     FileFate from_journal(const Pending& pending) {
-        const FileChange& change = pending.change;
-        if (record_.model_ == Model::posix && change.is_of_name() &&
-            (misnamed_.contains(change.file) || !is_written_back())) {
-            misnamed_.insert(change.file);
+        const bool needs_lost_name =
+            pending.needs_all_names ? !lost_names_.is_empty() : lost_names_.includes(pending);
+        if (record_.model_ == Model::posix && pending.change.is_of_name() &&
+            (needs_lost_name || !is_written_back())) {
+            lost_names_.add(pending);
             return FileFate::posix;
         }
         record_.save(pending);
@@ -70,24 +75,37 @@ class FileRecord::PowerLoss {
             record_.save(write);
             return FileFate::kept;
         }
+        const FileFate in_place = overwrite(write);
         for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
             stale_.emplace(number, at);
         const FileTree::File& file = *record_.durable_.find(number);
         if (write.end <= file.size || file.blocks.contains(write.position()) || pick(2) == 0)
-            return FileFate::lost;
+            return in_place;
         record_.durable_.resize(number, write.end);
         return FileFate::zeroed;
     }
 
+    // A truncation frees the blocks behind it, so later writes there go to other places of the
+    // disk.
+    bool has_moved(const Pending& write) const {
+        const auto cut = lost_cuts_.find(write.change.file);
+        return cut != lost_cuts_.end() && cut->second <= write.position() * FileTree::block_size;
+    }
+
+    // Bytes that the durable file already has change in place, without the journal.
     FileFate overwrite(const Pending& write) {
         const FileNumber number = write.change.file;
+        const FileTree::File& file = *record_.durable_.find(number);
+        const std::uint64_t end = std::min(write.end, file.size);
+        const auto old = file.blocks.find(write.position());
+        if (decided_ > data_end_ || write.change.offset >= end || old == file.blocks.end() ||
+            has_moved(write))
+            return FileFate::lost;
         const std::uint64_t sector = draw_.sector_size;
-        auto mixed = std::make_shared<FileTree::BlockBytes>(
-            *record_.durable_.find(number)->blocks.at(write.position()));
+        auto mixed = std::make_shared<FileTree::BlockBytes>(*old->second);
         bool has_new = false;
-        bool has_old = false;
-        for (std::uint64_t at = write.change.offset / sector * sector; at < write.end;
-             at += sector) {
+        bool has_old = end < write.end;
+        for (std::uint64_t at = write.change.offset / sector * sector; at < end; at += sector) {
             if (stale_.contains({number, at}) || !is_written_back()) {
                 stale_.emplace(number, at);
                 has_old = true;
@@ -98,28 +116,37 @@ class FileRecord::PowerLoss {
             has_new = true;
         }
         if (!has_new) return FileFate::lost;
-        record_.durable_.put(number, write.end, std::move(mixed));
+        record_.durable_.put(number, end, std::move(mixed));
         return has_old ? FileFate::torn : FileFate::kept;
     }
 
     FileRecord& record_;
     CrashDraw draw_;
     std::uint64_t draws_ = 0;
+    std::uint64_t decided_ = 0;
     std::uint64_t journal_end_ = 0;  // the count of pending changes that the journal has reached
     std::uint64_t data_end_ = 0;     // no later one has any effect
     Ratio share_;                    // of the data that was written back
     // Each of these has missed a change, and so misses all later ones that build on it.
     std::set<std::pair<FileNumber, std::uint64_t>> stale_;  // sectors, by their offset
-    std::set<FileNumber> uncut_;
-    std::set<FileNumber> misnamed_;
+    std::map<FileNumber, std::uint64_t> lost_cuts_;         // the shortest size
+    RelatedNames lost_names_;
 };
 
 std::vector<FileRecord::Loss> FileRecord::lose_power(const CrashDraw& draw) {
-    PowerLoss power_loss(*this, draw);
+    CHECK(draw.sector_size > 0 && FileTree::block_size % draw.sector_size == 0,
+          "a block must consist of whole sectors");
+    std::vector<Pending> all = std::exchange(journal_, {});
+    for (const auto& [number, inode] : inodes_)
+        for (const auto& [position, page] : inode.pages)
+            all.insert(all.end(), page.writes.begin(), page.writes.end());
+    std::sort(all.begin(), all.end(), [](const Pending& a, const Pending& b) {
+        return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
+    });
+    PowerLoss power_loss(*this, draw, all.size());
     std::vector<Loss> losses;
-    for (std::size_t i = 0; i < pending_.size(); ++i) {
-        const Pending& each = pending_[i];
-        const FileFate fate = power_loss.decide(i);
+    for (const Pending& each : all) {
+        const FileFate fate = power_loss.decide(each);
         if (losses.empty() || losses.back().event != each.event)
             losses.push_back({each.event, each.change.kind, fate, each.words});
         FileFate& of_all = losses.back().fate;  // the blocks of one write
@@ -129,9 +156,8 @@ std::vector<FileRecord::Loss> FileRecord::lose_power(const CrashDraw& draw) {
         of_all = has_part ? FileFate::torn : std::max(fate, of_all);
     }
     std::erase_if(losses, [](const Loss& each) { return each.fate == FileFate::kept; });
-    pending_.clear();
-    has_failed_writes_ = may_have_nameless_ = false;
-    durable_.remove_nameless();
+    inodes_.clear();
+    durable_.remove_unreachable();
     cached_ = durable_;
     return losses;
 }

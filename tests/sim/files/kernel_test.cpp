@@ -1,0 +1,52 @@
+// The crash model agrees with what was measured on real ext4 and XFS.
+#include <gtest/gtest.h>
+
+#include "tests/sim/files/file_steps.hpp"
+#include "tests/support/project_file.hpp"
+
+namespace whitewater::sim::kernel_test {
+namespace {
+
+struct Case {
+    std::string name;
+    FileSteps steps{""};
+    FileStates real;
+    std::string least;
+    bool writes_back = false;  // so the kernel saves more than it must
+};
+
+std::vector<Case> read_cases() {
+    std::vector<Case> cases;
+    for (const std::string& line :
+         split_at(testing::read_project_file("tests/sim/files/kernel_cases.txt"), "\n")) {
+        const std::string value = line.substr(line.find(' ') + 1);
+        if (line.starts_with("case: ")) cases.emplace_back().name = value;
+        if (line.starts_with("steps: ")) cases.back().steps.take(value);
+        if (line.find("; writeback ") != std::string::npos) cases.back().writes_back = true;
+        if (line.starts_with("least: ")) cases.back().least = value;
+        if (line.starts_with("ext4: ") || line.starts_with("xfs: "))
+            for (const std::string& state : split_at(value, " | ")) cases.back().real.insert(state);
+    }
+    EXPECT_GE(cases.size(), 36U);
+    return cases;
+}
+
+TEST(RealFileSystems, LeaveOnlyStatesThatTheModelProduces) {
+    for (const Case& each : read_cases()) {
+        FileStates states = each.steps.states();
+        states.merge(each.steps.states(CrashStyle::any, 4096));
+        for (const std::string& state : each.real)
+            EXPECT_TRUE(states.contains(state)) << each.name << ": " << state;
+    }
+}
+
+TEST(RealFileSystems, LoseAsMuchAsTheModelUnlessTheTableSaysOtherwise) {
+    for (const Case& each : read_cases()) {
+        if (each.writes_back) continue;
+        const std::string least = each.steps.least();
+        EXPECT_EQ(each.real.contains(least) ? "" : least, each.least) << each.name;
+    }
+}
+
+}  // namespace
+}  // namespace whitewater::sim::kernel_test
