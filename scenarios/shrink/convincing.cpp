@@ -116,6 +116,24 @@ std::vector<Draft> with_everyday_causes(const Draft& draft) {
     return drafts;
 }
 
+std::vector<Draft> with_gentler_ends(const Draft& draft) {
+    std::vector<Draft> drafts;
+    Draft gentler = draft;
+    for (Draft::TimedStep& step : gentler.steps) {
+        auto* fault = std::get_if<FaultStep>(&step.action);
+        auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        auto* crash = on != nullptr ? std::get_if<Crash>(&on->fault) : nullptr;
+        if (crash == nullptr || crash->style == CrashStyle::stopped) continue;
+        const bool is_kill = crash->style == CrashStyle::killed;
+        if (is_kill && (crash->at || fault->lasting)) continue;  // `stop` can have neither
+        const auto style =
+            std::exchange(crash->style, is_kill ? CrashStyle::stopped : CrashStyle::killed);
+        drafts.push_back(gentler);
+        crash->style = style;
+    }
+    return drafts;
+}
+
 std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
     std::vector<Draft> drafts;
     for (const std::string& key : last_written_keys(draft)) {

@@ -59,7 +59,8 @@ class RunWriter {
         }
     }
     bool is_crash_called_off(const Record& off) const {
-        if (off.cause == 0 || sim::row_of(off).verb != "crash") return false;
+        const std::string_view verb = sim::row_of(off).verb;
+        if (off.cause == 0 || (verb != "crash" && verb != "kill")) return false;
         const Record& cause = trace_.records[off.cause - 1];
         return has_kind(cause, TraceKind::step) && StepKind{cause.label} == StepKind::closing;
     }
@@ -77,7 +78,8 @@ class RunWriter {
     // Returns false if the steps end here.
     bool add_step(const Record& event) {
         const StepKind kind{event.label};
-        if (is_electing_) now_ = event.time;
+        if (is_electing_ || is_stopping_) now_ = event.time;  // these steps wait by themselves
+        is_stopping_ = false;
         is_electing_ = kind == StepKind::elect;
         if (is_electing_) campaigns_.insert(event.seq);
         if (steps_.start_round()) return true;
@@ -118,6 +120,7 @@ class RunWriter {
         const bool is_second_part = messages == raft::MessageKind::pre_vote ||
                                     messages == raft::MessageKind::pre_vote_reply;
         if (is_second_part || campaigns_.contains(event.cause)) return;
+        if (sim::row_of(event).verb == "stop") is_stopping_ = true;
         const std::string text = sim::fault_as_step(trace_, event.seq);
         const auto duration = durations_.find(event.seq);
         if (duration == durations_.end()) return add(event.time, text);
@@ -144,6 +147,7 @@ class RunWriter {
     std::set<Seq> campaigns_;            // `elect` steps, which inject faults of their own
     std::set<Seq> kept_loads_;
     bool is_electing_ = false;
+    bool is_stopping_ = false;
     bool has_ended_ = false;
 };
 

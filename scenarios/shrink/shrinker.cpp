@@ -249,6 +249,7 @@ void Shrinker::simplify(std::uint64_t other_seeds) {
         remove_steps(0);
         remove_steps(other_seeds);
         exhaust(many_seeds, with_fewer_machines);
+        if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
         exhaust(other_seeds, with_default_settings);
         for (std::size_t i = 0; i < draft().steps.size(); ++i)
             exhaust(other_seeds, with_simpler_step, i);

@@ -93,7 +93,8 @@ void simplify_fault(const FaultStep& fault, StepVariants& variants) {
         if (std::holds_alternative<Wipe>(on->fault)) variants.add_fault<OnMachines>() = Crash{};
         if (const auto* crash = std::get_if<Crash>(&on->fault)) {
             if (crash->at) std::get<Crash>(variants.add_fault<OnMachines>()).at.reset();
-            if (crash->style) std::get<Crash>(variants.add_fault<OnMachines>()).style.reset();
+            if (crash->style && is_power_loss(*crash->style))
+                std::get<Crash>(variants.add_fault<OnMachines>()).style.reset();
         }
     }
     if (const auto* on = std::get_if<OnLinks>(&fault.fault)) {
@@ -111,6 +112,10 @@ void simplify_fault(const FaultStep& fault, StepVariants& variants) {
 
 void simplify_operation(const ClientOperation& operation, StepVariants& variants) {
     if (operation.via) variants.add<ClientOperation>().via.reset();
+    // A store may need a large value to fill a block, but not all of it.
+    if (const std::size_t size = operation.value.size(); size > 100)
+        for (const std::size_t kept : {std::size_t{4}, size / 2, size * 3 / 4})
+            variants.add<ClientOperation>().value.erase(0, size - kept);
     // Some Rafts put reads into their logs, but nobody expects a `get` to make an entry.
     if (operation.kind == OperationKind::get && operation.outcomes.empty() &&
         operation.name.empty())

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {
@@ -34,12 +35,24 @@ bool is_fair(const Scenario& opening) {
     });
 }
 
+// Nothing rots in a guest's own files, and its saves may be too slow for the opening's timeouts.
+bool suits_own_files(const Scenario& opening) {
+    if (round_trip(with_slow_saves(opening.setup)) * 2 > opening.setup.raft.election.min)
+        return false;
+    return std::none_of(opening.steps.begin(), opening.steps.end(), [](const Step& step) {
+        const auto* fault = std::get_if<FaultStep>(&step.action);
+        const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        return on != nullptr && std::holds_alternative<DiskRots>(on->fault);
+    });
+}
+
 // Returns a swarm with the opening as its base. Its steps were written for its machines and times.
 std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
     using enum Setting;
     const RaftSettings& raft = opening.setup.raft;
     if (raft.election.min < swarm.min_election || raft.heartbeat < swarm.min_heartbeat)
         return std::nullopt;
+    if (swarm.has_files && !suits_own_files(opening)) return std::nullopt;
     Setup given = std::exchange(swarm.base, opening).setup;
     swarm.base.setup.requirements.reset();  // they are for its checks
     for (const Feature feature : features_of(swarm.base))

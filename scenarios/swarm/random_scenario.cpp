@@ -93,6 +93,24 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     return script;
 }
 
+// More servers would only cost time. Large values in tiny chunks would, too.
+Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = 3;
+    swarm.fixed.insert(
+        {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
+    if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+        swarm.missing.insert(Feature::snapshots);
+    if (!swarm.missing.contains(Feature::snapshots) &&
+        swarm.fixed.insert(Setting::raft_keep).second)
+        base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    Script script(draws["game"], setup, swarm.missing);
+    play_against_stores(script);
+    return script;
+}
+
 // Our own Raft is checked for an uncommitted write only with `each-voter`.
 Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
@@ -106,6 +124,8 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
 std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     if (!swarm.base.steps.empty()) return std::nullopt;
     if (swarm.fixed.contains(Setting::lenient) && !swarm.base.setup.is_lenient) return std::nullopt;
+    if (swarm.has_files && draws["against stores"].one_in(2))
+        return game_of(game_against_stores(draws, swarm, seed));
     const bool is_chaos = draws["only chaos"].one_in(2);
     if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))  // chaos costs most
         return with_ending(short_game(draws, swarm, seed), draws, swarm);

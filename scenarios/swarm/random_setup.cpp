@@ -6,6 +6,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 
@@ -73,6 +74,13 @@ class SetupDraw {
   private:
     bool is_fixed(Setting setting) const { return swarm_.fixed.contains(setting); }
     bool lacks(Feature feature) const { return swarm_.missing.contains(feature); }
+
+    Duration longest_trip() const {
+        return round_trip(swarm_.has_files ? with_slow_saves(setup_) : setup_);
+    }
+    Duration shortest_election() const {
+        return std::max(two_digits(longest_trip() * 2), swarm_.min_election);
+    }
 
     template <class T>
     void set(Setting setting, T& value, const T& drawn) const {
@@ -175,7 +183,7 @@ class SetupDraw {
     void draw_times() {
         RaftSettings& raft = setup_.raft;
         const bool are_defaults_fine =
-            raft.election.min >= std::max(round_trip(setup_) * 3, swarm_.min_election);
+            raft.election.min >= std::max(round_trip(setup_) * 3, shortest_election());
         if (are_defaults_fine && draws_["default times"].one_in(3)) return;
         const Times fast{microseconds(100), microseconds(500)};
         const Times slow{milliseconds(5), milliseconds(40)};
@@ -184,12 +192,13 @@ class SetupDraw {
             draws_["latency"].any_of({network.latency, fast, slow, Times(milliseconds(5))}));
         if (draws_["exponential"].one_in(4))
             set(Setting::network_latency, network.shape, LatencyShape::exponential);
+        const Times slow_disk = swarm_.has_files ? Times{milliseconds(1), milliseconds(8)} : slow;
         set(Setting::disk_sync, setup_.disk.sync,
-            draws_["sync"].any_of({setup_.disk.sync, fast, slow}));
+            draws_["sync"].any_of({setup_.disk.sync, fast, slow_disk}));
 
         const Duration trip = round_trip(setup_);
         const Duration election = std::max(
-            two_digits(trip * draws_["timeouts"].any_of({2, 3, 5, 10, 20})), swarm_.min_election);
+            two_digits(trip * draws_["timeouts"].any_of({2, 3, 5, 10, 20})), shortest_election());
         raft.election = {election, two_digits(election * draws_["spread"].between(18, 30) / 10)};
         raft.heartbeat = two_digits(election / draws_["heartbeats"].between(3, 6));
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);
@@ -211,7 +220,7 @@ class SetupDraw {
     // Raft that doesn't obey `inflight` may wait for the answer to each message.
     void avoid_overload() {
         RaftSettings& raft = setup_.raft;
-        const Duration round = round_trip(setup_) + raft.heartbeat / 4;  // after a loss, it waits
+        const Duration round = longest_trip() + raft.heartbeat / 4;  // after a loss, it waits
         const std::uint64_t window =
             lacks(Feature::inflight) ? 1 : std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
         const Duration least =

@@ -21,6 +21,7 @@ class FaultDraw {
 
     // Returns steps that take about this long. `all` are the draws of the whole scenario.
     std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
+        has_files_ = swarm.has_files;
         add_requests(all, swarm);
         add_machine_faults();
         if (swarm.applies_late) add_rows("apply");
@@ -102,6 +103,7 @@ class FaultDraw {
             const FaultRow::Swarm& how = row.swarm;
             if (row.verb != verb || how.rarity == 0 || !draws_[how.key].one_in(how.rarity))
                 continue;
+            if (has_files_ && row.words.starts_with("rots")) continue;
             const std::string clause = fmt::format(
                 fmt::runtime(how.clause), fmt::arg("nodes", some_nodes(how.key)),
                 fmt::arg("time", some_time(how.key)), fmt::arg("messages", some_messages(how.key)),
@@ -124,6 +126,9 @@ class FaultDraw {
         add("pause leader", 10, "pause leader");
         add_rows("disk");
         add_rows("wipe");
+        if (!has_files_) return;
+        add("kill", 3, "kill " + some_nodes("kill"));
+        add("read error", 8, "disk fails read");
     }
 
     // Changes go wrong when they reach only some servers before the next leader makes others.
@@ -157,7 +162,7 @@ class FaultDraw {
                 draws_["chunks"]["kind"].any_of({"install_snapshot", "install_snapshot_reply"})));
         if (setup_.raft.chunk < RaftSettings().chunk && draws_["broken transfers"].one_in(2))
             add_often("crash follower", timeout_, timeout_ / 2);
-        add_permanent("rot in snapshot", 16, "disk rots snapshot");
+        if (!has_files_) add_permanent("rot in snapshot", 16, "disk rots snapshot");
     }
 
     void add_link_faults() {
@@ -186,6 +191,7 @@ class FaultDraw {
     Draws draws_;
     const Setup& setup_;
     Duration timeout_;
+    bool has_files_ = false;  // the guest's own, in which nothing rots
     std::string clauses_;
 };
 

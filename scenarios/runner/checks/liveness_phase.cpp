@@ -8,6 +8,7 @@
 
 #include "raft/configuration.hpp"
 #include "raft/judge/table.hpp"
+#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
@@ -114,10 +115,11 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
-      is_slow_(longest_latency(setup) * 2 + setup.disk.sync.max >= setup.raft.election.min),
+      is_slow_(longest_latency(setup) * 2 + with_saves_of(cluster, setup).disk.sync.max >=
+               setup.raft.election.min),
       core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
-      limit_(setup, cluster, patience),
+      limit_(with_saves_of(cluster, setup), cluster, patience),
       clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8), patience) {
     prepare(setup);
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");

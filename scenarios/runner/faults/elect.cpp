@@ -8,6 +8,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "raft/configuration.hpp"
+#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
@@ -37,8 +38,9 @@ raft::EntryId last_entry(const kv::ServerView& view) {
 }
 
 // Returns how long an election takes: two rounds of messages, and a write on both sides.
-Duration round_of(const Setup& setup) {
-    return longest_latency(setup) * 4 + setup.disk.sync.max * 2 + milliseconds(1);
+Duration round_of(const kv::Cluster& cluster, const Setup& setup) {
+    return longest_latency(setup) * 4 + with_saves_of(cluster, setup).disk.sync.max * 2 +
+           milliseconds(1);
 }
 
 }  // namespace
@@ -55,7 +57,7 @@ Campaign::Campaign(kv::Cluster& cluster, const Setup& setup, NodeId candidate, D
       deadline_(began_ + within),
       cause_(cluster.world().current_cause()),
       can_catch_up_(!is_behind() || knows_leader(reachable())),
-      pause_(round_of(setup)) {}
+      pause_(round_of(cluster, setup)) {}
 
 bool Campaign::advance() {
     const kv::ServerView& view = cluster_.view(candidate_);
@@ -124,7 +126,7 @@ bool Campaign::keeps_up() const {
 bool Campaign::is_outrun() const {
     const Time now = cluster_.world().now();
     return now >= began_ + campaign_bound(setup_) / 2 &&
-           now >= kept_up_ + setup_.raft.election.max + round_of(setup_);
+           now >= kept_up_ + setup_.raft.election.max + round_of(cluster_, setup_);
 }
 
 // Returns the running nodes that can exchange messages with the candidate, and the candidate.
@@ -187,7 +189,7 @@ void Campaign::end() {
     end(clock_steps_);
     end(faults_);
     next_try_ = Time::never();
-    pause_ = round_of(setup_);
+    pause_ = round_of(cluster_, setup_);
 }
 
 void Campaign::end(std::vector<std::uint64_t>& faults) {
@@ -211,7 +213,7 @@ void Campaign::expire_election_timeout() {
         return;
     }
     next_try_ = now + pause_;
-    pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(setup_);
+    pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(cluster_, setup_);
     // A lease may rely on this clock, but only until the candidate's own timeout has expired.
     const bool is_late = now >= began_ + setup_.raft.election.max * 2;
     if (setup_.raft.reads != ReadMode::lease || (stands && is_late)) step_clock();

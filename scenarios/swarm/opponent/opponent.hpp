@@ -21,6 +21,9 @@ void play_game(Script& script);
 // Plays a game with only one subject, from the start of a run.
 void play_short_game(Script& script);
 
+// Plays against the storage code of a guest with its own files, from the start of a run.
+void play_against_stores(Script& script);
+
 // Ends a game with a write whose messages are lost, so the leader must send them again by itself.
 void lose_last_write(Script& script);
 

@@ -120,7 +120,11 @@ void Script::hurry(NodeId id) {
 }
 
 void Script::write(NodeId via, Answer answer) {
-    operate(fmt::format("put x {}", first_client_ * 100 + operations_), via, answer);
+    write_padded(via, answer, 0);
+}
+
+void Script::write_padded(NodeId via, Answer answer, std::uint32_t size) {
+    operate(fmt::format("put x {:x>{}}", first_client_ * 100 + operations_, size), via, answer);
 }
 
 void Script::read(NodeId via, Answer answer) {

@@ -88,6 +88,7 @@ class Script {
     // Via `nobody`, the client asks the latest leader.
     enum class Answer : std::uint8_t { awaited, ignored };
     void write(NodeId via, Answer answer);
+    void write_padded(NodeId via, Answer answer, std::uint32_t size);  // of the value, at least
     void read(NodeId via, Answer answer);
 
     Position position;
