@@ -30,3 +30,6 @@ require (
 )
 
 replace whitewater => ../go
+
+// Version 1.8.0 of the library asks for v0.7.0, which lacks a package that both stores import.
+replace github.com/hashicorp/go-metrics => github.com/hashicorp/go-metrics v0.5.4
