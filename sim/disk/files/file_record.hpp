@@ -8,7 +8,7 @@
 //      overwrite is one only if it gives the file a new timestamp.
 //   3. Each overwritten sector holds any version since its last sync. Each new block is whole,
 //      zero, or missing. A truncation within a block overwrites the rest of that block with zeros,
-//      which can survive without the new size.
+//      which can survive without the new size. The size of an append can survive without its data.
 //   4. A rename is atomic, but saves no data.
 //   5. After a failed sync, the data stays readable, and is never saved unless its block is written
 //      again (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
@@ -69,7 +69,8 @@ class FileRecord {
     };
     // Makes some of the other changes durable, and returns those that didn't survive whole.
     // `losing` keeps none, `keeping` all, and `prefix` the oldest ones. The model tears no sector,
-    // so the other styles are all the same. REQUIRES: the sector size divides the block size.
+    // so `tearing` and `garbling` keep the whole journal, but little data.
+    // REQUIRES: the sector size divides the block size.
     std::vector<Loss> lose_power(const CrashDraw& draw);
 
   private:

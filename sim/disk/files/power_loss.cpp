@@ -24,6 +24,11 @@ class FileRecord::PowerLoss {
             return;
         }
         data_end_ = all;
+        if (draw.style != CrashStyle::any) {
+            journal_end_ = all;
+            share_ = Ratio::percent(std::array{0, 50}[pick(2)]);
+            return;
+        }
         journal_end_ = std::array<std::uint64_t, 4>{0, some, some, all}[pick(4)];
         share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
     }
@@ -64,7 +69,8 @@ class FileRecord::PowerLoss {
         return FileFate::kept;
     }
 
-    // The journal learns of new bytes only once their whole block is written.
+    // The journal learns of a new block only once that is written whole. But ext4 can save the
+    // file's new size earlier.
     FileFate extend(const Pending& write) {
         const FileNumber number = write.change.file;
         const std::uint64_t begin = write.position() * FileTree::block_size;
@@ -75,14 +81,14 @@ class FileRecord::PowerLoss {
             record_.save(write);
             return FileFate::kept;
         }
-        const FileFate in_place = overwrite(write);
-        for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
-            stale_.emplace(number, at);
         const FileTree::File& file = *record_.durable_.find(number);
-        if (write.end <= file.size || file.blocks.contains(write.position()) || pick(2) == 0)
-            return in_place;
-        record_.durable_.resize(number, write.end);
-        return FileFate::zeroed;
+        const bool grows = write.end > file.size && pick(2) == 0;
+        if (grows) record_.durable_.resize(number, write.end);
+        const FileFate in_place = overwrite(write);
+        if (!record_.is_overwrite(write))
+            for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
+                stale_.emplace(number, at);
+        return grows && in_place == FileFate::lost ? FileFate::zeroed : in_place;
     }
 
     // A truncation frees the blocks behind it, so later writes there go to other places of the

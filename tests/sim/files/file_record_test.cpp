@@ -20,7 +20,7 @@ TEST(FileJournal, SurvivesAsAPrefix) {
     EXPECT_EQ(FileSteps("create a; resize a 5; mkdir d; unlink a").states(),
               (States{"nothing", "a=", "a=_5", "a=_5 d/", "d/"}));
     EXPECT_EQ(with_old(1, "create b; write a 1 1 n").states(),
-              (States{"a=o1", "a=o1 b=", "a=o1n1 b="}));
+              (States{"a=o1", "a=o1 b=", "a=o1_1 b=", "a=o1n1 b="}));
 }
 
 TEST(FileJournal, RenamesAtomicallyButWithoutTheData) {
@@ -70,13 +70,13 @@ TEST(FileData, IsWholeZeroOrMissingInEachNewBlock) {
               (States{"a=_4096", "a=n4000_96"}));
 }
 
-TEST(FileData, HasNoGapBetweenAppendsToOneBlock) {
-    EXPECT_EQ(with_old(1, "write a 1 999 m; write a 1000 1 n").states(),
-              (States{"a=o1", "a=o1m999", "a=o1m999n1"}));
+TEST(FileData, CanMissAnySectorOfAnAppendToAnOldBlock) {
+    EXPECT_EQ(with_old(1, "write a 1 512 n").states(),
+              (States{"a=o1", "a=o1_512", "a=o1n511_1", "a=o1_511n1", "a=o1n512"}));
 }
 
 TEST(FileData, CanBeNewWhileTheSizeIsOld) {
-    EXPECT_EQ(with_old(3, "write a 0 5 n").states(), (States{"a=o3", "a=n3", "a=n5"}));
+    EXPECT_EQ(with_old(3, "write a 0 5 n").states(), (States{"a=o3", "a=o3_2", "a=n3", "a=n5"}));
     EXPECT_EQ(with_old(3, "write a 0 5 n; mkdir d").states().count("a=n3 d/"), 1U);
 }
 
@@ -86,8 +86,9 @@ TEST(FileData, SurvivesAsTheStyleSays) {
     EXPECT_EQ(steps.states(keeping), States{"a=n1024 b="});
     EXPECT_EQ(steps.states(prefix), (States{"a=o1024", "a=n1024", "a=n1024 b="}));
     EXPECT_EQ(steps.states(any).size(), 8U);
-    EXPECT_EQ(steps.states(tearing), steps.states(any));
-    EXPECT_EQ(steps.states(garbling), steps.states(any));
+    EXPECT_EQ(steps.states(tearing),
+              (States{"a=o1024 b=", "a=n512o512 b=", "a=o512n512 b=", "a=n1024 b="}));
+    EXPECT_EQ(steps.states(garbling), steps.states(tearing));
 }
 
 TEST(FileTruncation, ToNothingNeverMixesOldAndNewData) {
@@ -97,7 +98,7 @@ TEST(FileTruncation, ToNothingNeverMixesOldAndNewData) {
 
 TEST(FileTruncation, WithinABlockCanLeaveZerosAndTheOldSize) {
     EXPECT_EQ(with_old(5, "resize a 2; write a 2 1 n").states(),
-              (States{"a=o5", "a=o2_3", "a=o2n1_2", "a=o2", "a=o2n1"}));
+              (States{"a=o5", "a=o2_3", "a=o2n1_2", "a=o2", "a=o2_1", "a=o2n1"}));
 }
 
 TEST(FileTruncation, CutsEarlierWritesForGood) {
@@ -200,7 +201,7 @@ TEST(FileLosses, SayWhatBecameOfEachChange) {
     EXPECT_EQ(reports(with_old(0, "write a 0 1 n")),
               (States{"a=, 4 lost", "a=_1, 4 zeroed", "a=n1"}));
     EXPECT_EQ(reports(with_old(1, "write a 0 2 n")),
-              (States{"a=o1, 4 lost", "a=n1, 4 torn", "a=n2"}));
+              (States{"a=o1, 4 lost", "a=o1_1, 4 zeroed", "a=n1, 4 torn", "a=n2"}));
     EXPECT_EQ(reports(with_old(2, "resize a 1")),
               (States{"a=o2, 4 lost", "a=o1_1, 4 torn", "a=o1"}));
     EXPECT_EQ(reports(with_old(1, "write a 0 1 n; begin fsync a; fail 0")),
@@ -211,8 +212,8 @@ TEST(FileLosses, SayWhatBecameOfEachChange) {
 TEST(FileLosses, NameNoWriteThatALaterOneHasCarriedToTheDisk) {
     EXPECT_EQ(reports(with_old(2, "write a 0 1 m; write a 1 1 n")),
               (States{"a=o2, 4 lost, 5 lost", "a=m1o1, 5 lost", "a=m1n1"}));
-    EXPECT_EQ(reports(with_old(1, "write a 1 1 m; write a 2 1 n")),
-              (States{"a=o1, 4 lost, 5 lost", "a=o1m1, 5 lost", "a=o1m1n1"}));
+    for (const std::string& each : reports(with_old(1, "write a 1 1 m; write a 2 1 n")))
+        EXPECT_NE(each.starts_with("a=o1m1"), each.find(", 4 ") != std::string::npos) << each;
 }
 
 TEST(FileWriteBack, BeginsOnceMuchIsPending) {

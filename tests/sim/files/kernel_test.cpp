@@ -27,16 +27,22 @@ std::vector<Case> read_cases() {
         if (line.starts_with("ext4: ") || line.starts_with("xfs: "))
             for (const std::string& state : split_at(value, " | ")) cases.back().real.insert(state);
     }
-    EXPECT_GE(cases.size(), 36U);
+    EXPECT_GE(cases.size(), 41U);
     return cases;
+}
+
+bool can_leave(const FileSteps& steps, const std::string& state) {
+    for (std::uint64_t seed = 1; seed <= 500; ++seed)
+        for (const std::uint64_t sector : {512U, 4096U})
+            if (describe_files(steps.after({Key(seed), CrashStyle::any, sector})) == state)
+                return true;
+    return false;
 }
 
 TEST(RealFileSystems, LeaveOnlyStatesThatTheModelProduces) {
     for (const Case& each : read_cases()) {
-        FileStates states = each.steps.states();
-        states.merge(each.steps.states(CrashStyle::any, 4096));
         for (const std::string& state : each.real)
-            EXPECT_TRUE(states.contains(state)) << each.name << ": " << state;
+            EXPECT_TRUE(can_leave(each.steps, state)) << each.name << ": " << state;
     }
 }
 
