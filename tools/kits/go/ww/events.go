@@ -84,7 +84,7 @@ const (
 	TransferLeadership                      // to Peer
 	SnapshotTaken                           // Data is the state at the index ID
 	ChangeStep                              // propose Changes() as one entry
-	FileSynced                              // the sync with this ID has ended; Peer 1: it has failed
+	FileSynced                              // the sync with this ID has ended; Peer 1: it failed
 	ShutDown                                // close everything, and then call Leave
 )
 
