@@ -48,6 +48,7 @@ void FileRecord::add_name(Pending added) {
 
 void FileRecord::add_resize(Pending added) {
     const FileTree::File& file = *cached_.find(added.change.file);
+    added.grows = added.change.offset > file.size;
     added.shrinks = added.change.offset < file.size;
     cached_.apply(added.change);
     if (added.shrinks && file.blocks.contains(added.position())) {
@@ -87,10 +88,9 @@ bool FileRecord::is_overwrite(const Pending& write) const {
 
 // Returns the last event whose place in the journal the sync must wait for; 0 if there is none.
 Seq FileRecord::journal_forced_by(const Sync& sync) const {
-    using Call = FileChange::Kind;
     const FileTree::File* file = durable_.find(sync.file);
     if (file == nullptr) return 0;
-    const bool is_full = sync.kind == Call::sync || file->is_folder;
+    const bool is_full = sync.kind == FileChange::Kind::sync || file->is_folder;
     Seq last = 0;
     std::uint64_t shortest = std::numeric_limits<std::uint64_t>::max();
     for (const Pending& each : journal_) {
@@ -98,7 +98,7 @@ Seq FileRecord::journal_forced_by(const Sync& sync) const {
         if (each.change.file != sync.file && each.replaced != sync.file && !each.is_in(sync.file))
             continue;
         if (each.shrinks) shortest = std::min(shortest, each.change.offset);
-        if (is_full || each.change.kind == Call::create || each.change.kind == Call::resize)
+        if (is_full || each.change.kind == FileChange::Kind::create || each.grows || each.shrinks)
             last = each.event;
     }
     const auto inode = inodes_.find(sync.file);

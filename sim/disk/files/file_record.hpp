@@ -82,6 +82,7 @@ class FileRecord {
         std::uint64_t end = 0;    // of the bytes that have changed
         FileTree::Block block{};  // after the change; null if it touched none
         FileNumber replaced = 0;  // by a rename
+        bool grows = false;
         bool shrinks = false;
         bool needs_all_names = false;  // it removes a folder, or moves one to another
         bool is_in_journal = false;    // so only Model::posix can lose it

@@ -27,7 +27,7 @@ std::vector<Case> read_cases() {
         if (line.starts_with("ext4: ") || line.starts_with("xfs: "))
             for (const std::string& state : split_at(value, " | ")) cases.back().real.insert(state);
     }
-    EXPECT_GE(cases.size(), 41U);
+    EXPECT_GE(cases.size(), 42U);
     return cases;
 }
 
