@@ -36,6 +36,10 @@ TEST(FileSync, SavesTheJournalUpToTheLastChangeOfItsFile) {
         "a= b=n1");
 }
 
+TEST(FileSync, OfDataSavesANewSize) {
+    EXPECT_EQ(with_old(1, "resize a 3; fdatasync a").least(), "a=o1_2");
+}
+
 TEST(FileSync, WaitsForATimestampThatFdatasyncHasSkipped) {
     FileSteps steps = with_old(1, "create b; write a 0 1 n; fdatasync a");
     EXPECT_EQ(steps.least(), "a=n1");
