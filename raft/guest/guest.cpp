@@ -30,6 +30,18 @@ std::uint64_t event_id(ReadId id) {
     return id.value * 2 + 1;
 }
 
+// n1's store has lost its snapshot, and the library panics in the same call because it misses
+// entries. The loss is the bug.
+template <class CallOfAdapter>
+auto with_first_failure(const std::optional<ConsensusFailure>& first, CallOfAdapter call) {
+    try {
+        return call();
+    } catch (const ConsensusFailure&) {
+        if (first && first->name == "storage") throw ConsensusFailure(*first);
+        throw;
+    }
+}
+
 }  // namespace
 
 Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder)
@@ -136,7 +148,7 @@ void Guest::boot() {
     const ServerCall call(settings_.self, "start");
     begin_call();
     if (from.snapshot.index != 0) restore({from.snapshot.index}, view_of(from.snapshot.state));
-    server_ = adapter_.start(*harness_, from);
+    server_ = with_first_failure(failure_, [&] { return adapter_.start(*harness_, from); });
     if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
     end_call();
 }
@@ -288,7 +300,7 @@ void Guest::call_step(const Event& event) {
     if (event.kind == WW_MESSAGE) call_.message = event.message;
     observer_.got_event(event.peer, event.claim);
     if (event.vote != Term{}) observer_.got_vote(event.peer, event.vote);
-    adapter_.step(server_, out);
+    with_first_failure(failure_, [&] { adapter_.step(server_, out); });
     end_call();
 }
 

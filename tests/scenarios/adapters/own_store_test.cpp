@@ -46,6 +46,14 @@ TEST(OwnStore, NeedsOnlyOneKnownIdForOneLoss) {
               ended_by_known);
 }
 
+TEST(OwnStore, IsBlamedForItsLossAndNotForThePanicThatFollows) {
+    const auto panics = [](ToyStore& store) {
+        store.recover();
+        if (store.incarnation == 2) throw std::runtime_error("log not found");
+    };
+    EXPECT_EQ(toy_findings(toy_power_loss, {panics, append_lazily}), "storage.lost_entry");
+}
+
 TEST(OwnStore, LosesNothingWithItsProcessButLaterWithThePower) {
     const std::string kill = "wait 250ms\nkill n1\nrestart n1\nwait 50ms\n";
     EXPECT_EQ(toy_findings(kill, {.tick = append_lazily}), "");
