@@ -192,13 +192,18 @@ class SetupDraw {
             draws_["latency"].any_of({network.latency, fast, slow, Times(milliseconds(5))}));
         if (draws_["exponential"].one_in(4))
             set(Setting::network_latency, network.shape, LatencyShape::exponential);
-        const Times slow_disk = swarm_.has_files ? Times{milliseconds(1), milliseconds(8)} : slow;
-        set(Setting::disk_sync, setup_.disk.sync,
-            draws_["sync"].any_of({setup_.disk.sync, fast, slow_disk}));
+        Times sync = draws_["sync"].any_of({setup_.disk.sync, fast, slow});
+        int trips = draws_["timeouts"].any_of({2, 3, 5, 10, 20});
+        // A real store syncs several times for a save. And each save costs real time, so a stuck
+        // cluster must not fit hundreds of them into one timeout.
+        if (swarm_.has_files) {
+            sync = sync == slow ? Times{milliseconds(2), milliseconds(8)} : setup_.disk.sync;
+            trips = std::min(trips, 5);
+        }
+        set(Setting::disk_sync, setup_.disk.sync, sync);
 
         const Duration trip = round_trip(setup_);
-        const Duration election = std::max(
-            two_digits(trip * draws_["timeouts"].any_of({2, 3, 5, 10, 20})), shortest_election());
+        const Duration election = std::max(two_digits(trip * trips), shortest_election());
         raft.election = {election, two_digits(election * draws_["spread"].between(18, 30) / 10)};
         raft.heartbeat = two_digits(election / draws_["heartbeats"].between(3, 6));
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);

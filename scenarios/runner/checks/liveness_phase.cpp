@@ -119,7 +119,7 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
                setup.raft.election.min),
       core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
-      limit_(with_saves_of(cluster, setup), cluster, patience),
+      limit_(setup, cluster, patience),
       clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8), patience) {
     prepare(setup);
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");

@@ -133,7 +133,7 @@ class StoreRound {
     }
 
     std::string power_loss() {
-        return "crash " + name_ + script_.draw().any_of({"", " losing", " any", " any"});
+        return "crash " + name_ + script_.draw().any_of({"", " losing", " any", " tearing"});
     }
 
     void end_process() {

@@ -7,6 +7,7 @@
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "tools/whitewater/campaign/page/feature_meter.hpp"
@@ -112,6 +113,7 @@ Task Runs::task() const {
         if (!is_measured(run)) return task_of(only, task)({0, run.seed, assignment.should_stop});
         Scenario fitted = only.front();
         if (options_.guest) options_.guest->raft().fit(fitted);
+        if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
         scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
                                   judge_for(task.options).traits);
         FeatureMeter features(meter);
