@@ -9,6 +9,7 @@
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/checker/statements.hpp"
+#include "kv/explanation/files/file_story.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "kv/observe/membership.hpp"
 
@@ -181,17 +182,48 @@ bool names_a_message(const std::vector<Step>& steps, sim::Seq event) {
     return false;
 }
 
+void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
+    const auto later = std::find_if(all.begin(), all.end(), [&](const Sentence& each) {
+        return each.events.front() >= added.events.front();
+    });
+    all.insert(later, added);
+}
+
 // A statement that can't say what a correct server does instead is only the place to start.
 void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.cause = decision.seq;
     explanation.is_decision = decision.form.find(" correct ") != std::string::npos;
     const std::string words = words_of(decision);
     explanation.decision = explanation.is_decision ? words : "";
-    std::vector<Sentence>& all = explanation.sentences;
-    const auto later = std::find_if(all.begin(), all.end(), [&](const Sentence& each) {
-        return each.events.front() >= decision.seq;
-    });
-    all.insert(later, {words, events_in(decision)});
+    insert_in_order({words, events_in(decision)}, explanation.sentences);
+}
+
+// The checkers take a store's promises for the disk, so they would say that a vote "had been
+// durable" which was never synced. And Raft's messages don't explain what a store did. The
+// story of the files has the truncations, because it tells them from failed appends.
+Explanation around_failed_store(TraceIndex& index, const sim::Trace& trace) {
+    const raft::Findings no_findings;
+    const linearizability::Verdict no_verdict;
+    std::vector<Step> steps = ExplanationBuilder(index, {no_findings, no_verdict}).build();
+    for (Step& step : steps)
+        std::erase_if(step.claims, [](const Claim& claim) {
+            const auto* event = std::get_if<EventClaim>(&claim);
+            return std::holds_alternative<MessageClaim>(claim) ||
+                   (event != nullptr && has_kind(event->record, TraceKind::truncated));
+        });
+    drop_circumstances(steps, {});
+    return confirmed_steps(steps, trace, 0);
+}
+
+// We can't read a store's format, so a loss is only the place to start.
+Explanation with_files(Explanation explanation, const sim::Trace& trace) {
+    const FileStory story = file_story(trace);
+    for (const Sentence& each : sentences_of(story, trace))
+        insert_in_order(each, explanation.sentences);
+    explanation = in_words_of_the_raft(std::move(explanation), trace);
+    if (!explanation.is_decision && !story.losses.empty())
+        explanation.cause = story.losses.front().events.front();
+    return explanation;
 }
 
 }  // namespace
@@ -202,6 +234,8 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
 
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
+    if (index.finding() != nullptr && index.finding()->name == "storage")
+        return with_files(around_failed_store(index, trace), trace);
     std::vector<Step> steps = ExplanationBuilder(index, detected).build();
     const raft::Violation* grave = first_grave(detected.findings);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
@@ -219,7 +253,7 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
         }
         insert_decision(*decision, explanation);
     }
-    return in_words_of_the_raft(std::move(explanation), trace);
+    return with_files(std::move(explanation), trace);
 }
 
 }  // namespace whitewater::kv

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/files/file_words.hpp"
 #include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {
@@ -16,6 +17,8 @@ constexpr std::size_t max_lines = 8;
 
 // The other events have texts of their own.
 bool may_have_lines(const Record& event) {
+    if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
+    if (event.kind == sim::Kind::file_error) return is_file_sync(event);
     return is_node(event.node) && event.kind != sim::Kind::send &&
            event.kind != static_cast<sim::Kind>(TraceKind::configured);
 }

@@ -33,6 +33,8 @@ constexpr std::pair<CrashStyle, const char*> crash_forms[] = {
     {CrashStyle::garbling,
      "{nodes} crashed, and a sector that was being written may hold garbage."},
     {CrashStyle::tearing, "{nodes} crashed, and {its} unsynced writes may be lost or torn."},
+    {CrashStyle::killed, "{nodes} went down without a power loss, so {its} writes remained."},
+    {CrashStyle::stopped, "{nodes} shut down."},
 };
 
 // filled_in() says what the names in braces mean in the next three tables.
@@ -133,6 +135,8 @@ std::string lease_sentence(const Record& record) {
 const char* meaning_of(const FaultRow& fault) {
     constexpr std::pair<std::string_view, const char*> meanings[] = {
         {"crash_at", "The crash had to wait for that action"},
+        {"kill_at", "The kill had to wait for that action"},
+        {"stop", "The shutdown began"},
         {"wipe", "The disk lost everything"},
         {"backup", "The disk was copied"},
         {"restore", "The disk lost everything since its backup"},

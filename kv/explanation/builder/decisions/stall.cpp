@@ -24,7 +24,7 @@ Seq last_interference(const Inquiry& run) {
         if (event.kind != Kind::fault_on) continue;
         const FaultRow& fault = sim::row_of(event);
         const bool hinders = std::holds_alternative<MachineFault>(fault.what)
-                                 ? fault.verb != "crash"
+                                 ? !run.index().begins<Crash>(event.seq)
                                  : fault.verb == "damage";
         if (hinders && (fault.course == lasts || fault.course == awaits_io))
             hindrances.insert(event.a);

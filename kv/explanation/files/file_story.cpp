@@ -1,0 +1,225 @@
+// Lists all calls of the server, and keeps those near a loss, an error, and the failure.
+#include "kv/explanation/files/file_story.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+#include <tuple>
+
+#include "kv/explanation/builder/parts.hpp"
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/files/file_words.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+class FileHistory {
+  public:
+    FileHistory(const sim::Trace& trace, std::span<const Record> events, NodeId server)
+        : trace_(trace), server_(server) {
+        for (const Record& each : events)
+            if (each.node == server) note_fate(each);
+        if (!has_files_) return;
+        for (const Record& each : events)
+            if (each.node == server) add(each);
+    }
+
+    // Returns true if the store has promised nothing since a crash or an error.
+    bool is_recovering() const { return std::max(crash_, error_) > promise_; }
+
+    FileStory story() const {
+        FileStory story{server_, {}, losses()};
+        std::set<std::size_t> shown;
+        const auto show = [&](Seq event, std::size_t before, std::size_t after) {
+            std::size_t end = 0;
+            while (end < rows_.size() && rows_[end].event <= event) ++end;
+            for (std::size_t i = end - std::min(end, before + 1); end > 0 && i < end + after; ++i)
+                if (i < rows_.size()) shown.insert(i);
+        };
+        show(trace_.records.size(), 3, 0);
+        show(crash_, 6, 1);
+        show(error_, 3, 3);
+        show(truncation_, 0, 1);
+        if (crash_ == 0 && error_ == 0) show(trace_.records.size(), 8, 0);
+        for (const Sentence& loss : story.losses) {
+            show(loss.events[0], 0, 0);
+            show(loss.events[1], 0, 1);
+        }
+        for (const std::size_t i : shown) {
+            story.rows.push_back(rows_[i]);
+            story.rows.back().follows_gap = story.rows.size() > 1 && !shown.contains(i - 1);
+        }
+        return story;
+    }
+
+  private:
+    void note_fate(const Record& event) {
+        has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
+        if (event.kind == Kind::crash) crash_ = event.seq;
+        if (event.kind == Kind::file_call && is_file_sync(event)) fates_[event.seq] = "unfinished";
+        if (event.kind == Kind::file_synced) fates_.erase(event.cause);
+        if (event.kind == Kind::file_error) {
+            error_ = is_file_sync(event) ? event.cause : event.seq;
+            fates_[error_] = "failed";
+        }
+        if (event.kind != Kind::file_lost || event.a == 0 || event.a >= event.seq) return;
+        fates_[event.a] = file_fate_word(event);
+        if (!lost_.empty() && lost_.back().cause != event.cause) lost_.clear();
+        lost_.push_back(event);
+    }
+
+    void add(const Record& event) {
+        if (event.kind == Kind::file_call ||
+            (event.kind == Kind::file_error && !is_file_sync(event)))
+            add_call(event);
+        if (has_kind(event, TraceKind::recovered)) last_promised_ = event.a;
+        if (has_kind(event, TraceKind::truncated)) add_truncation(event);
+        if (has_kind(event, TraceKind::persisting)) add_promise(event);
+        if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
+        if (event.kind != Kind::crash) return;
+        const CrashStyle style{event.label};
+        const char* end = style == CrashStyle::stopped ? "shut down" : "ended without a power loss";
+        rows_.push_back({event.seq, is_power_loss(style) ? "lost power" : end});
+    }
+
+    void add_call(const Record& call) {
+        const auto known = fates_.find(call.seq);
+        const std::string fate = known == fates_.end() ? "" : known->second;
+        const std::string_view path = trace_.text_of(call.seq);
+        const bool is_write =
+            call.kind == Kind::file_call && FileChange::Kind{call.label} == FileChange::Kind::write;
+        if (is_write && !rows_.empty() && rows_.back().event == writes_.first &&
+            rows_.back().fate == fate && trace_.text_of(writes_.first) == path) {
+            writes_.bytes += call.b;
+            rows_.back().words = fmt::format("wrote {} bytes to '{}' in {} calls", writes_.bytes,
+                                             printable(path), ++writes_.count);
+            return;
+        }
+        if (is_write) writes_ = {call.seq, 1, call.b};
+        rows_.push_back({call.seq, file_call_words(call, path), fate});
+    }
+
+    void add_once(Seq event, const std::string& words) {
+        if (rows_.empty() || rows_.back().words != words) rows_.push_back({event, words});
+    }
+
+    // The trace takes back the entries of a failed append as a truncation.
+    void add_truncation(const Record& cut) {
+        if (cut.a > last_promised_) {
+            has_failed_ = true;
+            return add_once(cut.seq, fmt::format("failed to append entry {}", cut.a));
+        }
+        add_once(cut.seq, fmt::format("began to remove the entries from {} on", cut.a));
+        last_promised_ = cut.a - 1;
+        truncation_ = cut.seq;
+    }
+
+    // After a failed append, the trace repeats the old state, which is no new promise.
+    void add_promise(const Record& state) {
+        std::vector<std::string> parts{fmt::format("term {}", state.term)};
+        if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
+        if (state.a != 0) parts.push_back(fmt::format("its log up to entry {}", state.a));
+        const std::string words = "promised " + joined(parts);
+        last_promised_ = state.a;
+        if (std::exchange(has_failed_, false)) return;
+        add_once(state.seq, words);
+        promise_ = state.seq;
+    }
+
+    // hashicorp/raft creates and removes `permTest` at each start. Losing both changes nothing.
+    bool is_of_scratch_file(const Record& loss) const {
+        const auto first = [&](FileChange::Kind kind) {
+            return std::find_if(lost_.begin(), lost_.end(), [&](const Record& each) {
+                return FileChange::Kind{each.label} == kind &&
+                       trace_.text_of(each.seq) == trace_.text_of(loss.seq);
+            });
+        };
+        const auto removal = first(FileChange::Kind::unlink);
+        return removal != lost_.end() && first(FileChange::Kind::create) < removal;
+    }
+
+    // A store without syncs loses hundreds of writes to one file. The oldest one stands for all.
+    std::vector<Sentence> losses() const {
+        constexpr std::size_t most = 3;
+        std::vector<Sentence> all;
+        std::set<std::tuple<std::string_view, std::uint8_t, std::uint64_t>> kinds;
+        for (const Record& loss : lost_)
+            if (all.size() < most &&
+                kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
+                !is_of_scratch_file(loss))
+                all.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
+        if (const std::size_t others = lost_.size() - all.size(); others > 0 && !all.empty())
+            all.back().text +=
+                fmt::format(" It also hit {} other {}.", others, plural("change", others));
+        return all;
+    }
+
+    struct Writes {
+        Seq first = 0;
+        std::uint64_t count = 0;
+        std::uint64_t bytes = 0;
+    };
+
+    const sim::Trace& trace_;
+    NodeId server_;
+    bool has_files_ = false;
+    bool has_failed_ = false;           // an append, since the latest promise
+    std::map<Seq, const char*> fates_;  // by call
+    std::vector<FileStory::Row> rows_;
+    // Each of these is the latest one.
+    std::vector<Record> lost_;
+    Writes writes_;
+    std::uint64_t last_promised_ = 0;  // an index
+    Seq truncation_ = 0;
+    Seq promise_ = 0;
+    Seq crash_ = 0;
+    Seq error_ = 0;
+};
+
+}  // namespace
+
+FileStory file_story(const sim::Trace& trace) {
+    if (trace.findings.empty()) return {};
+    const sim::TraceFinding& finding = trace.findings.front();
+    const auto is_among = [&](std::initializer_list<std::string_view> names) {
+        return std::find(names.begin(), names.end(), finding.name) != names.end();
+    };
+    if (!is_among({"storage", "durable_state_recovered", "monotonic_term", "persisted_before_sent",
+                   "exit", "crash", "assertion", "failure", "exception", "hang", "start"}))
+        return {};
+    std::span<const Record> events(trace.records);
+    if (finding.event != 0 && finding.event < events.size())
+        events = events.first(static_cast<std::size_t>(finding.event));
+    while (!events.empty() && (events.back().time > finding.at || !is_node(events.back().node)))
+        events = events.first(events.size() - 1);
+    if (events.empty()) return {};
+    const FileHistory history(trace, events,
+                              finding.servers.empty() ? events.back().node : finding.servers[0]);
+    return finding.name == "storage" || history.is_recovering() ? history.story() : FileStory{};
+}
+
+// A sentence ends with a crash, so that the losses come before the restart.
+std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace) {
+    std::vector<Sentence> all;
+    bool is_open = false;
+    for (const FileStory::Row& row : story.rows) {
+        const Kind kind = trace.records[row.event - 1].kind;
+        if (kind == Kind::boot && &row == &story.rows.back()) break;  // the finding says so
+        if (std::exchange(is_open, kind != Kind::crash) && !row.follows_gap)
+            all.back().text.back() = ';';
+        else
+            all.push_back({name_of(story.server), {}});
+        all.back().text += " " + row.words + (row.fate.empty() ? "." : " (" + row.fate + ").");
+        all.back().events.push_back(row.event);
+    }
+    for (const Sentence& loss : story.losses)
+        all.push_back({fmt::format("On {}: {}", name_of(story.server), loss.text), loss.events});
+    return all;
+}
+
+}  // namespace whitewater::kv

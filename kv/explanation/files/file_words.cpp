@@ -1,0 +1,123 @@
+// Has the forms for each kind of call and each fate, and finds the sync that a change lacked.
+#include "kv/explanation/files/file_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+constexpr std::string_view rename_arrow = " -> ";
+
+// In the order of FileChange::Kind. The last rows of both tables are for damaged traces.
+struct FileCallForms {
+    const char* noun;
+    const char* active;
+    const char* passive = "'{path}' was changed";
+};
+constexpr auto file_call_forms = std::to_array<FileCallForms>({
+    {"creation of", "created '{path}'", "'{path}' was created"},
+    {"creation of", "created the folder '{path}'", "'{path}' was created"},
+    {"link of", "linked a file as '{path}'", "A file was linked as '{path}'"},
+    {"removal of", "removed '{path}'", "'{path}' was removed"},
+    {"rename of", "renamed '{path}' to '{to}'", "'{path}' was renamed to '{to}'"},
+    {"write to", "wrote {bytes} to '{path}' at offset {a}", "'{path}' got {bytes} at offset {a}"},
+    {"resize of", "set the size of '{path}' to {a}", "The size of '{path}' was set to {a}"},
+    {"fsync of", "called fsync on '{path}'"},
+    {"fdatasync of", "called fdatasync on '{path}'"},
+    {"read of", "read '{path}'"},
+    {"use of", "used '{path}'"},
+});
+
+// In the order of sim::FileFate.
+struct FileFateForms {
+    const char* word;
+    const char* sentence;
+};
+constexpr auto file_fate_forms = std::to_array<FileFateForms>({
+    {"lost", "The power loss undid that."},
+    {"torn", "The power loss left only a part of that change."},
+    {"zeroed", "The power loss left the file longer, but with zeros in place of the data."},
+    {"lost",
+     "After a failed sync, data stays readable, but later syncs skip it. "
+     "So the power loss took it."},
+    {"lost under POSIX", "The power loss undid that in a way that only POSIX allows."},
+    {"damaged", "The power loss damaged that."},
+});
+
+template <class Table>
+const auto& row_or_last(const Table& table, std::uint64_t index) {
+    return index < table.size() ? table[static_cast<std::size_t>(index)] : table.back();
+}
+
+// Returns the paths before and after the call.
+std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
+                                                       std::string_view text) {
+    const std::size_t arrow = text.find(rename_arrow);
+    if (FileChange::Kind{call.label} != FileChange::Kind::rename || arrow == std::string_view::npos)
+        return {text, text};
+    return {text.substr(0, arrow), text.substr(arrow + rename_arrow.size())};
+}
+
+std::string with_call(const char* form, const sim::Record& call, std::string_view text) {
+    const auto paths = paths_in(call, text);
+    return fmt::format(fmt::runtime(form), fmt::arg("path", printable(paths.first)),
+                       fmt::arg("to", printable(paths.second)), fmt::arg("a", call.a),
+                       fmt::arg("bytes", fmt::format("{} {}", call.b, plural("byte", call.b))));
+}
+
+// Returns what became of the first sync after the call that should have saved it. A store may write
+// `a`, rename it to `b`, and sync `b`, so this follows the renames.
+std::string lacking_sync(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
+    const bool is_of_name = FileChange::Kind{call.label} <= FileChange::Kind::rename;
+    std::string path(paths_in(call, trace.text_of(call.seq)).second);
+    if (const std::size_t slash = path.rfind('/'); is_of_name)
+        path = slash == std::string::npos ? "." : path.substr(0, slash);
+    const char* const what = is_of_name ? "its folder" : "the file";
+    sim::Seq sync = 0;
+    for (sim::Seq seq = call.seq + 1; seq < loss; ++seq) {
+        const sim::Record& each = trace.records[seq - 1];
+        if (sync != 0 && each.cause == sync && each.kind == sim::Kind::file_error)
+            return fmt::format("the sync of {} failed", what);
+        if (sync != 0 && each.cause == sync && each.kind == sim::Kind::file_synced)
+            return "no sync made that durable";
+        if (sync != 0 || each.node != call.node || each.kind != sim::Kind::file_call) continue;
+        const auto [from, to] = paths_in(each, trace.text_of(seq));
+        if (is_file_sync(each) && from == path) sync = seq;
+        if ((path + '/').starts_with(std::string(from) + '/')) path.replace(0, from.size(), to);
+    }
+    return sync == 0 ? fmt::format("{} was never synced after that", what)
+                     : fmt::format("the sync of {} had not finished", what);
+}
+
+}  // namespace
+
+const char* file_call_noun(const sim::Record& event) {
+    return row_or_last(file_call_forms, event.label).noun;
+}
+
+std::string file_call_words(const sim::Record& call, std::string_view path) {
+    if (call.kind == sim::Kind::file_error)
+        return fmt::format("tried a {} '{}'", file_call_noun(call), printable(path));
+    return with_call(row_or_last(file_call_forms, call.label).active, call, path);
+}
+
+const char* file_fate_word(const sim::Record& loss) {
+    return row_or_last(file_fate_forms, loss.b).word;
+}
+
+std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss) {
+    const sim::Record& call = trace.records[loss.a - 1];
+    const char* const form = row_or_last(file_call_forms, call.label).passive;
+    return fmt::format("{}, but {}. {}", with_call(form, call, trace.text_of(call.seq)),
+                       lacking_sync(trace, call, loss.seq),
+                       row_or_last(file_fate_forms, loss.b).sentence);
+}
+
+}  // namespace whitewater::kv

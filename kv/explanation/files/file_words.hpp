@@ -1,0 +1,30 @@
+// The words for the events of a server's own files.
+#pragma once
+
+#include <string>
+
+#include "sim/base/disk/file_change.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::kv {
+
+// Returns true if the event begins or ends a sync. REQUIRES: it is about own files.
+inline bool is_file_sync(const sim::Record& event) {
+    const FileChange::Kind kind{event.label};
+    return kind == FileChange::Kind::sync || kind == FileChange::Kind::sync_data;
+}
+
+// Returns "rename of", to be followed by the event's text.
+const char* file_call_noun(const sim::Record& event);
+
+// Returns "wrote 14 bytes to 'log' at offset 0", for a file_call or the file_error in its place.
+std::string file_call_words(const sim::Record& call, std::string_view path);
+
+// Returns "torn" for a file_lost.
+const char* file_fate_word(const sim::Record& loss);
+
+// Says which change a file_lost is about, why that wasn't durable, and what is left of it.
+// REQUIRES: its call is an earlier event.
+std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss);
+
+}  // namespace whitewater::kv
