@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "kv/command.hpp"
+#include "kv/explanation/files/file_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "sim/fault.hpp"
@@ -24,6 +25,7 @@ What what_is(const sim::Record& record) {
             Kind::sync_begun, Kind::sync_done, Kind::fault_on, Kind::fault_off, recovered,
             truncated, snapshot_loaded, match_advanced, leased, replaced, stalled, unreported,
             invoke, requested);
+        set(What::other, Kind::file_call, Kind::file_synced, Kind::file_error);
         set(What::changes_role, role_changed);
         set(What::changes_term, term_changed);
         set(What::changes_members, configured);
@@ -118,11 +120,15 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
     } else if (record.kind == Kind::sync_begun) {
         s.is_dirty.at(record.label) = false;
         if (s.syncs++ == 0) s.sync_began = now_;
-    } else if (record.kind == Kind::sync_done) {
+    } else if (record.kind == Kind::file_call) {
+        // A store may need several syncs in a row for one change.
+        if (kv::is_file_sync(record) && s.syncs++ == 0 && s.synced < now_) s.sync_began = now_;
+    } else if (record.kind == Kind::sync_done || record.kind == Kind::file_synced) {
         --s.syncs;
         s.synced = now_;
         if (now_ - s.sync_began > raft.heartbeat / 2) s.slow_sync_ended = now_;
     } else {
+        if (record.kind == Kind::file_error && kv::is_file_sync(record)) --s.syncs;
         s.disturbed = std::max(s.disturbed, now_);
     }
     if (record.kind == Kind::pause || record.kind == Kind::resume)
