@@ -8,6 +8,7 @@
 #include <set>
 
 #include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -81,9 +82,16 @@ bool is_alike(const Group<Exemption>& a, const Group<Exemption>& b) {
 bool Tally::add(const RunResult& result, std::size_t scenario) {
     const RunId run{result.seed, scenario};
     if (runs++ == 0) warnings = result.warnings;
-    std::erase_if(warnings, [&result](const std::string& warning) {
-        return std::count(result.warnings.begin(), result.warnings.end(), warning) == 0;
+    const auto is_of_adapter = [](const std::string& each) {
+        return each.starts_with(adapter_says);
+    };
+    std::erase_if(warnings, [&](const std::string& warning) {
+        return !is_of_adapter(warning) &&
+               std::count(result.warnings.begin(), result.warnings.end(), warning) == 0;
     });
+    for (const std::string& each : result.warnings)
+        if (is_of_adapter(each) && std::none_of(warnings.begin(), warnings.end(), is_of_adapter))
+            warnings.push_back(each);
     std::set<std::string> counted;
     for (const Exemption& each : result.exemptions)
         if (counted.insert(each.id + each.under).second)

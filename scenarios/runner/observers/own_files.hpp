@@ -6,6 +6,10 @@
 
 namespace whitewater::scenarios {
 
+// Begins each warning of an adapter. Unlike one about a scenario, it matters if a single run has
+// it.
+inline constexpr const char* adapter_says = "the adapter says: ";
+
 // Adds the warnings and halts of the servers, and lets the judge know which findings follow a loss
 // that only POSIX allows.
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);

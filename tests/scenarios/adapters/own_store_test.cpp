@@ -235,7 +235,7 @@ TEST(OwnStore, HasOneRealFolderAtATimeAndNoneAfterTheRun) {
     const RunResult result = ToyStore::run(toy_power_loss, {start, &ToyStore::append});
     ASSERT_EQ(folders.size(), 2U);
     EXPECT_FALSE(exists(folders.back()));
-    EXPECT_EQ(result.warnings, std::vector<std::string>{"careful"});
+    EXPECT_EQ(result.warnings, std::vector<std::string>{"the adapter says: careful"});
 }
 
 TEST(EndOfAProcess, KeepsAllWritesOfOurOwnRaft) {

@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/observers/own_files.hpp"
 #include "scenarios/runner/report.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -264,7 +266,10 @@ class Runner {
                       name(), to_text(seeds()), plan_.raft_title.empty() ? "" : "  ",
                       plan_.raft_title, tally().passed, tally().failed, ended_runs(tally()));
             for (const std::string& warning : tally().warnings)
-                print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
+                if (warning.starts_with(scenarios::adapter_says))
+                    print_out("  warning: {}\n", printable(warning));
+                else
+                    print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
         } else if (is_inconclusive(last)) {
             print_out("skipped  {}  seed {}: {}\n", name(), last.seed,
                       last.findings.front().sentence);
@@ -273,7 +278,8 @@ class Runner {
             if (prints_details())
                 print_wrapped(details(to_print(last)));
             else if (!options_.quiet)
-                for (const std::string& each : last.warnings) print_out("  warning: {}\n", each);
+                for (const std::string& each : last.warnings)
+                    print_out("  warning: {}\n", printable(each));
             explain(last.seed);
         }
     }

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include "scenarios/judge/substance.hpp"
+#include "scenarios/runner/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -80,10 +81,14 @@ std::string Summary::line_of(const Problem& problem) const {
 
 Words Summary::warnings() const {
     Words all;
+    bool has_adapters = false;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)
-            all.push_back(
-                fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
+            if (!warning.starts_with(scenarios::adapter_says))
+                all.push_back(
+                    fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
+            else if (!std::exchange(has_adapters, true))
+                all.push_back("warning: " + warning);
     return all;
 }
 
