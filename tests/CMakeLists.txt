@@ -132,6 +132,8 @@ foreach(part Folder Debugger Sanitizers)
   whitewater_script(failure/${part} tools
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
+whitewater_script(failure/files tools
+  COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/reports tools
   COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
 whitewater_script(failure/reports_of_libraft guests TIER ci

@@ -39,6 +39,7 @@ constexpr auto ingredient_rows = [] {
         {"lost_disk", feature, "a lost disk"},
         {"rotten_file", feature, "a rotten file"},
         {"damaged_message", feature, "a damaged message"},
+        {"lost_file_change", circumstance, "a power loss that takes unsynced changes"},
         {"crash_during_save", circumstance, "a crash during a save"},
         {"restart", circumstance, "a restart", "crash_during_save"},
         {"disk_error", circumstance, "an error of a disk"},

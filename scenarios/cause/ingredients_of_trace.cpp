@@ -52,6 +52,7 @@ class IngredientReader {
         if (is_client(now.node) || is_client(now.peer)) return;
         if (now.kind == deliver) read_message(now);
         if (now.kind == drop) note("lost_message");
+        if (now.kind == file_lost) note("lost_file_change");
         if (now.kind == boot && ++servers_[now.node].starts > 1) note("restart");
         if (now.kind == crash) {
             Server& server = servers_[now.node];
@@ -125,6 +126,7 @@ class IngredientReader {
         const Server& server = servers_[blamed];
         if (server.starts > 1) note("by_restarted");
         if (server.has_received_snapshot) note("by_receiver_of_snapshot");
+        if (first_.name == "storage") return;  // a store knows nothing of roles and messages
         note(server.role == raft::Role::leader ? "by_leader" : "by_other");
         note(server.term < last_term_led_ ? "in_old_term" : "in_latest_term");
         for (sim::Seq seq = first_.event; seq != 0; seq = event(seq).cause) {

@@ -34,10 +34,12 @@ constexpr CommonName common_name_rows[] = {
      "all faults were healed, but the cluster had no leader in time"},
     {"failed start", "recovery.refused_files start", "a server could not start"},
     {"stall", "recovery", "the cluster or a server made no progress, although it could have"},
-    {"timeout", "await elect limit", "the scenario waited for something that didn't come in time"},
+    {"timeout", "await elect limit stop",
+     "the scenario waited for something that didn't come in time"},
     {"crash", "crash exit assertion failure exception invariant",
      "the code under test panicked, failed an assertion, exited, or reported a fatal error"},
     {"hang", "hang", "a call into the code under test didn't return"},
+    {"broken store", "storage", "a server's own storage code broke a promise, or stopped working"},
     // Hazards
     {"unsaved vote", "persisted_before_sent.vote", "a server sent a vote that wasn't on its disk"},
     {"false acknowledgement", "persisted_before_sent.other_entries",
@@ -62,6 +64,8 @@ constexpr CommonName common_name_rows[] = {
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
     // Others
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
+    {"unobserved files", "adapter.unobservable_call adapter.unobserved_change",
+     "a server used its files in a way that Whitewater can't follow"},
     {"invalid output", "adapter", "the Raft or its adapter broke a rule of whitewater.h"},
     {"failed expectation", "expect always never outcome must property",
      "something that the scenario or the test demands wasn't so"},

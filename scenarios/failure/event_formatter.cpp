@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "kv/explanation/files/file_words.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
@@ -83,6 +84,11 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
 
 const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
     const EventPhrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
+    if (phrase != nullptr && (phrase->kind == "crash" || phrase->kind.starts_with("file_"))) {
+        const std::string_view label = word_in(names_.of(record.kind).label.words, record.label);
+        if (const auto* variant = phrase_for(fmt::format("{} {}", phrase->kind, label)))
+            return variant;
+    }
     if (phrase == nullptr || phrase->kind != "apply") return phrase;
     const EventPhrase* const skip = phrase_for_skip(value("label", record).text);
     return skip == nullptr ? phrase : skip;
@@ -168,6 +174,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
         const Time end{static_cast<std::int64_t>(record.b)};
         return {end == Time::never() ? "without an end" : "until " + to_text(end), record.b == 0};
     }
+    if (placeholder == "call") return {kv::file_call_noun(record)};
+    if (placeholder == "synced") return {printable(trace_.text_of(record.cause))};
     if (placeholder == "op") return operation(record, Naming::with_client);
     if (placeholder == "message")
         return {(is_unknown_message(record) ? "message" : value("label", record).text) +

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "kv/explanation/files/file_story.hpp"
 #include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/files.hpp"
@@ -61,10 +62,10 @@ class ReportText {
     }
 
     std::string text() const {
-        const std::string top = title() + harm() + stop() +
+        const std::string top = title() + harm() + stop() + files() +
                                 section("The wrong decision", decision_paragraph(run_)) + rule() +
                                 section("The scenario", scenario()) + logs();
-        std::string diagram = report_diagram(run_);
+        std::string diagram = is_of_store() ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
                                 section("To repeat it", commands()) + origin();
@@ -77,6 +78,9 @@ class ReportText {
 
   private:
     const Finding& worst() const { return *leading_.front(); }
+
+    // Then the messages and the logs of other servers would only distract.
+    bool is_of_store() const { return worst().name == "storage"; }
 
     // The ID of the folder
     const std::string& id() const {
@@ -111,10 +115,28 @@ class ReportText {
     }
 
     std::string stop() const {
+        if (is_of_store()) return {};
         std::string lines = stack_excerpt(run_);
         if (has_stopped_itself(run_) && !run_.calls.empty())
             lines += "The last call:\n" + last_call_text(run_);
         return lines.empty() ? "" : "\n" + fenced("text", lines, largest_block);
+    }
+
+    std::string files() const {
+        const kv::FileStory story = kv::file_story(run_.trace);
+        std::vector<std::string> paragraphs;
+        for (const kv::Sentence& loss : story.losses) paragraphs.push_back(prose(loss.text) + "\n");
+        std::string rows;
+        for (const kv::FileStory::Row& row : story.rows)
+            rows += fmt::format("{}event {}: {} {}{}\n", row.follows_gap ? "...\n" : "", row.event,
+                                name_of(story.server), row.words,
+                                row.fate.empty() ? "" : "   <== " + row.fate);
+        if (!rows.empty()) paragraphs.push_back(fenced("text", rows, largest_block));
+        if (!context_.found_files.empty())
+            paragraphs.push_back(
+                fmt::format("The files as found at the last restart are in `{}`.\n",
+                            fmt::join(context_.found_files, "`, `")));
+        return section("The files", fmt::format("{}", fmt::join(paragraphs, "\n")));
     }
 
     // Returns the finding that a check reported at the wrong decision, or null.
@@ -142,6 +164,7 @@ class ReportText {
     }
 
     std::string logs() const {
+        if (is_of_store()) return {};
         const sim::Seq end = run_.trace.records.size();
         const Finding* const broken = finding_of_decision();
         const auto& entries =

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/failure/recorded_run.hpp"
 
@@ -19,6 +20,7 @@ struct ReportContext {
     std::string harm_id{};    // of the harm that a search found in this run; may be empty
     // If not empty, the folder is that of this broken rule, and the run is the one in its harm/.
     std::string rule_id{};
+    std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"
 };
 
 // Returns the report in GitHub's Markdown. Keys, values, and the Raft's own words stay text.

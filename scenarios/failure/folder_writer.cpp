@@ -3,10 +3,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
@@ -16,6 +18,8 @@
 namespace whitewater::scenarios {
 
 namespace {
+
+constexpr const char* found_files = "files";  // with a folder for each server
 
 std::string bare_command(const Finder& finder, const std::string& file, std::uint64_t seed) {
     if (finder.needs_test) return finder.test_command;
@@ -71,6 +75,7 @@ void remove_earlier_failure(const FailureFolder& folder) {
         std::filesystem::remove(folder.file(name), may_be_missing);
         std::filesystem::remove(inner.file(name), may_be_missing);
     }
+    remove_found_files(inner.file(found_files));
     std::filesystem::remove(folder.file(harm_note), may_be_missing);
     for (const char* name : {scenario, verdict, reproduce})
         std::filesystem::remove(inner.file(name), may_be_missing);
@@ -207,6 +212,12 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const cha
             (!html.empty() && !write(folder.file(page), html)))
             return false;
     }
+    remove_found_files(folder.file(found_files));
+    if (std::any_of(run.trace.records.begin(), run.trace.records.end(),
+                    [](const sim::Record& each) { return each.kind == sim::Kind::file_call; })) {
+        FoundFiles files(folder.file(found_files), run.result.findings.front());
+        repeat(run.scenario, files);
+    }
     return run.calls.empty() || write(folder.file(calls), call_list(run));
 }
 
@@ -223,6 +234,12 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
     if (finder_.needs_test) context.scenario_file.clear();
+    const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
+    for (NodeId id{1}; is_node(id); ++id.value)
+        if (const std::string name = fmt::format("{}/{}", found_files, name_of(id));
+            folder.has(name))
+            context.found_files.push_back(
+                context.rule_id.empty() ? name : fmt::format("{}/{}", failure_files::harm, name));
     return failure_report(run, context);
 }
 

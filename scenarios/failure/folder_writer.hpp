@@ -14,6 +14,8 @@
 
 namespace whitewater::scenarios {
 
+class FoundFiles;
+
 // The program that found the failure, as far as the folder remembers it.
 struct Finder {
     SavedOptions options;  // without the settings that the scenario has
@@ -54,6 +56,8 @@ class FolderWriter {
     // Fills in the trace and the calls. Returns the trace as a binary file, or nothing if the first
     // event ended the process.
     virtual Bytes record(RecordedRun& run) = 0;
+    // Runs the scenario once more, with the options of FoundFiles::watching().
+    virtual void repeat(const Scenario& /*scenario*/, FoundFiles& /*files*/) {}
     // Returns the page that replays a run; empty if this program has none.
     virtual std::string page_of(const Bytes& /*trace*/, const RunResult& /*result*/,
                                 const std::string& /*command*/) {

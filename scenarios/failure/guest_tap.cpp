@@ -159,12 +159,32 @@ void pass_on(ww_harness* tapped, Arguments... arguments) {
 }
 
 void tap_files(ww_harness& harness) {
-    harness.change_file = pass_on<&ww_harness::change_file>;
-    harness.recovered = pass_on<&ww_harness::recovered>;
-    harness.intend = pass_on<&ww_harness::intend>;
-    harness.settle = pass_on<&ww_harness::settle>;
+    using enum CallPart::Kind;
+    harness.change_file = [](ww_harness* h, const ww_file_change* made) {
+        h = tell_action(h, change, file_words(raft::guest::complete(*made)));
+        h->change_file(h, made);
+    };
+    harness.recovered = [](ww_harness* h, const ww_save* found) {
+        ww_save state = raft::guest::complete(*found);
+        if (state.entry_count == 0) state.first_index = 0;  // that is no truncation
+        h = tell_action(h, change, store_words("recover", state));
+        h->recovered(h, found);
+    };
+    harness.intend = [](ww_harness* h, const ww_save* save) {
+        h = tell_action(h, change, store_words("intend change", raft::guest::complete(*save)));
+        h->intend(h, save);
+    };
+    harness.settle = [](ww_harness* h, std::uint64_t id, const char* error) {
+        h = tell_action(h, change,
+                        error == nullptr ? fmt::format("promise change {}", id)
+                                         : fmt::format("give up change {}: {}", id, error));
+        h->settle(h, id, error);
+    };
+    harness.halt = [](ww_harness* h, const char* reason) {
+        h = tell_action(h, change, fmt::format("halt: {}", reason == nullptr ? "" : reason));
+        h->halt(h, reason);
+    };
     harness.loaded = pass_on<&ww_harness::loaded>;
-    harness.halt = pass_on<&ww_harness::halt>;
     harness.unobservable = pass_on<&ww_harness::unobservable>;
     harness.warn = pass_on<&ww_harness::warn>;
 }

@@ -68,6 +68,18 @@ std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_ke
     return text;
 }
 
+// Returns all but the term and the vote. Each part begins with a comma.
+std::string stored_words(const ww_save& save) {
+    std::string text;
+    if (save.compact_index != 0)
+        text += fmt::format(", compact up to entry {}", save.compact_index);
+    text += snapshot_and_keys(save.snapshot, {save.keys, save.key_count});
+    if (save.first_index == 0) return text;
+    if (save.entry_count == 0)
+        return text + fmt::format(", truncate from entry {}", save.first_index);
+    return text + ", " + log_words(save.first_index, {save.entries, save.entry_count});
+}
+
 std::string member_words(std::span<const ww_member> members) {
     const bool is_joint = std::any_of(members.begin(), members.end(),
                                       [](const ww_member& each) { return each.voter > 1; });
@@ -117,6 +129,12 @@ std::string command_words(const ww_bytes& command) {
 }
 
 std::string start_words(const ww_start& from) {
+    if (from.folder != nullptr && *from.folder != '\0') {
+        std::string text = "starts with members" + member_words({from.members, from.member_count});
+        for (const ww_file& each : std::span(from.files, from.file_count))
+            text += fmt::format(", {} as file {}", each.path, each.number);
+        return text;
+    }
     return fmt::format(
         "starts with members{}; on disk: {}{}, {}", member_words({from.members, from.member_count}),
         term_and_vote(from.term, from.voted_for),
@@ -133,6 +151,10 @@ std::string event_words(const ww_event& event) {
             return fmt::format("receives from n{}: ", event.peer);
         case WW_SAVED:
             return fmt::format("save {} is on disk", event.id);
+        case WW_FILE_SYNCED:
+            return fmt::format("sync {} has {}", event.id, event.peer == 0 ? "finished" : "failed");
+        case WW_SHUT_DOWN:
+            return "is asked to shut down";
         case WW_PROPOSE:
             return fmt::format("request {}: propose {}", event.id, command_words(event.data));
         case WW_READ:
@@ -174,15 +196,36 @@ std::string sent_words(const ww_message& message) {
 }
 
 std::string save_words(const ww_save& save) {
-    std::string text = save.id == 0 ? "save and wait: " : fmt::format("begin save {}: ", save.id);
-    text += term_and_vote(save.term, save.voted_for);
-    if (save.compact_index != 0)
-        text += fmt::format(", compact up to entry {}", save.compact_index);
-    text += snapshot_and_keys(save.snapshot, {save.keys, save.key_count});
-    if (save.first_index == 0) return text;
-    if (save.entry_count == 0)
-        return text + fmt::format(", truncate from entry {}", save.first_index);
-    return text + ", " + log_words(save.first_index, {save.entries, save.entry_count});
+    return (save.id == 0 ? "save and wait: " : fmt::format("begin save {}: ", save.id)) +
+           term_and_vote(save.term, save.voted_for) + stored_words(save);
+}
+
+std::string file_words(const ww_file_change& change) {
+    constexpr std::array forms = {"create {name} as file {file}",
+                                  "create the folder {name} as file {file}",
+                                  "link file {file} as {name}",
+                                  "remove {name}",
+                                  "rename {name} to {to}",
+                                  "write {bytes} bytes to file {file} at {at}",
+                                  "set the size of file {file} to {at}",
+                                  "fsync file {file}",
+                                  "fdatasync file {file}",
+                                  "read file {file}"};
+    const std::uint32_t kind = change.kind - WW_CREATE_FILE;
+    std::string text =
+        fmt::format(fmt::runtime(kind < forms.size() ? forms[kind] : "use file {file}"),
+                    fmt::arg("name", change.name == nullptr ? "" : change.name),
+                    fmt::arg("to", change.new_name == nullptr ? "" : change.new_name),
+                    fmt::arg("file", change.file), fmt::arg("at", change.offset),
+                    fmt::arg("bytes", change.data.size));
+    if (change.id != 0) text += fmt::format(", as sync {}", change.id);
+    return change.error == 0 ? text : text + ", which fails";
+}
+
+std::string store_words(const char* action, const ww_save& save) {
+    return action + (save.id == 0 ? "" : fmt::format(" {}", save.id)) +
+           (save.term == 0 ? "" : ", " + term_and_vote(save.term, save.voted_for)) +
+           stored_words(save);
 }
 
 std::string crash_words(const ww_crash& crash) {

@@ -15,6 +15,10 @@ std::string event_words(const ww_event& event);
 // Returns "request_vote term 2, last entry 4 (term 1)".
 std::string sent_words(const ww_message& message);
 std::string save_words(const ww_save& save);
+// Returns "intend change 3, entry 4 (term 2) [no-op]".
+std::string store_words(const char* action, const ww_save& save);
+// Returns "write 14 bytes to file 3 at 0".
+std::string file_words(const ww_file_change& change);
 // Returns "crash: panic: the log has a gap".
 std::string crash_words(const ww_crash& crash);
 // `first_members` are those of ww_start.

@@ -13,7 +13,7 @@ namespace {
 bool is_input(const sim::Record& event) {
     using enum sim::Kind;
     return event.kind == deliver || event.kind == timer_fired || event.kind == boot ||
-           event.kind == sync_done || event.kind == sync_failed;
+           event.kind == sync_done || event.kind == sync_failed || event.kind == file_synced;
 }
 
 template <class Test>

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "scenarios/failure/folder_writer.hpp"
+#include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/trace/binary.hpp"
@@ -62,6 +63,9 @@ class TestFolderWriter final : public scenarios::FolderWriter {
         set_findings(run.trace, run.result.findings);  // also that of a property
         run.trace.version = WHITEWATER_VERSION;
         return to_binary(run.trace);
+    }
+    void repeat(const Scenario& scenario, scenarios::FoundFiles& files) override {
+        run_here(scenario, files.watching(run_options()));
     }
 
     const PropertyExecutor& executor_;

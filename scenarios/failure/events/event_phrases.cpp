@@ -29,6 +29,11 @@ constexpr std::array phrases = {
     EventPhrase{"disk_lost", Importance::milestone,
                 "{node} had {a} unsynced bytes of {label}: {b} survive the crash",
                 "{node} [keeps {b} of|loses all] {a} unsynced bytes of its {label} file"},
+    EventPhrase{"file_call", Importance::minor, "{node} begins an {call} {text}"},
+    EventPhrase{"file_synced", Importance::minor, "{node} has synced {synced}"},
+    EventPhrase{"file_error", Importance::milestone, "{node} fails in its {call} {text}"},
+    EventPhrase{"file_lost", Importance::standard,
+                "{node} loses its {call} {text} (event {a}): {b_meaning}"},
     EventPhrase{"boot", Importance::milestone, "{node} boots[, incarnation {a}]", "{node} starts"},
     EventPhrase{"crash", Importance::milestone, "{node} crashes, {label}",
                 "{node} crashes, and {label_meaning}"},
@@ -105,6 +110,22 @@ constexpr std::array skips = {
     EventPhrase{"expired", Importance::standard, "{node} skips {entry}: its session has expired"},
 };
 
+// Take the place of the phrase of their kind, for one label.
+constexpr std::array label_phrases = {
+    EventPhrase{"crash killed", Importance::milestone, "{node} goes down without a power loss"},
+    EventPhrase{"crash stopped", Importance::milestone, "{node} has shut down"},
+    EventPhrase{"file_call create", Importance::standard, "{node} creates {text}"},
+    EventPhrase{"file_call create_folder", Importance::standard,
+                "{node} creates the folder {text}"},
+    EventPhrase{"file_call link", Importance::standard, "{node} links a file as {text}"},
+    EventPhrase{"file_call unlink", Importance::standard, "{node} removes {text}"},
+    EventPhrase{"file_call rename", Importance::standard, "{node} renames {text}"},
+    EventPhrase{"file_call write", Importance::minor, "{node} writes {b} bytes to {text} at {a}"},
+    EventPhrase{"file_call resize", Importance::standard, "{node} sets the size of {text} to {a}"},
+    EventPhrase{"file_error sync", Importance::milestone, "{node} fails to sync {synced}"},
+    EventPhrase{"file_error sync_data", Importance::milestone, "{node} fails to sync {synced}"},
+};
+
 using WordMeaning = std::pair<std::string_view, std::string_view>;
 constexpr std::array word_meanings = {
     WordMeaning{"loss", "random loss"},
@@ -117,6 +138,11 @@ constexpr std::array word_meanings = {
     WordMeaning{"any", "its disk keeps any part of its unsynced writes"},
     WordMeaning{"tearing", "a write may be torn"},
     WordMeaning{"garbling", "a sector may hold garbage"},
+    WordMeaning{"lost", "no sync had saved it"},
+    WordMeaning{"torn", "only a part of it survives"},
+    WordMeaning{"zeroed", "the file has grown, but holds zeros there"},
+    WordMeaning{"sync_failed", "its sync had failed"},
+    WordMeaning{"posix", "only POSIX allows this loss"},
 };
 
 const EventPhrase* phrase_in(std::span<const EventPhrase> table, std::string_view kind) {
@@ -128,7 +154,8 @@ const EventPhrase* phrase_in(std::span<const EventPhrase> table, std::string_vie
 }  // namespace
 
 const EventPhrase* phrase_for(std::string_view kind) {
-    return phrase_in(phrases, kind);
+    return kind.find(' ') == std::string_view::npos ? phrase_in(phrases, kind)
+                                                    : phrase_in(label_phrases, kind);
 }
 
 const EventPhrase* phrase_for_skip(std::string_view reason) {

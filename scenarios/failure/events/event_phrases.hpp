@@ -19,7 +19,7 @@ enum class Importance : std::uint8_t {
 // {a}, {b}, {text}, {op}, {value} (of a result), {other} (the peer, unless it is the node itself),
 // {entry} (a and term), {last_entry} (a and b), {message}, {step}, {until}, and {write} (that is
 // now durable). A part in [brackets] is left out if a value in it is 0, nobody, or empty. Then
-// [one|other] becomes "other".
+// [one|other] becomes "other". Own files have {call} ("write to") and {synced} (a path).
 struct EventPhrase {
     std::string_view kind;  // its name in the schema, with _ instead of spaces
     Importance importance = Importance::standard;
@@ -30,7 +30,8 @@ struct EventPhrase {
     std::string_view sentence{};
 };
 
-// Returns the phrase for a kind, or null if there is none.
+// Returns the phrase for a kind, or for a kind and a label ("crash killed"). Returns null if there
+// is none.
 const EventPhrase* phrase_for(std::string_view kind);
 
 // Returns the phrase that replaces "apply" if the entry had no effect for this reason, or null.

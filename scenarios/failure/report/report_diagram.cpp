@@ -64,7 +64,7 @@ class SmallDiagram {
         if (ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
-            add(event, "crashes");
+            add(event, CrashStyle{event.label} == CrashStyle::stopped ? "shuts down" : "crashes");
         else if (event.kind == sim::Kind::fault_on && !tricks_.contains(seq) && !crashes(event))
             add(event, fault_words(event));
     }

@@ -62,6 +62,12 @@ std::string without_findings(std::string text, const std::vector<const Finding*>
     return text.erase(text.find_last_not_of(' ') + 1);
 }
 
+bool is_about_files(const kv::Sentence& sentence, const sim::Trace& trace) {
+    return std::any_of(sentence.events.begin(), sentence.events.end(), [&](sim::Seq event) {
+        return trace.records[event - 1].kind == sim::Kind::file_call;
+    });
+}
+
 // The order in which the steps get room.
 enum class StoryRank : std::uint8_t { cause, harm, milestone, other, aftermath };
 
@@ -126,6 +132,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
     std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
+        if (is_about_files(sentence, run.trace)) continue;  // they have their own section
         std::string words = prose(without_findings(without_idle_steps(sentence, run.trace), above));
         if (&sentence == cause && run.explanation.is_decision)
             words = "**The wrong decision**, above.";

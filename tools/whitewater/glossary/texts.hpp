@@ -51,6 +51,18 @@ inline constexpr Row findings[] = {
     {"exception.*", "an exception wasn't caught"},
     {"hang.*", "a call into the Raft never returned, so its process was killed"},
     {"start.returned_null", "the adapter could not start a server"},
+    {"stop.endless_shutdown", "a server was asked to shut down, and didn't finish in time"},
+    {"storage.lost_entry storage.lost_term storage.lost_vote storage.lost_key "
+     "storage.lost_snapshot",
+     "after a restart, a store lacks something that it had promised to keep"},
+    {"storage.wrong_entry", "after a restart, a store has an entry that it wasn't asked to keep"},
+    {"storage.returned_entry", "after a restart, a store has an entry that it had removed"},
+    {"storage.wrong_read", "a running store returned something else than it had promised"},
+    {"storage.cannot_open*", "a store refused its own files, although its disk works"},
+    {"storage.cannot_read*", "a store can't read a promised entry, although its disk works"},
+    {"storage.halts*", "a server halted without an error of its disk"},
+    {"storage.refuses_writes*", "a store's appends keep failing, although its disk works"},
+    {"storage.stuck_after_error*", "a store's appends keep failing after its disk has recovered"},
     {"impossible_state.out_of_order", "a server applied another command than the next one"},
     {"impossible_state.beyond_log", "a server applied an index beyond the end of its log"},
     {"impossible_state.not_restored", "a server applied a command without restoring its snapshot"},
@@ -73,6 +85,8 @@ inline constexpr Row findings[] = {
     {"adapter.protocol", "the adapter's program wrote something that the protocol doesn't allow"},
     {"adapter.save_id", "the IDs that save() got didn't increase"},
     {"adapter.unknown_save", "a message waits for an unknown save"},
+    {"adapter.unobservable_call", "the library used a file in a way that the adapter can't report"},
+    {"adapter.unobserved_change", "a server's folder differs from the changes that were reported"},
 
     {"audit_changes_members.earlier_life",
      "a leader would count what a member had answered before it was added"},
@@ -139,7 +153,8 @@ inline constexpr Row importances[] = {
     {"recovery",
      "Raft promises progress while a majority is healthy. A real cluster might stay in this state "
      "until somebody steps in."},
-    {"exit crash assertion invariant failure exception hang start",
+    {"storage", "Raft is only safe if a store keeps its promises, and only live if it works."},
+    {"exit crash assertion invariant failure exception hang start stop",
      "A real server would be out of service, and the same input may stop it again after a "
      "restart."},
     {"impossible_state impossible_snapshot impossible_log unobserved_violation",
@@ -208,6 +223,12 @@ inline constexpr Row remedies[] = {
     {"exit crash assertion invariant failure exception hang start",
      "Read REPORT.md and stderr.txt in the failure's folder. The mistake is often that of the "
      "server that sent the last message. 'whitewater replay FOLDER --debug' stops for a debugger."},
+    {"storage",
+     "Read \"The files\" in the failure's REPORT.md. If the server has restarted, open a copy of "
+     "its folder in files/ with your store. The manual's files.md says what a disk may lose."},
+    {"stop", "Repeat the run with --verbose, and look at what the server's threads wait for."},
+    {"adapter.unobservable_call adapter.unobserved_change",
+     "Let the store use only the calls that the manual's files.md allows."},
     {"adapter", "Correct the adapter, with whitewater.h and the manual's adapters.md at hand."},
     {"expect always never outcome selector at must property 5",
      "Repeat the run with --explain, and decide whether the scenario demands more than Raft "

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "scenarios/cause/same_cause_executor.hpp"
+#include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/words.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
@@ -119,6 +120,12 @@ std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario)
 
 Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
     return record_with_calls(run, run_options(options_));
+}
+
+void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
+    const std::vector<scenarios::Scenario> alone{scenario};
+    outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
+                  {0, scenario.setup.seed, nullptr});
 }
 
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const RunResult& result,

@@ -48,6 +48,9 @@ constexpr std::array identities = {
     Identity{{"disk_write"}, node_part | label_part | a_part},
     Identity{{"sync_begun"}, node_part | label_part | cause_part, b_part},
     Identity{{"sync_done", "sync_failed"}, node_part | label_part | cause_part, b_part, "sync_end"},
+    Identity{{"file_call"}, node_part | label_part | a_part | text_part},
+    Identity{{"file_synced", "file_error"}, node_part | label_part | cause_part, 0, "file_end"},
+    Identity{{"file_lost"}, node_part | label_part | cause_part | text_part, a_part},
     Identity{{"disk_lost"}, node_part | label_part | cause_part},
     Identity{
         {"boot", "truncate", "commit", "apply", "snapshot_taken", "snapshot_loaded", "restored"},

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <vector>
 
+#include "kv/explanation/files/file_words.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/traces/export/export.hpp"
 #include "tools/whitewater/traces/export/perfetto_events.hpp"
@@ -39,6 +40,12 @@ class PerfettoStates {
         if (record.kind == Kind::sync_begun) begin(syncs_, sync, record, "sync " + label);
         if (record.kind == Kind::sync_done) end(syncs_.extract(sync), now, "durable");
         if (record.kind == Kind::sync_failed) end(syncs_.extract(sync), now, "failed");
+        if (record.kind == Kind::file_call && kv::is_file_sync(record))
+            begin(syncs_, {record.node, record.label, record.seq}, record,
+                  fmt::format("sync {}", text));
+        if (record.kind == Kind::file_synced || record.kind == Kind::file_error)
+            end(syncs_.extract({record.node, record.label, record.cause}), now,
+                record.kind == Kind::file_synced ? "durable" : "failed");
         if (record.kind == Kind::crash)
             for (auto at = syncs_.lower_bound({record.node, 0, 0});
                  at != syncs_.end() && at->second.spot.node == record.node;)
@@ -133,7 +140,8 @@ class PerfettoStates {
         const Open& open = slice.mapped();
         const NodeId id = open.spot.node;
         taken_lanes_[id][open.spot.lane] = false;
-        if (!(is_node(id) ? is_shown(id, "sync_begun", "sync_done")
+        if (!(is_node(id) ? is_shown(id, "sync_begun", "sync_done") ||
+                                is_shown(id, "file_call", "file_synced")
                           : is_shown(id, "invoke", "result")))
             return;
         std::string args = fmt::format(R"({{"event":{},"ending":)", open.event);
@@ -217,7 +225,9 @@ void write_event(const Record& record, const EventFormatter& formatter,
                               args_of(record, formatter.describe(record))};
     if (record.kind != Kind::send && !scenarios::ends_message(record)) {
         using enum PerfettoEvents::Scope;
-        const Track own = record.kind == Kind::disk_write ? Track::disk : Track::happenings;
+        const Track own = record.kind == Kind::disk_write || record.kind == Kind::file_call
+                              ? Track::disk
+                              : Track::happenings;
         return events.instant({record.node, own, record.time},
                               kind == "violation" ? all_tracks : track, label);
     }

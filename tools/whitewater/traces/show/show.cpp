@@ -38,7 +38,8 @@ Style style_of(const Record& record, const EventFormatter& formatter) {
     if (kind == kv::TraceKind::violation) return Style::bad;
     if (kind == kv::TraceKind::step) return Style::command;
     for (const sim::Kind fault : {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash,
-                                  sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost})
+                                  sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost,
+                                  sim::Kind::file_error, sim::Kind::file_lost})
         if (record.kind == fault) return Style::warning;
     return formatter.importance(record) == scenarios::Importance::milestone ? Style::strong
                                                                             : Style::plain;

@@ -1,0 +1,45 @@
+// Replaces a server's folder as a whole, so that it never holds a state that the run didn't have.
+#include "scenarios/failure/report/found_files.hpp"
+
+#include <algorithm>
+
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/folder/real_folder.hpp"
+
+namespace whitewater::scenarios {
+
+void remove_found_files(const std::filesystem::path& folder) {
+    std::error_code may_be_missing;
+    if (!is_directory(symlink_status(folder, may_be_missing))) return;
+    for (NodeId id{1}; is_node(id); ++id.value) remove_all(folder / name_of(id), may_be_missing);
+    remove(folder, may_be_missing);
+}
+
+RunOptions FoundFiles::watching(RunOptions options) {
+    options.recording = this;
+    options.watch = [this](const kv::Cluster& cluster) { cluster_ = &cluster; };
+    return options;
+}
+
+void FoundFiles::on_record(const sim::Record& record, std::string_view /*text*/) {
+    if (record.seq == 1) cluster_ = nullptr;  // an audit has had another one
+    if (record.kind != sim::Kind::boot || record.time > finding_.at || cluster_ == nullptr) return;
+    const auto& blamed = finding_.servers;
+    if (!blamed.empty() && std::count(blamed.begin(), blamed.end(), record.node) == 0) return;
+    const std::filesystem::path own = folder_ / name_of(record.node);
+    const std::filesystem::path unfinished = own.string() + ".new";
+    std::error_code none;
+    remove_all(own, none);
+    remove_all(unfinished, none);
+    const sim::FileTree* const files = cluster_->world().files_at_start(record.node);
+    if (files == nullptr) return;
+    try {
+        create_directories(unfinished);
+        write_files(*files, unfinished);
+        rename(unfinished, own);
+    } catch (const std::filesystem::filesystem_error&) {
+        remove_all(unfinished, none);  // the report names only the folders that exist
+    }
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,32 @@
+// Saves the files that servers find when they restart, for the folder of a failure.
+#pragma once
+
+#include <filesystem>
+
+#include "scenarios/runner/run.hpp"
+
+namespace whitewater::scenarios {
+
+// Removes what a FoundFiles has written. Anything else in the folder is somebody's own.
+void remove_found_files(const std::filesystem::path& folder);
+
+// Writes `folder`/n1 at each restart of n1 up to the finding, unless that blames only others. It
+// does so before the store opens the files, because that may change them or end this process.
+class FoundFiles final : public sim::Sink {
+  public:
+    FoundFiles(std::filesystem::path folder, const Finding& finding)
+        : folder_(std::move(folder)), finding_(finding) {}
+
+    // Returns the options for a run that this object watches, and must outlive.
+    RunOptions watching(RunOptions options);
+
+    void on_record(const sim::Record& record, std::string_view text) override;
+    void on_fact(const sim::Fact& /*fact*/) override {}
+
+  private:
+    std::filesystem::path folder_;
+    const Finding& finding_;
+    const kv::Cluster* cluster_ = nullptr;
+};
+
+}  // namespace whitewater::scenarios
