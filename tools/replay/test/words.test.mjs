@@ -258,3 +258,24 @@ test('a repair replaces the sentence about the fault, even if the time stands st
     ({ time: 1000 + i, seq: i + 1, priority, text, detail: '' }));
   assert.equal(new Narrator(captions).at(1001, 0, 0).text, 'The network is healed.');
 });
+
+const withFiles = async () => new Run(await readTrace(new Uint8Array(
+  readFileSync(join(root, 'tests/stored/traces/files/lost_rename.trace')))));
+
+test('captions tell a shutdown and a kill from a power loss that takes files', async () => {
+  const run = await withFiles();
+  const at = (style) => captionsOf(run)
+    .filter(({ seq }) => run.kindName(seq) === 'crash' && run.label(seq) === style)
+    .map(({ text, detail }) => `${text} ${detail}`).join();
+  assert.match(at('stopped'), /n3 shuts down\./);
+  assert.match(at('killed'), /No server runs anymore\.$/);
+  assert.match(at('losing'), /It loses unsynced changes of its files\./);
+  assert.ok(!captionsOf(run).some(({ text }) => /^(kill|stop) /.test(text)));
+});
+
+test('the events of files have sentences', async () => {
+  const run = await withFiles();
+  const first = (kind) => run.trace.words(run.kinds.of(kind)[0])[0];
+  assert.match(first('file_synced'), /^n\d has synced data\/log/);
+  assert.match(first('file_lost'), /loses its rename of data\/meta.tmp -> data\/meta/);
+});

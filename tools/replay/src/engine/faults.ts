@@ -26,7 +26,7 @@ export interface Fault {
 
 // Faults that happen at one instant, so nothing ends them.
 const instantaneous = new Set(['heal', 'release', 'crash', 'crash_at', 'restart', 'resume', 'wipe',
-  'backup', 'restore',
+  'backup', 'restore', 'kill', 'kill_at', 'stop',
   'meta_rots', 'log_rots', 'snapshot_rots', 'disk_mends', 'clock_mends', 'apply_mends', 'other']);
 
 function faultAt(run: Source, on: Seq): Fault {

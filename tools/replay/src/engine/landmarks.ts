@@ -21,6 +21,7 @@ export class Landmarks {
     const kinds: Record<string, Landmark> = {
       violation: 'violation', fault_on: 'fault', fault_off: 'fault', truncate: 'truncation',
       disk_lost: 'loss', invoke: 'operation', result: 'operation', crash: 'crash', step: 'step',
+      file_lost: 'loss',
     };
     const { important } = this.lists;
     for (const seq of run.kinds.of('role', ...Object.keys(kinds))) {
@@ -44,10 +45,10 @@ export class Landmarks {
   }
 }
 
-// Returns true if a crash lost any of the unsynced bytes that a disk_lost event is about.
+// Returns true if a crash lost any of the unsynced bytes that the event is about.
 export function hasLostData(run: Run, seq: Seq): boolean {
   const { a, b } = run.trace.events;
-  return b[seq] < a[seq];
+  return run.kindName(seq) === 'file_lost' || b[seq] < a[seq];
 }
 
 // Returns when servers believed that they led, by the start. `to` is missing if that never ended.

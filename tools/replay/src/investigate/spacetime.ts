@@ -341,6 +341,7 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
         { fill: theme.quiet, alpha: 0.55, radius: 1 });
       pen.rect(x - 1, under(lane) - 2.5, 2, 7, { fill: theme.quiet });
     });
+    by.file_synced = by.sync_done;
   }
   const list: ((seq: Seq) => void)[] = [];
   for (const [name, draw] of Object.entries(by))

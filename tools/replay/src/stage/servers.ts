@@ -39,6 +39,7 @@ function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
 const shortWords = new Map([
   ['clock_freezes', 'clock stopped'], ['disk_slow', 'slow disk'], ['disk_full', 'disk full'],
   ['sync_fails', 'disk fails'], ['sync_fails_once', 'disk fails'],
+  ['read_fails', 'disk fails'], ['read_fails_once', 'disk fails'],
   ['write_fails', 'disk fails'], ['write_fails_once', 'disk fails'], ['apply_slow', 'applies late'],
 ]);
 

@@ -63,17 +63,20 @@ function crashCaption(run: Run, group: Seq[]): Caption {
   const isLeader = group.length === 1 && leadersAt(run, first - 1)[0] === node[first];
   const who = isLeader ? `${nameOf(node[first])}, the leader,` : subject(run, group);
   const lost = group.length === 1 ? lostWords(run, first) : '';
-  const detail = running.length === 0
-    ? 'No server runs anymore. Only what is on their disks survives.'
+  const style = run.label(first);
+  const survives = style === 'killed' || style === 'stopped'
+    ? '' : ' Only what is on their disks survives.';
+  const detail = running.length === 0 ? `No server runs anymore.${survives}`
     : !configuration.isQuorum(running) ? `Only ${share}${outlook}.`.replace('Only none', 'None')
     : lost || (isLeader ? 'Its heartbeats stop, which is how the others can notice.'
       : `${capitalized(share)}, which is enough.`);
-  return caption(run, first, 'fault',
-    [`${who} ${group.length > 1 ? 'crash' : 'crashes'}.`, detail]);
+  const verbs = style === 'stopped' ? ['shuts down', 'shut down'] : ['crashes', 'crash'];
+  return caption(run, first, 'fault', [`${who} ${verbs[group.length > 1 ? 1 : 0]}.`, detail]);
 }
 
 // Returns what a crash lost: entries or a vote that were not on disk yet.
 export function lostWords(run: Run, crash: Seq): string {
+  if (run.kindName(crash + 1) === 'file_lost') return 'It loses unsynced changes of its files.';
   const { a, b, node, peer, term } = run.trace.events;
   const losesLog = effectsAtOnce(run, crash).some((seq) =>
     run.kindName(seq) === 'disk_lost' && run.label(seq) === 'log' && b[seq] < a[seq]);
@@ -123,7 +126,8 @@ function rivalOf(run: Run, seq: Seq): string {
     ? `It doesn’t know yet that ${nameOf(newest)} leads now.` : '';
 }
 
-const machineFaults = new Set(['crash', 'crash_at', 'restart', 'pause', 'resume']);
+const machineFaults = new Set(['crash', 'crash_at', 'restart', 'pause', 'resume',
+  'kill', 'kill_at', 'stop']);
 
 // Faults of links, clocks, and disks. A step may cause several, such as one for each direction.
 function networkCaptions(run: Run): Caption[] {

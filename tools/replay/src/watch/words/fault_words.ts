@@ -9,6 +9,7 @@ type Phrases = [begins: Phrase, ends?: Phrase];
 
 const restarts = verbFor('restarts', 'restart');
 const resumes = verbFor('resumes', 'resume');
+const killed = verbFor('is killed', 'are killed');
 const crashes = verbFor('crashes', 'crash');
 const gets = verbFor('gets', 'get');
 const normal: Phrase = (fault) => `Messages ${linkWords(fault)} arrive normally again`;
@@ -34,6 +35,9 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
 
   crash: [crashes, restarts],
   crash_at: [(fault, servers) => `${crashes(fault, servers)} ${momentWords(fault)}`, restarts],
+  kill: [killed, restarts],
+  kill_at: [(fault, servers) => `${killed(fault, servers)} ${momentWords(fault)}`, restarts],
+  stop: [verbFor('shuts down', 'shut down')],
   restart: [restarts],
   pause: [verbFor('pauses', 'pause'), resumes],
   resume: [resumes],
@@ -49,6 +53,8 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   write_fails: [disk('fails to write'), diskMends],
   sync_fails_once: [disk('fails to sync')],
   write_fails_once: [disk('fails to write')],
+  read_fails: [disk('fails to read'), diskMends],
+  read_fails_once: [disk('fails to read')],
   disk_full: [disk('is full'), diskMends],
   meta_rots: [disk('has a flipped bit')],
   log_rots: [disk('has a flipped bit')],
@@ -186,6 +192,7 @@ function momentWords({ after, before, nth }: Fault): string {
   const which = ordinal(nth);
   const action = before ?? after;
   const deed = action === 'send' ? `its ${which} message`
+    : action === 'rename' ? `its ${which} rename`
     : `the ${which} ${action} ${action === 'sync' ? 'of' : 'to'} its disk`;
   return `right ${before ? 'before' : 'after'} ${deed}`;
 }

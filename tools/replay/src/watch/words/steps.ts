@@ -137,7 +137,7 @@ function indirectFaults(run: Run): StepRow[] {
     if (isChaos) rows.push(eventRow(run, fault.on, 'fault', faultWords(fault, servers)));
     if (fault.off !== 0 && cause[fault.off] === fault.on)
       rows.push(eventRow(run, fault.off, 'heal', faultEndWords(fault, servers)));
-    if (!isChaos && fault.kind === 'crash_at')
+    if (!isChaos && fault.kind.endsWith('_at'))
       for (const seq of run.kinds.of('crash'))
         if (cause[seq] === fault.on)
           rows.push(eventRow(run, seq, 'fault', `${nameOf(node[seq])} crashes`));
