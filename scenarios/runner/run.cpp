@@ -328,7 +328,6 @@ class Run {
         collect_exemptions();
         note_forgetful_starts(cluster_.world(), result_);
         judge_own_files(cluster_, judge_, result_);
-        if (options_.trace != nullptr) keep_own_files(cluster_, result_);
         add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
         result_.figures.records = cluster_.world().recorder().last();
         result_.figures.asked = features_.asked();

@@ -110,8 +110,6 @@ struct RunResult {
     std::string standard_error{};
     // If something didn't happen in time: where the threads of another Raft wait. See stacks_of().
     std::string stacks{};
-    // Only for a run with a trace: each server's own files, as World::files_at_start() has them.
-    std::map<NodeId, std::shared_ptr<const sim::FileTree>> files{};
 };
 
 // Runs the scenario. REQUIRES: missing_features(scenario) is empty.

@@ -7,7 +7,6 @@
 
 #include "raft/judge/table.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "sim/disk/files/file_tree.hpp"
 
 namespace whitewater::scenarios {
 
@@ -37,12 +36,6 @@ void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& 
     if (result.findings.empty() && cluster.failed_consensus())
         result.exemptions.push_back(
             {rest_of_run, "the rest of the run", "a loss that only POSIX allows ended it"});
-}
-
-void keep_own_files(const kv::Cluster& cluster, RunResult& result) {
-    for (const NodeId id : (cluster.servers() & cluster.world().machines()))
-        if (const sim::FileTree* files = cluster.world().files_at_start(id))
-            result.files[id] = std::make_shared<sim::FileTree>(*files);
 }
 
 }  // namespace whitewater::scenarios

@@ -14,7 +14,4 @@ inline constexpr const char* adapter_says = "the adapter says: ";
 // that only POSIX allows.
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);
 
-// Fills in RunResult::files.
-void keep_own_files(const kv::Cluster& cluster, RunResult& result);
-
 }  // namespace whitewater::scenarios
