@@ -102,7 +102,8 @@ struct Host {
     std::shared_ptr<OwnFiles> files;  // null unless the program has asked for them
     std::shared_ptr<OwnFiles> backup_of_files;
     std::uint64_t file_syncs = 0;
-    Seq stop = 0;  // the fault_on of a clean shutdown that is under way; 0: none
+    bool is_repaired = false;  // since the latest error of its disk
+    Seq stop = 0;              // the fault_on of a clean shutdown that is under way; 0: none
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

@@ -175,6 +175,7 @@ void World::State::heal_everything() {
     for_each_host(machines, [this](Host& host) {
         host.pending_crashes.clear();
         host.disk_faults.clear();
+        host.is_repaired = true;
         host.apply_faults.clear();
         if (host.clock.is_frozen() || host.clock.drift() != Ratio{}) {
             mend_clock(host);

@@ -101,7 +101,9 @@ void Guest::apply_others(Index end) {
 void Guest::restore(Index index, ByteView state) {
     find_entries();
     unplaced_.clear();
-    call_.actions.emplace_back(Call::Restoring{SealedState::open(state, index).contents});
+    Snapshot contents = SealedState::open(state, index).contents;
+    disk_.restored(contents);
+    call_.actions.emplace_back(Call::Restoring{std::move(contents)});
     applied_ = last_command_ = offered_ = index;
 }
 

@@ -100,6 +100,16 @@ void Disk::load_snapshot() {
     configurations_ = ConfigurationLog({contents_.state().configured, {}});
 }
 
+// n2 has a snapshot up to 187, and restores a delayed one up to 179, which its store doesn't keep.
+// It then gets the entries from 180 again, and applies them.
+void Disk::restored(const Snapshot& state) {
+    if (state.last().index >= log_.base().index) return;
+    Log& older = replaced_logs_.emplace_back(state.last(), state.log_hash());
+    for (Index i = next(state.last().index); contents_.first() <= i && i <= contents_.last();
+         i = next(i))
+        older.append_unchecked(encoded(contents_.at(i)));
+}
+
 // n3 has entries up to 5, and saves a snapshot up to 9, but fails to restore it. Another leader
 // then sends it entry 6, and it may apply that.
 void Disk::extend_replaced_log(const ww_save& save) {

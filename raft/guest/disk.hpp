@@ -50,6 +50,8 @@ class Disk {
     const Log& log() const { return log_; }
     // Returns the logs that snapshots have replaced since the applied index was last in log().
     const std::vector<Log>& replaced_logs() const { return replaced_logs_; }
+    // Adds such a log if the server goes back to a state before log().
+    void restored(const Snapshot& state);
     // Returns the last configuration entry up to `index`; 0^0 if there is none.
     EntryId configured_at(Index index) const { return configurations_.at(index).id; }
     // Frees the entries that are both applied and in the snapshot.

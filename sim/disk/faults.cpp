@@ -51,6 +51,7 @@ Duration World::State::slow_down_sync(const Host& host) {
 void World::State::note_disk_error(Host& host, std::uint64_t ordinal) {
     ++fired[ordinal - 1];
     host.disk_error = active_faults.at(ordinal).on;
+    host.is_repaired = false;
 }
 
 // A failed write has no event of its own, so the crash names the fault as its cause.
@@ -62,6 +63,8 @@ void World::State::halt(Host& host) {
     host.awaits_repair = host.disk_error != 0;
     const CausedBy error(cause, host.awaits_repair ? host.disk_error : cause);
     crash(host, host.files ? CrashStyle::killed : settings.disk.crash, 0);
+    // n1's sync fails, the disk is repaired, and only then does n1's own code get to the error.
+    if (host.files && host.awaits_repair && host.is_repaired) queue_catch_up(host);
 }
 
 void World::State::mend_disk(Host& host) {
@@ -74,6 +77,7 @@ void World::State::restart_if_repaired(Host& host) {
     const bool works = std::all_of(
         host.disk_faults.begin(), host.disk_faults.end(),
         [](const DiskFault& each) { return std::holds_alternative<DiskSlow>(each.fault); });
+    host.is_repaired = works;
     if (host.awaits_repair && works) boot(host);
 }
 

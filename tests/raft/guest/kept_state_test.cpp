@@ -272,6 +272,20 @@ TEST_F(GuestThatAppliesLate, MayApplyOlderEntriesBeforeItRestoresASavedSnapshot)
     EXPECT_EQ(call([](ww_harness& h) { h.apply(&h, 0, {"a", 1}); }), "23");
 }
 
+TEST_F(GuestThatAppliesLate, MayGoOnFromAnOlderSnapshotThatItDoesNotKeep) {
+    save_a_log_and_a_snapshot();
+    const auto goes_back = [](ww_harness& h) {
+        const raft::Snapshot state =
+            raft::guest::SealedState::seal({{6}, {}, 0}, raft::Log({{1}, {6}}, 0), {});
+        h.restore(&h, 6, raft::guest::bytes_of(state.bytes()));
+        ww_save fields = in_term(1, 7);
+        fields.id = 3;
+        save(h, fields, {noop(1), {1, WW_COMMAND, 0, {"b", 1}}});
+        h.apply(&h, 8, {"b", 1});
+    };
+    EXPECT_EQ(call(goes_back), "78");
+}
+
 TEST_F(GuestThatAppliesLate, MustRestoreASavedSnapshotBeforeItAppliesLaterEntries) {
     save_a_log_and_a_snapshot();
     call([](ww_harness& h) { Script::append(h, 3, 10, 1, "b"); });

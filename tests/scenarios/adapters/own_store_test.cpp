@@ -135,6 +135,17 @@ TEST(OwnStore, MayHaltOnlyAfterAnErrorOfItsDisk) {
     EXPECT_EQ(toy_findings("wait 150ms\n", {.start = halts}), "storage.cannot_open_no_luck");
 }
 
+TEST(OwnStore, RestartsIfItHaltsOnlyAfterItsDiskWasRepaired) {
+    const ToyStore::Script halts_late{.tick = [](ToyStore& store) {
+        if (store.faults != 0) return store.fail_write();
+        store.harness->halt(store.harness, "no luck");
+    }};
+    const std::string error = "disk n1 fails write once\nwait 150ms\n";
+    EXPECT_EQ(toy_findings(error + "wait 100ms\nexpect n1 is down\n", halts_late), "");
+    EXPECT_EQ(
+        toy_findings(error + "disk n1 mends\nwait 100ms\nexpect n1 is follower\n", halts_late), "");
+}
+
 TEST(OwnStore, MustAcceptAppendsOnceItsDiskWorks) {
     const ToyStore::Script refuses{.tick = [](ToyStore& store) {
         if (store.faults != 0) store.fail_write();
