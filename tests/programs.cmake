@@ -70,7 +70,7 @@ whitewater_test(scenarios/shrink SLOW Shrinker/StoryOfABug LINKS ${bugs} whitewa
 whitewater_test(scenarios/swarm LINKS ${bugs} whitewater::failure)
 whitewater_test(scenarios/budgets LINKS whitewater::budgets whitewater::swarm)
 whitewater_test(scenarios/testing LINKS ${bugs} whitewater::testing)
-whitewater_test(scenarios WITHOUT fingerprint LINKS ${bugs} whitewater::shrink)
+whitewater_test(scenarios WITHOUT fingerprint LINKS ${bugs} whitewater::failure)
 whitewater_test(tools WITHOUT server replay LINKS ${bugs} whitewater::tools)
 if(TARGET whitewater-server)
   whitewater_test(tools/server LINKS world_harness whitewater::server)

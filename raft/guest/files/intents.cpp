@@ -140,7 +140,7 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
     if (!has_recovered_ || (error != nullptr && (had_disk_error_ || guest_.stays_member_))) return;
     const std::string reason = error == nullptr ? "" : error;
     const Promises::Value found = Promises::value_of(entry);
-    // Of several failed appends, the one that the store shows is the one that took effect.
+    // If several appends have failed, the store shows the one that took effect.
     std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& each) {
         return found.exists() && Promises::value_of(entry_in(each->change.save, index)) == found;
     });

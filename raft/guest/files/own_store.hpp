@@ -47,7 +47,7 @@ class OwnStore {
         Promises promises;
         std::shared_ptr<Folder> folder;
     };
-    // A save that owns its bytes.
+    // A ww_save with its own bytes.
     struct Copy {
         explicit Copy(const ww_save& original);
         Copy(const Copy&) = delete;
