@@ -264,7 +264,7 @@ TEST(Errors, InFaults) {
                                {"crash n1 before write", 22, "'before write #1'"},
                                {"crash n1 before lunch", 17, "known: write sync send"},
                                {"disk n1", 8, "known: slow fails full rots mends"},
-                               {"disk n1 fails read", 15, "known: sync write"},
+                               {"disk n1 fails truncation", 15, "known: sync write read"},
                                {"expect store of n1 = 1", 20, "known: holds lacks"},
                                {"clock n1 200ms", 10, "did you mean '+200ms'?"},
                                {"clock n1 drift 0..2%", 16, "range"},
@@ -300,7 +300,7 @@ TEST(Errors, InOperationsAndLoads) {
          {"load c1 put 100% on 0 keys every 5ms", 21, "at least 1"},
          {"load c1 put 100% on 5 keys", 27, "'every 5ms..20ms'"},
          {"load c1 put 100% on 5 keys every 5ms fore 2s", 38, "did you mean 'for'?"},
-         {"stop it", 6, "'stop load'"}});
+         {"stop it", 6, "no node called 'it'"}});
     expect_mistake("clients 0\nc1 put x 1\n", "2:1", "no clients");
     expect_mistake("c2 put x 1\n", "1:1", "the only client is c1");
 }

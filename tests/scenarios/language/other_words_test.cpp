@@ -26,8 +26,8 @@ void expect_hints(const std::vector<Hint>& table) {
 TEST(Hints, NameTheStepForAWordFromElsewhere) {
     expect_hints({{"disconnect n1", "did you mean 'isolate'?"},
                   {"reconnect n1", "did you mean 'heal'?"},
-                  {"kill n1", "did you mean 'crash'?"},
-                  {"stop n1", "'crash n1' or 'pause n1'"},
+                  {"halt n1", "did you mean 'crash'?"},
+                  {"shutdown n1", "did you mean 'stop'?"},
                   {"start n1", "did you mean 'restart'?"},
                   {"freeze n1", "did you mean 'pause'?"},
                   {"split n1 | rest", "did you mean 'partition'?"},

@@ -168,7 +168,8 @@ TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
     }
     for (const std::string_view word : step_words())
         EXPECT_EQ(is_reserved(word), word != "elect" && word != "repeat" && word != "damage" &&
-                                         word != "backup" && word != "restore" && word != "apply")
+                                         word != "backup" && word != "restore" && word != "apply" &&
+                                         word != "kill")
             << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",
                                         "candidate", "brutal", "any", "via", "refused", "rots"}) {
