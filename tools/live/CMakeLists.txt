@@ -40,7 +40,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
   ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/judge/*.cpp)
 list(FILTER sources EXCLUDE REGEX
-  "/(raft/guest|kv/linearizability/readers)/|/sim/trace/(deflate|json_reader|json)\\.cpp$")
+  "/(raft/guest|runner/folder|linearizability/readers)/|/sim/trace/(deflate|json(_reader)?)\\.cpp$")
 list(REMOVE_ITEM sources ${originals})
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/tools/whitewater/report/replay_report.cpp)
