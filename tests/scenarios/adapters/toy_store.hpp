@@ -27,8 +27,8 @@ class ToyStore {
         script() = std::move(given);
         ww_raft raft = declaring(WW_SUPPORTS_FILES | WW_SUPPORTS_SHUTDOWN);
         raft.header_version = WW_HEADER_VERSION;
-        raft.start = [](ww_harness* harness, const ww_start* from) -> void* {
-            auto* store = new ToyStore(harness, *from);
+        raft.start = [](ww_harness* its, const ww_start* from) -> void* {
+            auto* store = new ToyStore(its, *from);
             from->id == 1 ? script().start(*store) : store->recover();
             return store;
         };
