@@ -146,6 +146,7 @@ extern "C" Answer whitewater_describe(std::size_t seq) {
         request().copy(reinterpret_cast<char*>(row.data()), sizeof row);
         const auto [time, kind, label, node, peer, cause, msg, term, a, b, op] = row;
         const sim::Record event{.seq = seq,
+                                .cause = static_cast<sim::Seq>(cause),
                                 .kind = sim::Kind{static_cast<U8>(kind)},
                                 .label = static_cast<U8>(label),
                                 .node = NodeId{static_cast<U8>(node)},
