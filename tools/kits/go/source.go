@@ -1,7 +1,8 @@
 // Package whitewater is the root of the kit that connects a Raft in Go to Whitewater.
 //
 // An adapter imports [whitewater/ww] for a Raft that runs step by step, [whitewater/sim] for one
-// with goroutines, or [whitewater/lab] for MIT's lab. [whitewater/wwtest] searches from `go test`.
+// with goroutines, [whitewater/whole] for a whole server, or [whitewater/lab] for MIT's lab.
+// [whitewater/wwtest] searches from `go test`.
 package whitewater
 
 import "embed"
@@ -10,5 +11,5 @@ import "embed"
 // builder can't look for them on disk, because -trimpath hides the folder, and `go mod vendor`
 // copies only what is imported or embedded.
 //
-//go:embed source.go lab sim ww wwtest all:internal
+//go:embed source.go lab sim whole ww wwtest all:internal
 var Source embed.FS

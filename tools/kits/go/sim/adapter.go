@@ -8,7 +8,7 @@
 // An adapter calls [Main] with a function that makes a [Server] from a [Node]. Each further feature
 // needs one more method: see [Reader], [Compacter], [Reconfigurer], [Changer], [Transferer], and
 // [Stopper]. To test the library's own storage code, see [Folder], [Node.Recover], and
-// [Node.Persist].
+// [Node.Persist]. To test your own state machine, see [MainWithState].
 //
 // The build works in module and in GOPATH mode, and keeps the GODEBUG defaults of your module. For
 // example, with "go 1.22" in go.mod, or in GOPATH mode, a tick that nobody has read survives
@@ -26,6 +26,7 @@ import (
 	"os"
 	"time"
 
+	"whitewater/internal/methods"
 	"whitewater/ww"
 )
 
@@ -34,7 +35,8 @@ type Adapter struct {
 	ww.Raft
 
 	// Library is any function of the library, such as its constructor. Yields and stalls interrupt
-	// only its package and those below it, so a logger can't change the run.
+	// only its package and those below it, so a logger can't change the run. For package whole,
+	// they interrupt its entire module, and those of Stores.
 	Library any
 
 	// FixedElectionTimeout is the shortest election timeout, if the library can't be told another.
@@ -44,6 +46,10 @@ type Adapter struct {
 	// Stores has a function of each further package that yields and stalls interrupt in a run with
 	// files, such as the constructor of a log store.
 	Stores []any
+
+	// Packages has further import paths that yields and stalls interrupt, each with all below it,
+	// such as "go.etcd.io".
+	Packages []string
 }
 
 // Server is one start of one server. Each call but Status has its own goroutine, and may block.
@@ -96,15 +102,24 @@ type Stopper interface {
 
 // Main runs the adapter, and doesn't return. start creates a server from what has survived on its
 // disk. It may block, and events wait until it has returned.
-func Main[S Server](adapter Adapter, start func(*Node) S) {
-	var alone, withStores library
+func Main[S Server](adapter Adapter, start func(*Node) S) { serve(adapter, start) }
+
+// anyServer is a Server or a StateServer.
+type anyServer interface {
+	Handle(from uint64, request ww.Message) (reply ww.Message, ok bool)
+	Status() ww.Status
+}
+
+func serve[S anyServer](adapter Adapter, start func(*Node) S) {
+	alone := library{paths: adapter.Packages, isWhole: adapter.Supports&ww.HiddenLog != 0}
+	withStores := library{isWhole: alone.isWhole}
 	err := alone.add("Adapter.Library", adapter.Library)
 	if err == nil {
 		withStores.paths = append(withStores.paths, alone.paths...)
 		err = withStores.add("each of Adapter.Stores", adapter.Stores...)
 	}
 	if err == nil {
-		err = checkMethods[S](adapter.Supports)
+		err = methods.Check[S](adapter.Raft)
 	}
 	if err == nil && newWorld == nil {
 		err = fmt.Errorf("%s lacks the simulation; build it with `whitewater-go build`", os.Args[0])
@@ -124,33 +139,8 @@ func Main[S Server](adapter Adapter, start func(*Node) S) {
 			code = &withStores
 		}
 		n := newNode(harness, from, code, adapter.FixedElectionTimeout)
-		return boot(n, func() Server { return start(n) })
+		return boot(n, func() anyServer { return start(n) })
 	})
-}
-
-func checkMethods[S Server](supports ww.Features) error {
-	var server S
-	if supports&ww.PlannedChanges != 0 {
-		supports &^= ww.SupportsMembership // Change takes the place of ChangeMembers
-	}
-	for _, each := range []struct {
-		feature   ww.Features
-		isThere   bool
-		signature string
-	}{
-		{ww.SupportsReads, is[Reader](server), "Read() (uint64, bool)"},
-		{ww.SupportsSnapshots, is[Compacter](server), "Compact(uint64, []byte)"},
-		{ww.SupportsMembership, is[Reconfigurer](server), "ChangeMembers([]ww.Member, bool)"},
-		{ww.PlannedChanges, is[Changer](server), "Change([]ww.Change)"},
-		{ww.SupportsTransfer, is[Transferer](server), "Transfer(uint64)"},
-		{ww.SupportsShutdown, is[Stopper](server), "Shutdown()"},
-	} {
-		// If S is an interface, only the first call can tell.
-		if supports&each.feature != 0 && !each.isThere && any(server) != nil {
-			return fmt.Errorf("Supports promises %s, but %T lacks it", each.signature, server)
-		}
-	}
-	return nil
 }
 
 func is[T any](value any) bool {

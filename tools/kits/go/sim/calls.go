@@ -143,6 +143,10 @@ func (n *Node) receive(from uint64, data []byte) {
 	in := decoder(data[2:])
 	h := header{data[1] == 1, in.number(), in.number()}
 	kind := ww.MessageKind(data[0])
+	if n.network != nil {
+		n.network.Receive(from, in)
+		return
+	}
 	if h.isReply {
 		if p := n.waiting[h.call]; p != nil && h.incarnation == n.Incarnation {
 			p.kind, p.data = kind, in

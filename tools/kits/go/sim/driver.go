@@ -21,7 +21,7 @@ type driver struct {
 	status ww.Status // after the latest turn
 }
 
-func boot(n *Node, start func() Server) *driver {
+func boot(n *Node, start func() anyServer) *driver {
 	d := &driver{Node: n}
 	d.status = ww.Status{Role: ww.Follower, Term: n.Term, CommitIndex: n.Snapshot.Index}
 	n.waiting, n.handled = map[uint64]*Pending{}, map[[3]uint64]uint64{}
@@ -29,7 +29,9 @@ func boot(n *Node, start func() Server) *driver {
 	n.started = make(chan struct{})
 	go func() {
 		server := start()
-		if n.HasFiles() && !n.hasRecovered {
+		if n.library.isWhole {
+			n.network, _ = server.(network)
+		} else if n.HasFiles() && !n.hasRecovered {
 			n.misused("the adapter's start returns without Recover; say there what the store holds")
 		}
 		n.server = server
@@ -52,6 +54,10 @@ func (d *driver) Step(event ww.Event) {
 		d.saved(event.ID)
 	case ww.FileSynced:
 		d.disk.Synced(event)
+	case ww.PeerEnded:
+		if d.network != nil {
+			d.network.PeerEnded(event.Peer, event.ID)
+		}
 	default:
 		go d.request(event)
 	}
@@ -72,7 +78,7 @@ func (d *driver) request(event ww.Event) {
 	d.awaitStart()
 	switch event.Kind {
 	case ww.Propose:
-		if d.server.Propose(event.Data) {
+		if d.server.(Server).Propose(event.Data) {
 			d.harness.Refuse(event.ID, d.status.Leader)
 		}
 	case ww.Read:
@@ -89,7 +95,12 @@ func (d *driver) request(event ww.Event) {
 		d.server.(Transferer).Transfer(event.Peer)
 	case ww.SnapshotTaken:
 		d.server.(Compacter).Compact(event.ID, event.Data)
+	case ww.Requested:
+		d.execute(event)
+	case ww.Operation:
+		d.server.(Operator).Operate(string(event.Data), event.ID)
 	case ww.ShutDown:
+		d.isStopping = true
 		d.server.(Stopper).Shutdown()
 		d.Leave()
 		d.endProcess()
@@ -97,10 +108,16 @@ func (d *driver) request(event ww.Event) {
 }
 
 func (d *driver) enter(now time.Duration) {
+	previous := d.now
 	d.now, d.places = d.clock.epoch+int64(d.clock.toWorld(now)), 0
+	reading := d.now
+	// A clock that has crept ahead goes back only if the scenario sets it back.
+	if d.library.isWhole && d.now >= previous && d.world.Spend(0) > d.now {
+		reading = d.world.Spend(0)
+	}
 	events.Add(1)
 	current.Store(d.Node)
-	d.world.Enter(d.now)
+	d.world.Enter(reading)
 }
 
 // runAndLeave reports each change between two turns, because one event can hold many steps of the
@@ -108,6 +125,9 @@ func (d *driver) enter(now time.Duration) {
 func (d *driver) runAndLeave() {
 	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
 		d.world.RunOne()
+		if d.library.isWhole {
+			d.world.Spend(timeOfStep)
+		}
 		hasChanged := d.server != nil && d.observe()
 		if hasWork = !d.hasEnded && d.world.HasWork(); hasWork && hasChanged {
 			d.harness.Report(d.status)

@@ -56,6 +56,22 @@ func (n *Node) haltIfDiskHasFailed(panicked any) {
 	}
 }
 
+// exit ends a whole server that calls os.Exit. That is in order if it was told to shut down.
+func (n *Node) exit(code int) {
+	if n.isStopping && code == 0 {
+		n.Leave()
+		n.endProcess()
+	}
+	// Only a fatal line is sure to be written in a run that isn't recorded, too.
+	stack := make([]uintptr, 32)
+	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
+		if strings.Contains(place, ".Fatal") && len(n.lastLine) > 0 {
+			n.Halt(fmt.Errorf("%s", bytes.TrimSpace(n.lastLine)))
+		}
+	}
+	n.Halt(fmt.Errorf("exit code %d in %s", code, placeOfCall()))
+}
+
 // beforeExit keeps the actions so far, and a panic or the words of a call such as log.Fatal.
 func (n *Node) beforeExit(panicked any) {
 	counters.SaveAgain()

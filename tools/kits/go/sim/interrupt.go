@@ -15,9 +15,10 @@ import (
 // library knows which code may be interrupted. Other packages initialize themselves lazily, or run
 // only if the log is on, so their places would differ between two runs of a seed.
 type library struct {
-	paths  []string         // of its packages, as the names of functions have them
-	places map[uintptr]bool // true for those in the library
-	recent [1024]struct {   // a cache for places, because each lock and channel asks
+	isWhole bool             // it is a whole server
+	paths   []string         // of its packages, as the names of functions have them
+	places  map[uintptr]bool // true for those in the library
+	recent  [1024]struct {   // a cache for places, because each lock and channel asks
 		pc       uintptr
 		isInside bool
 	}
@@ -31,7 +32,10 @@ func (l *library) add(field string, functions ...any) error {
 		if value.Kind() != reflect.Func || value.IsNil() {
 			return fmt.Errorf("%s must be a function of the library, not %T", field, function)
 		}
-		l.paths = append(l.paths, packageOf(runtime.FuncForPC(value.Pointer()).Name()))
+		name := packageOf(runtime.FuncForPC(value.Pointer()).Name())
+		if l.paths = append(l.paths, name); l.isWhole {
+			l.paths = append(l.paths, moduleOf(name))
+		}
 	}
 	return nil
 }
@@ -75,7 +79,8 @@ func placeOf(frame runtime.Frame) string {
 type interrupter struct {
 	library *library
 	random  uint64
-	places  int // that the goroutines have passed in this event
+	places  int         // that the goroutines have passed in this event
+	sites   *siteStalls // of a whole server
 }
 
 // Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
@@ -92,6 +97,8 @@ func (n *Node) interrupt(pc uintptr) {
 	}
 	if n.places++; n.places%busyPlaces == 0 {
 		n.stall(busyStall, pc)
+	} else if n.library.isWhole {
+		n.interruptWhole(pc)
 	} else if n.YieldPPM+n.StallPPM == 0 || n.server == nil {
 		return
 	} else if chance := n.draw(1e6); chance < n.StallPPM {

@@ -22,13 +22,17 @@ type Node struct {
 	calls
 	store
 
-	server  Server        // nil until it has started
+	server  anyServer     // nil until it has started
 	started chan struct{} // closed then
+	network network       // nil unless the server is whole
 
 	isInStatus bool
+	isStopping bool   // it was told to shut down
 	hasEnded   bool   // none of its goroutines may run again
 	hasWarned  bool   // of a real file
 	lastLine   []byte // of the log
+
+	lastSubscriber uint64
 
 	term, votedFor uint64          // as last saved
 	lastSave       uint64          // its ID
@@ -41,6 +45,9 @@ func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout ti
 		interrupter: interrupter{library: code, random: from.Seed},
 		term:        from.Term, votedFor: from.VotedFor}
 	n.world = newWorld(from.Seed, n.interrupt)
+	if code.isWhole {
+		n.sites = &siteStalls{lastVisit: map[site]*int64{}}
+	}
 	if from.Folder != "" {
 		n.openDisk()
 	}

@@ -18,6 +18,7 @@ func (n *Node) openDisk() {
 		n.harness.Unobservable(fmt.Sprint("the adapter can't read its real folder: ", err))
 		n.hasEnded = true
 	}
+	n.disk.IsWhole = n.library.isWhole
 	n.world.UseFiles(n.disk.Refuse)
 	// An adapter that takes n.Folder for sim.Folder is right, and the real path doesn't repeat.
 	n.Folder = Folder
@@ -27,6 +28,9 @@ func (n *Node) openDisk() {
 func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
 	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
 	if n != nil && n.HasFiles() {
+		if n.library.isWhole {
+			n.world.Spend(timeOfFileCall)
+		}
 		return n.disk.Answer(call)
 	} else if n != nil && !n.hasWarned {
 		if name, file := files.ChangeOf(call); name != "" {

@@ -9,6 +9,8 @@ type world interface {
 	Leave() (nextTimer int64)
 	Yield()
 	Visit(see func(state string, since int64, stack []uintptr))
+	Spend(nanoseconds int64) (now int64)
+	Callers(stack []uintptr) int
 	Kill()
 	UseFiles(refuse func(call string))
 }

@@ -18,6 +18,9 @@ func init() {
 	runtime.BeforeExit = func(panicked any) {
 		if n := current.Load(); n != nil {
 			if runtime.IsObserved() { // so it is neither Status nor the kit that gives up
+				if n.library.isWhole && panicked == nil {
+					n.exit(runtime.ExitCode)
+				}
 				n.haltIfDiskHasFailed(panicked)
 			}
 			runtime.PauseObserver() // the counters of coverage go to a real file

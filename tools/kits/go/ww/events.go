@@ -69,6 +69,8 @@ type Start struct {
 	Folder   string // "": this run has no files
 	Files    []File // all that Folder holds, parents first
 	NextFile uint64 // the number for the next file or folder that is created
+
+	SnapshotEvery uint64 // with HiddenLog, take a snapshot after this many entries; 0: never
 }
 
 // EventKind says what has happened to a server, and which fields of the Event tell more.
@@ -86,6 +88,9 @@ const (
 	ChangeStep                              // propose Changes() as one entry
 	FileSynced                              // the sync with this ID has ended; Peer 1: it failed
 	ShutDown                                // close everything, and then call Leave
+	Requested                               // answer Request(), which has this ID, or refuse it
+	Operation                               // do Data, one of Raft.Operations; ID is random
+	PeerEnded                               // the process of Peer's incarnation ID has ended
 )
 
 // Event is the input of one step.

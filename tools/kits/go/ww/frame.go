@@ -35,6 +35,8 @@ func (in *reader) bytes() []byte {
 	return value
 }
 
+func (in *reader) text() string { return string(in.bytes()) }
+
 // writer collects the frames of an answer.
 type writer struct {
 	data     []byte

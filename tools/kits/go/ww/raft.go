@@ -7,7 +7,10 @@
 // add 1 to each index.
 package ww
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Raft describes the library under test.
 type Raft struct {
@@ -27,6 +30,14 @@ type Raft struct {
 	// FilesOption names the option that chooses the store: its default means Save, and any other
 	// value means files. The swarm never draws it. If it is "", SupportsFiles always applies.
 	FilesOption string
+
+	// Requests has the kinds that a server with OwnState knows, at least Get | Put; 0: all.
+	Requests RequestKind
+	// Operations names what else a server can be told to do, such as "compact". Scenarios say
+	// `do compact on A`, and the swarm draws them.
+	Operations []string
+	// MinHeartbeatsPerElection is how many must fit into the shortest election timeout; 0: any.
+	MinHeartbeatsPerElection uint64
 }
 
 // Features is a set of things that a Raft can do. Each one allows more scenarios.
@@ -67,6 +78,15 @@ const (
 	SupportsFiles
 	// SupportsShutdown asks for the event ShutDown. Otherwise, a stopped process just ends.
 	SupportsShutdown
+
+	// OwnState says that the server has its own state machine, and answers the clients itself. It
+	// gets the event Requested in place of Propose and Read.
+	OwnState
+	// HiddenLog says that Whitewater knows a server only by its answers, its observations, and its
+	// status. It needs OwnState and SupportsFiles. Package whole sets all three.
+	HiddenLog
+	// SupportsStreams says that the server has connections, so it wants the event PeerEnded.
+	SupportsStreams
 )
 
 // Term returns the number that stands for a term with PairedTerms, also in entries.
@@ -85,6 +105,9 @@ const (
 	// NeedsRetirement is for a leader that doesn't step down when it has lost its vote. Whitewater
 	// then asks it to transfer its leadership.
 	NeedsRetirement
+	// NeedsNewProcess gives each start of a server its own process, and so its own package
+	// variables.
+	NeedsNewProcess
 )
 
 // Settings is a set of the fields of Start that a Raft may or may not obey.
@@ -109,6 +132,10 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= OwnState || r.Needs >= NeedsNewProcess || r.Requests != 0 ||
+		len(r.Operations) > 0 || r.MinHeartbeatsPerElection != 0 {
+		return 7
+	}
 	if r.Supports >= SupportsFiles || r.FilesOption != "" {
 		return 6
 	}
@@ -136,6 +163,10 @@ func (r Raft) write(out *writer) {
 	}
 	if r.headerVersion() >= 6 {
 		out.text(r.FilesOption)
+	}
+	if r.headerVersion() >= 7 {
+		out.numbers(uint64(r.Requests)).text(strings.Join(r.Operations, " "))
+		out.numbers(r.MinHeartbeatsPerElection)
 	}
 	out.end()
 }

@@ -57,6 +57,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			h.applyDelay = in.time()
 			in.files(from)
 			h.diskFaults = DiskFaults(in.number())
+			from.SnapshotEvery = in.number()
 			servers[number] = start(h, from)
 			h.finish(servers[number].Status())
 		case 'E':

@@ -2,6 +2,8 @@
 
 package builder
 
+import "runtime"
+
 // A hook changes the one place that has the text `old`. In `new`, @ stands for that text. No hook
 // adds a line, so stacks and debuggers still agree with the installed source.
 type hook struct {
@@ -16,6 +18,8 @@ const (
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
 	locks          = "@ wwInterrupt(sys.GetCallerPC());"
 	diverts        = " { return wwDivert(runtime.PlaceOfStack(), trap, a1, a2, a3, "
+	signals        = "runtime/sigqueue.go"
+	unlessWhole    = "@ if IsWhole() { return };"
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
 )
 
@@ -38,7 +42,7 @@ var hooks = []hook{
 	// Crashes, and the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
 	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
-	{proc, "func os_beforeExit(…{", "@ wwBeforeExit(nil);"},
+	{proc, "func os_beforeExit(…{", "@ ExitCode = exitCode; wwBeforeExit(nil);"},
 	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforePanic(&p); @"},
 
 	// Files
@@ -49,6 +53,24 @@ var hooks = []hook{
 		`@ runtime.RefuseWithFiles("the child process " + argv0);`},
 	{proc, "func entersyscall() {", "@ wwEntersKernel();"},
 	{"runtime/sema.go", "func poll_runtime_Semacquire(…{", "@ if wwAwaitsFile(addr) { return };"},
+
+	// A whole server
+	{proc, "doInit(m.inittasks)", "wwInitialize(m.inittasks)"},
+	{proc, "fn := main_main", "fn := wwMain"},
+	{"runtime/mfinal.go", "func SetFinalizer(…{", "@ if wwHidesCollector() { return };"},
+	{"runtime/mcleanup.go", "func AddCleanup[…{", "@ if wwHidesCollector() { return Cleanup{} };"},
+	{"runtime/mstats.go", "func ReadMemStats(…{", "@ if wwHidesCollector() { return };"},
+	{"runtime/debug.go", "func NumCPU() int {", "@ if IsWhole() { return 1 };"},
+	{"runtime/debug.go", "func GOMAXPROCS(…{", "@ if wwHidesCollector() { return 1 };"},
+	{signals, "func signal_enable(…{", unlessWhole},
+	{signals, "func signal_disable(…{", unlessWhole},
+	{signals, "func signal_ignore(…{", unlessWhole},
+	{signals, "func signalWaitUntilIdle() {", unlessWhole},
+	{"os/signal/signal_unix.go", "func loop() {", "@ if wwIsWhole() { return };"},
+	{"syscall/zsyscall_linux_" + runtime.GOARCH + ".go", "func Getpid(…{",
+		"@ if ProcessID != 0 { return ProcessID };"},
+	{"syscall/zsyscall_linux_" + runtime.GOARCH + ".go", "func Getppid(…{",
+		"@ if ProcessID != 0 { return 1 };"},
 
 	// Places of interruption
 	{channels, "func chansend1(…{", interrupts},

@@ -33,6 +33,7 @@ type Server interface {
 // Disk holds the files of one start of one server.
 type Disk struct {
 	IsFaultless bool // no call fails on purpose while this is set
+	IsWhole     bool // Folder is the working directory, and the real disk shows no times or space
 	HasFailed   bool // some call has failed on purpose
 
 	harness  *ww.Harness

@@ -9,12 +9,15 @@ import (
 	"syscall"
 )
 
-const blockSize = 4096
+const (
+	blockSize = 4096
+	year2000  = 946684800 // with which the clocks of all servers begin
+)
 
 func (n *inode) stat(out *syscall.Stat_t) {
 	when := syscall.NsecToTimespec(n.modified)
 	if n.modified == 0 {
-		when.Sec = 946684800 // the year 2000, with which the clocks of all servers begin
+		when.Sec = year2000
 	}
 	*out = syscall.Stat_t{Dev: 1, Ino: n.number, Mode: syscall.S_IFREG | 0o600, Size: n.size,
 		Blksize: blockSize, Atim: when, Mtim: when, Ctim: when}

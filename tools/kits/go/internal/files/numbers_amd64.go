@@ -8,6 +8,7 @@ const (
 	sysFstatat       = syscall.SYS_NEWFSTATAT
 	sysSyncfs        = 306
 	sysRenameat2     = 316
+	sysGetrandom     = 318
 	sysExecveat      = 322
 	sysCopyFileRange = 326
 	sysPreadv2       = 327

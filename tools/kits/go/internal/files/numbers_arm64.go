@@ -8,6 +8,7 @@ const (
 	sysFstatat       = syscall.SYS_FSTATAT
 	sysSyncfs        = syscall.SYS_SYNCFS
 	sysRenameat2     = syscall.SYS_RENAMEAT2
+	sysGetrandom     = syscall.SYS_GETRANDOM
 	sysExecveat      = syscall.SYS_EXECVEAT
 	sysCopyFileRange = 285
 	sysPreadv2       = 286

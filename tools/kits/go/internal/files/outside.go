@@ -85,7 +85,28 @@ func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 			return 0, d.deny("flock", pathOf(c.integer(0)))
 		}
 	}
-	return c.Pass()
+	result, err := c.Pass()
+	if d.IsWhole && err == 0 {
+		d.hideRealDisk(c)
+	}
+	return result, err
+}
+
+// hideRealDisk overwrites the part of a call's result that changes between two runs.
+func (d *Disk) hideRealDisk(c *Call) {
+	switch c.Number {
+	case syscall.SYS_STATFS, syscall.SYS_FSTATFS:
+		d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
+	case syscall.SYS_FSTAT:
+		hideTimes((*syscall.Stat_t)(c.pointer(1)))
+	case sysFstatat:
+		hideTimes((*syscall.Stat_t)(c.pointer(2)))
+	}
+}
+
+func hideTimes(status *syscall.Stat_t) {
+	when := syscall.Timespec{Sec: year2000}
+	status.Atim, status.Mtim, status.Ctim = when, when, when
 }
 
 // deny warns only of the first few files, because a store may try a new name each time.

@@ -70,6 +70,8 @@ func (d *Disk) resolve(c *Call, i int) (at place, err errno) {
 	name := c.text(i)
 	if file := d.fileOf(uintptr(c.folderOf(i))); file != nil && !path.IsAbs(name) {
 		at.node = file.node
+	} else if d.IsWhole && c.folderOf(i) == workingFolder && name != "" && !path.IsAbs(name) {
+		at.node = d.root
 	} else if strings.Contains(name, Folder[1:]) {
 		name = absolute(c.folderOf(i), name)
 	} else {

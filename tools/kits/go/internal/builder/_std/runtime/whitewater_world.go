@@ -38,9 +38,12 @@ type wwGoroutine struct {
 // NewWorld returns a world whose goroutines call interrupt before each operation on a lock or a
 // channel. It gets the address of the code that does so.
 func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
-	w := &World{program: wwStream(wwMix(seed)), choices: wwStream(wwMix(^seed)),
-		interrupt: interrupt}
-	w.bubble.id, w.bubble.world, w.bubble.active = bubbleGen.Add(1), w, 1
+	w := wwKept
+	if wwKept = nil; w == nil {
+		w = &World{}
+		w.bubble.id, w.bubble.world, w.bubble.active = bubbleGen.Add(1), w, 1
+	}
+	w.program, w.choices, w.interrupt = wwStream(wwMix(seed)), wwStream(wwMix(^seed)), interrupt
 	return w
 }
 

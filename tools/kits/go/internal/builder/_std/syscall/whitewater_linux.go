@@ -17,9 +17,23 @@ type wwArguments = [6]struct {
 // Observer takes the place of the kernel. Package sim sets it before there is any world.
 var Observer func(number uintptr, arguments wwArguments) (uintptr, Errno)
 
+// wwKernel takes the place of Observer if package whole defines it, even before that is set.
+//
+//go:linkname wwKernel
+var wwKernel func(number uintptr, arguments wwArguments) (uintptr, Errno)
+
+// ProcessID is the result of Getpid, unless it is 0.
+var ProcessID int
+
+// wwIsForbidden keeps a whole server from the real network, even in Status.
+//
+//go:nosplit
+func wwIsForbidden(number uintptr) bool { return number == SYS_SOCKET && runtime.IsWhole() }
+
 //go:nosplit
 func wwDiverts(number uintptr) bool {
-	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap()
+	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap() ||
+		wwIsForbidden(number)
 }
 
 // The child of a fork makes raw calls in its parent's memory, and must not run the observer. With
@@ -27,21 +41,25 @@ func wwDiverts(number uintptr) bool {
 //
 //go:nosplit
 func wwDivertsRaw(number uintptr) bool {
-	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
+	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP || wwIsForbidden(number)
 }
 
 // wwDivert gets the place that the stack had when the caller turned its pointers into numbers.
 func wwDivert(old runtime.StackPlace, number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr,
 	errno Errno) {
 	if !runtime.IsObserved() {
-		return ^uintptr(0), 0, EINVAL // see MayUnmap
+		return ^uintptr(0), 0, EINVAL // see MayUnmap and wwIsForbidden
 	}
 	var arguments wwArguments
 	for i, word := range [...]uintptr{a1, a2, a3, a4, a5, a6} {
 		arguments[i].Word, arguments[i].OnStack = word, old.Follow(word)
 	}
 	runtime.PauseObserver()
-	r1, errno = Observer(number, arguments)
+	if wwKernel != nil {
+		r1, errno = wwKernel(number, arguments)
+	} else {
+		r1, errno = Observer(number, arguments)
+	}
 	runtime.ResumeObserver()
 	if errno != 0 {
 		r1 = ^uintptr(0)

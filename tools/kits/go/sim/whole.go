@@ -1,0 +1,92 @@
+// The clock and the stalls of a server that package whole runs.
+
+package sim
+
+import (
+	"runtime/debug"
+	"strings"
+	"time"
+)
+
+// network is a server of package whole. Its methods don't block, so the driver calls them.
+type network interface {
+	Receive(from uint64, segment []byte)
+	PeerEnded(peer, incarnation uint64)
+}
+
+// A whole server's clock creeps within an event. Otherwise, two Raft groups that seed their names
+// from the clock would get the same name. Reading the clock and writing the log cost nothing,
+// because a logger may do both only while the run is recorded.
+const (
+	timeOfStep     = int64(time.Nanosecond) // a turn, or a lock or channel of the server
+	timeOfFileCall = int64(time.Microsecond)
+)
+
+// A site is a place with its nearest callers. etcd takes one lock, in one helper, for each put and
+// for each compaction, so the place alone doesn't say what is rare.
+type site [4]uintptr
+
+// siteStalls stand in for failpoints. With one chance for each visit, nearly all stalls would hit
+// the locks of heartbeats, and a lock that a compaction takes once would get none. So the chance is
+// for each site and period, however often the server comes by.
+type siteStalls struct {
+	lastVisit map[site]*int64 // on the world's clock
+	stack     [12]uintptr     // room for siteOf
+}
+
+// interruptWhole may stall or yield at pc, which is a place in the server's code.
+func (n *Node) interruptWhole(pc uintptr) {
+	n.world.Spend(timeOfStep)
+	if n.StallPPM > 0 && n.draw(1e6*1e3) < n.StallPPM*n.rarityOf(n.siteOf(pc)) {
+		n.stall(time.Duration(n.draw(uint64(n.LongestStall))>>(n.draw(2)*n.draw(8)))+1, pc)
+	} else if n.YieldPPM > 0 && n.draw(1e6) < n.YieldPPM {
+		n.world.Yield()
+	}
+}
+
+// rarityOf returns the thousandths of a period that have passed since the last visit, up to 1,000.
+func (n *Node) rarityOf(here site) uint64 {
+	period := 2 * int64(n.ElectionTimeoutMin)
+	last := n.sites.lastVisit[here]
+	if last == nil {
+		last = new(int64)
+		n.sites.lastVisit[here] = last
+	}
+	passed := n.now - *last
+	if *last = n.now; passed >= period {
+		return 1e3
+	}
+	return uint64(passed * 1e3 / period)
+}
+
+func (n *Node) siteOf(pc uintptr) site {
+	here, stack := site{pc}, n.sites.stack[:]
+	stack = stack[:n.world.Callers(stack)]
+	for i := range stack {
+		if stack[i] == pc {
+			copy(here[:], stack[i:])
+			break
+		}
+	}
+	return here
+}
+
+// moduleOf returns the path of the module that has a package, or without modules, the package.
+func moduleOf(name string) string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return name
+	} else if name == "main" {
+		name = info.Path
+	}
+	longest := ""
+	for _, each := range append(info.Deps, &info.Main) {
+		if strings.HasPrefix(name+"/", each.Path+"/") && len(each.Path) > len(longest) {
+			longest = each.Path
+		}
+	}
+	if longest == "" {
+		return name
+	}
+	return longest
+}

@@ -1,0 +1,84 @@
+// Stands between package sim and a server that may not have started yet.
+
+package whole
+
+import (
+	"os"
+	"syscall"
+
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// host drops what it is asked before the server has started, because Whitewater asks again.
+type host struct {
+	node   *sim.Node
+	server Server // nil until it has started
+	output output
+}
+
+// current is nil while packages are initialized.
+var current *host
+
+func newHost(n *sim.Node) *host {
+	current = &host{node: n}
+	os.Setenv("TMPDIR", sim.Folder)
+	return current
+}
+
+// Handle is never called, because all messages are segments.
+func (h *host) Handle(uint64, ww.Message) (ww.Message, bool) { return ww.Message{}, false }
+
+func (h *host) Status() ww.Status {
+	if h.server == nil {
+		return ww.Status{Role: ww.Follower}
+	}
+	return h.server.Status()
+}
+
+func (h *host) Execute(request ww.Request) (ww.Result, error) {
+	if h.server == nil {
+		return ww.Result{}, ww.ErrNeverHappened
+	}
+	return h.server.Execute(request)
+}
+
+func (h *host) Operate(name string, random uint64) {
+	if h.server != nil {
+		h.server.(sim.Operator).Operate(name, random)
+	}
+}
+
+func (h *host) Change(step []ww.Change) {
+	if h.server != nil {
+		h.server.(sim.Changer).Change(step)
+	}
+}
+
+func (h *host) ChangeMembers(target []ww.Member, isJoint bool) {
+	if h.server != nil {
+		h.server.(sim.Reconfigurer).ChangeMembers(target, isJoint)
+	}
+}
+
+func (h *host) Transfer(to uint64) {
+	if h.server != nil {
+		h.server.(sim.Transferer).Transfer(to)
+	}
+}
+
+// Compact is optional, because most servers take snapshots only by Start.SnapshotEvery.
+func (h *host) Compact(index uint64, state []byte) {
+	if server, ok := h.server.(sim.Compacter); ok {
+		server.Compact(index, state)
+	}
+}
+
+// Shutdown sends SIGTERM unless the server has its own method. Without a handler, that ends it.
+func (h *host) Shutdown() {
+	if server, ok := h.server.(sim.Stopper); ok {
+		server.Shutdown()
+	} else if deliver(syscall.SIGTERM) {
+		select {} // until it exits
+	}
+}

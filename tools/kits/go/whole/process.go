@@ -1,0 +1,117 @@
+// Runs the initialization of packages, and main, in the world that the server will have.
+//
+// Packages start goroutines, make channels and timers, and draw random names while they are
+// initialized. All of these belong to the server, and must repeat. This file runs before any
+// package is initialized, so it uses only variables that the linker sets.
+
+//go:build whitewater_runtime
+
+package whole
+
+import (
+	"os"
+	"os/signal"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"strings"
+	"syscall"
+	_ "unsafe" // for go:linkname
+
+	"whitewater/internal/files"
+)
+
+//go:linkname initializer runtime.wwInitializer
+var initializer = initializePackages
+
+//go:linkname runner runtime.wwRunner
+var runner = runMain
+
+//go:linkname kernel syscall.wwKernel
+var kernel = answerCall
+
+var process struct {
+	world     *runtime.World
+	now       int64 // on its clock
+	isInMain  bool
+	isWaiting bool   // the driver, for the function that runInWorld has started
+	serve     func() // nil until Main is called
+}
+
+func initializePackages(initialize func(), environment []string) {
+	var seed uint64
+	for _, each := range environment {
+		if name, value, _ := strings.Cut(each, "="); name == "WHITEWATER_START_SEED" {
+			seed, _ = strconv.ParseUint(value, 10, 64)
+		}
+	}
+	// No process of Linux has such an ID, so no signal can reach a real one.
+	const year2000, lowestID = 946684800e9, 5e6
+	syscall.ProcessID = lowestID + int(seed%1e6)
+	process.now = year2000 - int64(seed%1e9)
+	// The seed differs from the server's, or that would draw the same numbers again.
+	process.world = runtime.NewWorld(seed+1, func(uintptr) {})
+	process.world.UseFiles(func(call string) { giveUp("a whole server can't use " + call) })
+	runtime.GOMAXPROCS(1)             // or the runtime would keep trying to follow the machine
+	percent := debug.SetGCPercent(-1) // nearly all that packages allocate stays
+	runInWorld(initialize)
+	debug.SetGCPercent(percent)
+}
+
+func runMain(main func()) {
+	if process.isInMain = true; process.serve == nil {
+		runInWorld(main)
+	}
+	if process.serve != nil {
+		process.world.Keep()
+		process.serve()
+	}
+}
+
+// takeOver lets the main goroutine, which is outside of the world, call serve.
+func takeOver(serve func()) {
+	if process.serve = serve; process.isInMain {
+		process.isWaiting = false
+		select {}
+	}
+}
+
+// runInWorld returns when function has. Any goroutine that is left goes on in the first event.
+func runInWorld(function func()) {
+	world := process.world
+	world.Enter(process.now)
+	process.isWaiting = true
+	go func() {
+		function()
+		process.isWaiting = false
+	}()
+	const longestWait = 60e9
+	for limit := process.now + longestWait; process.isWaiting; {
+		if world.HasWork() {
+			world.RunOne()
+		} else if process.now = world.Leave(); process.now != 0 && process.now < limit {
+			world.Enter(process.now)
+		} else {
+			giveUp("the program blocks before it calls whole.Main; start the server in `start`")
+		}
+	}
+	world.Leave()
+}
+
+func giveUp(sentence string) {
+	println(sentence)
+	syscall.Exit(2)
+}
+
+func deliver(s os.Signal) bool { return signal.Deliver(s) }
+
+// answerCall gets each system call of the world.
+func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
+	call := files.Call{Number: number, Arguments: arguments}
+	if result, err, ok := call.AnswerForMachine(machine{}); ok {
+		return result, err
+	} else if current == nil {
+		return call.Pass()
+	}
+	return syscall.Observer(number, arguments)
+}

@@ -1,0 +1,57 @@
+// Package whole runs a whole Go server under Whitewater, unchanged, with its own transport,
+// storage, and state machine. tools/docs/servers.md is the guide.
+//
+// Each start of a server is a process of its own. Package net gives it simulated TCP, its files are
+// in sim.Folder, which is also its working directory, and what it prints goes to the trace.
+package whole
+
+import (
+	"fmt"
+	"os"
+
+	"whitewater/internal/methods"
+	"whitewater/sim"
+	"whitewater/ww"
+)
+
+// Server is one start of the program under test. For further features, it is also a sim.Operator,
+// sim.Changer, sim.Reconfigurer, sim.Transferer, sim.Compacter, or sim.Stopper.
+type Server interface {
+	// Execute performs a client's request through the server's own API. It has its own goroutine,
+	// and may block. If the error is or wraps ww.ErrNeverHappened, the client tries another server.
+	// After any other error, the outcome is unknown.
+	Execute(ww.Request) (ww.Result, error)
+	// Status is called while all goroutines stand still, perhaps with their locks, so it must take
+	// none. Only the role is required.
+	Status() ww.Status
+}
+
+// Machine is what one start of a server runs on. It has the settings of ww.Start, and the methods
+// Observe, Subscribe, Logf, Halt, and Leave. Those for messages, saves, and applying aren't for it.
+type Machine struct{ *sim.Node }
+
+// Host returns the IP address of a server, such as "10.0.0.1". Its name, such as "n1", works too.
+func Host(id uint64) string { return fmt.Sprint("10.0.0.", id) }
+
+// Main runs the adapter. start starts the server, and may block, even forever. Network and files
+// work meanwhile, and requests are refused.
+//
+// Called from main, it doesn't return. Called from an init function, it returns at once, and takes
+// the place of main. So one more file in a server's package main is a complete adapter.
+func Main[S Server](adapter sim.Adapter, start func(*Machine) S) {
+	adapter.Supports |= ww.OwnState | ww.HiddenLog | ww.SupportsFiles | ww.SupportsStreams
+	adapter.Needs |= ww.NeedsNewProcess
+	required := adapter.Raft
+	required.Supports &^= ww.SupportsShutdown | ww.SupportsSnapshots // see host
+	if err := methods.Check[S](required); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(2)
+	}
+	takeOver(func() {
+		sim.MainWithState(adapter, func(n *sim.Node) *host {
+			h := newHost(n)
+			go func() { h.server = start(&Machine{n}) }()
+			return h
+		})
+	})
+}
