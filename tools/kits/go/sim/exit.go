@@ -60,13 +60,13 @@ func (n *Node) haltIfDiskHasFailed(panicked any) {
 func (n *Node) exit(code int) {
 	if n.isStopping && code == 0 {
 		n.Leave()
-		n.endProcess()
 	}
 	// Only a fatal line is sure to be written in a run that isn't recorded, too.
 	stack := make([]uintptr, 32)
 	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
 		if strings.Contains(place, ".Fatal") && len(n.lastLine) > 0 {
-			n.Halt(fmt.Errorf("%s", bytes.TrimSpace(n.lastLine)))
+			reason, _, _ := bytes.Cut(bytes.TrimSpace(n.lastLine), []byte{'\n'}) // without a stack
+			n.Halt(fmt.Errorf("%s", reason))
 		}
 	}
 	n.Halt(fmt.Errorf("exit code %d in %s", code, placeOfCall()))

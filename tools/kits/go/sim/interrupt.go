@@ -34,7 +34,7 @@ func (l *library) add(field string, functions ...any) error {
 		}
 		name := packageOf(runtime.FuncForPC(value.Pointer()).Name())
 		if l.paths = append(l.paths, name); l.isWhole {
-			l.paths = append(l.paths, moduleOf(name))
+			l.paths = append(l.paths, moduleOf(importPathOf(name)))
 		}
 	}
 	return nil
@@ -47,6 +47,9 @@ func packageOf(function string) string {
 	return function[:slash] + name
 }
 
+// importPathOf returns "example.com/nats.go" for "example.com/nats%2ego", as functions call it.
+func importPathOf(name string) string { return strings.ReplaceAll(name, "%2e", ".") }
+
 func (l *library) has(pc uintptr) bool {
 	slot := &l.recent[pc%uintptr(len(l.recent))]
 	if slot.pc != pc {
@@ -58,8 +61,10 @@ func (l *library) has(pc uintptr) bool {
 func (l *library) lookUp(pc uintptr) bool {
 	isInside, ok := l.places[pc]
 	if !ok {
+		name := packageOf(frameAt(pc).Function) + "/"
 		for _, each := range l.paths {
-			isInside = isInside || strings.HasPrefix(packageOf(frameAt(pc).Function)+"/", each+"/")
+			isInside = isInside || strings.HasPrefix(name, each+"/") ||
+				strings.HasPrefix(importPathOf(name), each+"/")
 		}
 		l.places[pc] = isInside
 	}
@@ -98,7 +103,7 @@ func (n *Node) interrupt(pc uintptr) {
 	if n.places++; n.places%busyPlaces == 0 {
 		n.stall(busyStall, pc)
 	} else if n.library.isWhole {
-		n.interruptWhole(pc)
+		n.interruptWhole()
 	} else if n.YieldPPM+n.StallPPM == 0 || n.server == nil {
 		return
 	} else if chance := n.draw(1e6); chance < n.StallPPM {

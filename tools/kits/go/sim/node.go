@@ -3,6 +3,7 @@
 package sim
 
 import (
+	"bytes"
 	"fmt"
 	"time"
 
@@ -134,13 +135,21 @@ func (n *Node) Fail(reason string) { n.harness.Fail(reason) }
 func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
 
 // Leave says that the server has left the cluster, and that its process ends.
-func (n *Node) Leave() { n.harness.Leave() }
+func (n *Node) Leave() {
+	if n.harness.Leave(); n.library.isWhole {
+		n.endProcess() // or the os.Exit that follows would be a halt
+	}
+}
 
 // Write adds a line to the trace, so a Node can be the output of a logger. Package log writes
 // there already.
 func (n *Node) Write(line []byte) (int, error) {
 	n.lastLine = append(n.lastLine[:0], line...)
-	if n.IsRecorded {
+	if n.IsRecorded && n.library.isWhole {
+		for _, each := range bytes.Split(bytes.TrimSpace(line), []byte{'\n'}) {
+			_, _ = n.harness.Write(each)
+		}
+	} else if n.IsRecorded {
 		return n.harness.Write(line)
 	}
 	return len(line), nil

@@ -29,7 +29,7 @@ func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.E
 	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
 	if n != nil && n.HasFiles() {
 		if n.library.isWhole {
-			n.world.Spend(timeOfFileCall)
+			n.beforeFileCall()
 		}
 		return n.disk.Answer(call)
 	} else if n != nil && !n.hasWarned {

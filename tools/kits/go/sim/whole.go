@@ -31,16 +31,31 @@ type site [4]uintptr
 // for each site and period, however often the server comes by.
 type siteStalls struct {
 	lastVisit map[site]*int64 // on the world's clock
-	stack     [12]uintptr     // room for siteOf
+	stack     [32]uintptr     // room for return addresses
 }
 
-// interruptWhole may stall or yield at pc, which is a place in the server's code.
-func (n *Node) interruptWhole(pc uintptr) {
+// interruptWhole may stall or yield before a lock or a channel in the server's code.
+func (n *Node) interruptWhole() {
 	n.world.Spend(timeOfStep)
-	if n.StallPPM > 0 && n.draw(1e6*1e3) < n.StallPPM*n.rarityOf(n.siteOf(pc)) {
-		n.stall(time.Duration(n.draw(uint64(n.LongestStall))>>(n.draw(2)*n.draw(8)))+1, pc)
-	} else if n.YieldPPM > 0 && n.draw(1e6) < n.YieldPPM {
+	if n.mayStall(); n.YieldPPM > 0 && n.draw(1e6) < n.YieldPPM {
 		n.world.Yield()
+	}
+}
+
+// beforeFileCall may stall, too. So other goroutines can act between a write and a rename.
+func (n *Node) beforeFileCall() {
+	n.world.Spend(timeOfFileCall)
+	n.mayStall()
+}
+
+func (n *Node) mayStall() {
+	if n.StallPPM == 0 {
+		return
+	}
+	if here, ok := n.currentSite(); ok && n.draw(1e6*1e3) < n.StallPPM*n.rarityOf(here) {
+		// Half of the stalls aren't shortened, so that they can outlast a periodic flush.
+		duration := n.draw(uint64(n.LongestStall)) >> (n.draw(2) * n.draw(8))
+		n.stall(time.Duration(duration)+1, here[0])
 	}
 }
 
@@ -59,16 +74,16 @@ func (n *Node) rarityOf(here site) uint64 {
 	return uint64(passed * 1e3 / period)
 }
 
-func (n *Node) siteOf(pc uintptr) site {
-	here, stack := site{pc}, n.sites.stack[:]
-	stack = stack[:n.world.Callers(stack)]
-	for i := range stack {
-		if stack[i] == pc {
+// currentSite begins at the innermost place in the server's code.
+func (n *Node) currentSite() (here site, ok bool) {
+	stack := n.sites.stack[:n.world.Callers(n.sites.stack[:])]
+	for i, pc := range stack {
+		if n.library.has(pc) {
 			copy(here[:], stack[i:])
-			break
+			return here, true
 		}
 	}
-	return here
+	return here, false
 }
 
 // moduleOf returns the path of the module that has a package, or without modules, the package.

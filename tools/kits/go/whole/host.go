@@ -15,6 +15,8 @@ type host struct {
 	node   *sim.Node
 	server Server // nil until it has started
 	output output
+
+	isStopping bool
 }
 
 // current is nil while packages are initialized.
@@ -76,6 +78,7 @@ func (h *host) Compact(index uint64, state []byte) {
 
 // Shutdown sends SIGTERM unless the server has its own method. Without a handler, that ends it.
 func (h *host) Shutdown() {
+	h.isStopping = true
 	if server, ok := h.server.(sim.Stopper); ok {
 		server.Shutdown()
 	} else if deliver(syscall.SIGTERM) {

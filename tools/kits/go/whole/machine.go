@@ -38,11 +38,9 @@ func (machine) Signal(signal syscall.Signal) {
 type output []byte
 
 func (o *output) print(log io.Writer, text []byte) {
-	for len(text) > 0 {
-		line, rest, isComplete := bytes.Cut(text, []byte{'\n'})
-		if *o, text = append(*o, line...), rest; isComplete && len(*o) > 0 {
-			_, _ = log.Write(*o)
-			*o = (*o)[:0]
-		}
+	if end := bytes.LastIndexByte(text, '\n'); end >= 0 {
+		_, _ = log.Write(append(*o, text[:end]...))
+		*o, text = (*o)[:0], text[end+1:]
 	}
+	*o = append(*o, text...)
 }

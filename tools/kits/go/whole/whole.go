@@ -6,6 +6,7 @@
 package whole
 
 import (
+	"errors"
 	"fmt"
 	"os"
 
@@ -29,6 +30,18 @@ type Server interface {
 // Machine is what one start of a server runs on. It has the settings of ww.Start, and the methods
 // Observe, Subscribe, Logf, Halt, and Leave. Those for messages, saves, and applying aren't for it.
 type Machine struct{ *sim.Node }
+
+// Run starts a program's main function in a new goroutine, with these arguments in os.Args. The
+// process ends when that returns, which is a halt unless it was told to shut down.
+func (m *Machine) Run(main func(), arguments ...string) {
+	os.Args = append([]string{"server"}, arguments...)
+	go func() {
+		if main(); current.isStopping {
+			m.Leave()
+		}
+		m.Halt(errors.New("main has returned"))
+	}()
+}
 
 // Host returns the IP address of a server, such as "10.0.0.1". Its name, such as "n1", works too.
 func Host(id uint64) string { return fmt.Sprint("10.0.0.", id) }

@@ -1,0 +1,12 @@
+module server
+
+go 1.25
+
+// The Raft and its store
+require example v0.0.0
+
+replace example => ../goroutines
+
+require whitewater v0.0.0
+
+replace whitewater => ../go
