@@ -95,6 +95,11 @@ func (b *Build) fill(adapter []string) (err error) {
 			return err
 		}
 	}
+	if b.imports("whitewater/internal/tcp") {
+		if err := b.changeNetwork(); err != nil {
+			return err
+		}
+	}
 	if b.imports("whitewater/lab") {
 		return b.replaceCourse()
 	}

@@ -1,0 +1,14 @@
+// Connects package tcp to internal/poll, which it may not import.
+
+package syscall
+
+// A Poller takes the place of the runtime's poller for one descriptor. Package tcp documents it.
+type Poller interface {
+	Check(mode int) Errno
+	Wait(mode int) Errno
+	SetDeadline(mode int, nanoseconds int64)
+	Evict()
+}
+
+// PollerOf returns nil unless the descriptor is a simulated socket. Package tcp replaces it.
+var PollerOf = func(descriptor int) Poller { return nil }

@@ -1,0 +1,67 @@
+// The arguments of the system calls for sockets.
+
+package tcp
+
+import (
+	"encoding/binary"
+	"net/netip"
+	"syscall"
+	"unsafe"
+
+	"whitewater/internal/files"
+)
+
+type (
+	errno    = syscall.Errno
+	argument = files.Argument
+)
+
+// A call may point into its caller's stack, so neither it nor its buffers may get to the heap.
+type call struct {
+	number    uintptr
+	arguments [6]argument
+}
+
+func (c *call) integer(i int) int { return int(int32(c.arguments[i].Word)) }
+
+// pointer is sound because the caller of a system call keeps its arguments alive.
+func (c *call) pointer(i int) unsafe.Pointer {
+	given := &c.arguments[i]
+	if given.OnStack == nil {
+		return *(*unsafe.Pointer)(unsafe.Pointer(&given.Word))
+	}
+	return given.OnStack
+}
+
+// buffer returns the bytes at argument i, whose count is the next argument.
+func (c *call) buffer(i int) []byte { return unsafe.Slice((*byte)(c.pointer(i)), c.integer(i+1)) }
+
+// fill stores a result at argument i, unless that is NULL. The next argument points to its size.
+func (c *call) fill(i int, result []byte) {
+	if c.pointer(i) != nil {
+		size := (*uint32)(c.pointer(i + 1))
+		*size = uint32(copy(unsafe.Slice((*byte)(c.pointer(i)), *size), result))
+	}
+}
+
+// useAddress passes on the sockaddr_in of bind or connect.
+func (c *call) useAddress(use func(netip.AddrPort) errno) errno {
+	raw := c.buffer(1)
+	if len(raw) < syscall.SizeofSockaddrInet4 || raw[0] != syscall.AF_INET {
+		return syscall.EAFNOSUPPORT
+	}
+	host := netip.AddrFrom4(*(*[4]byte)(raw[4:]))
+	return use(netip.AddrPortFrom(host, binary.BigEndian.Uint16(raw[2:])))
+}
+
+func (c *call) fillAddress(address netip.AddrPort) {
+	raw := [syscall.SizeofSockaddrInet4]byte{syscall.AF_INET}
+	binary.BigEndian.PutUint16(raw[2:], address.Port())
+	copy(raw[4:], address.Addr().AsSlice())
+	c.fill(1, raw[:])
+}
+
+func (c *call) option() option { return option{c.integer(1), c.integer(2)} }
+
+// bytes is sound because two int32 have eight bytes.
+func (value *setting) bytes() []byte { return (*[8]byte)(unsafe.Pointer(value))[:] }

@@ -1,0 +1,107 @@
+// The addresses, names, and interfaces of the simulated machines.
+
+package tcp
+
+import (
+	"fmt"
+	"net"
+	"net/netip"
+	"strconv"
+	"strings"
+	"syscall"
+)
+
+const highestServer = 254
+
+var loopback = netip.AddrFrom4([4]byte{127, 0, 0, 1})
+
+// Host returns the address of a server, such as "10.0.0.3".
+func Host(id uint64) string { return addressOf(id).String() }
+
+func addressOf(id uint64) netip.Addr { return netip.AddrFrom4([4]byte{10, 0, 0, byte(id)}) }
+
+// serverAt returns 0 for an address that no server can have.
+func serverAt(address netip.Addr) uint64 {
+	if id := uint64(address.As16()[15]); address == addressOf(id) && id <= highestServer {
+		return id
+	}
+	return 0
+}
+
+func (s *Stack) isOwn(address netip.Addr) bool {
+	return address.IsUnspecified() || address.IsLoopback() || address == addressOf(s.self)
+}
+
+// machine answers the questions of package net that aren't system calls.
+type machine struct{ current func() *Stack }
+
+// IsRunning returns false outside of the events of a server.
+func (m machine) IsRunning() bool { return m.current() != nil }
+
+// Check explains why a kind of socket doesn't exist, or returns nil.
+func (machine) Check(family, kind int) error {
+	var missing string
+	switch {
+	case family == syscall.AF_UNIX:
+		missing = "Unix sockets, so use TCP on 127.0.0.1"
+	case kind == syscall.SOCK_DGRAM:
+		missing = "UDP, so use TCP, or turn off the feature that needs it"
+	case kind != syscall.SOCK_STREAM:
+		missing = "raw sockets, so use TCP"
+	case family != syscall.AF_INET:
+		missing = "IPv6, so use 127.0.0.1 or whole.Host"
+	default:
+		return nil
+	}
+	return fmt.Errorf("Whitewater simulates no %s (%w)", missing, syscall.EAFNOSUPPORT)
+}
+
+// LookUp returns the address of "localhost" or of a name such as "n3", and "" for all others.
+func (machine) LookUp(name string) string {
+	name = strings.ToLower(strings.TrimSuffix(name, "."))
+	if name == "localhost" {
+		return loopback.String()
+	}
+	id, _ := strconv.ParseUint(strings.TrimPrefix(name, "n"), 10, 64)
+	if id == 0 || id > highestServer || name != fmt.Sprint("n", id) {
+		return ""
+	}
+	return Host(id)
+}
+
+// NameOf is the inverse of LookUp.
+func (machine) NameOf(text string) string {
+	if address, _ := netip.ParseAddr(text); address == loopback {
+		return "localhost"
+	} else if id := serverAt(address); id != 0 {
+		return fmt.Sprint("n", id)
+	}
+	return ""
+}
+
+// Interfaces returns the one with this index, or all for 0.
+func (m machine) Interfaces(index int) (found []net.Interface) {
+	const works = net.FlagUp | 1<<5 // FlagRunning, which Go 1.19 lacks
+	all := []net.Interface{{Index: 1, MTU: 65536, Name: "lo", Flags: works | net.FlagLoopback}}
+	if s := m.current(); s != nil {
+		all = append(all, net.Interface{Index: 2, MTU: 1500, Name: "eth0",
+			HardwareAddr: []byte{2, 0, 10, 0, 0, byte(s.self)}, Flags: works | net.FlagBroadcast})
+	}
+	for _, each := range all {
+		if index == 0 || index == each.Index {
+			found = append(found, each)
+		}
+	}
+	return found
+}
+
+// Addresses returns those of an interface, or of all for nil.
+func (m machine) Addresses(of *net.Interface) (found []net.Addr) {
+	if of == nil || of.Index == 1 {
+		found = append(found, &net.IPNet{IP: net.IPv4(127, 0, 0, 1), Mask: net.CIDRMask(8, 32)})
+	}
+	if s := m.current(); s != nil && (of == nil || of.Index == 2) {
+		found = append(found, &net.IPNet{IP: net.ParseIP(Host(s.self)), Mask: net.CIDRMask(24, 32)})
+	}
+	return found
+}

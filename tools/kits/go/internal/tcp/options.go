@@ -1,0 +1,78 @@
+// The options of a socket. All are remembered, but only those that this file names have an effect.
+
+package tcp
+
+import (
+	"syscall"
+	"time"
+)
+
+type option struct{ level, name int }
+
+var (
+	reuseAddress = option{syscall.SOL_SOCKET, syscall.SO_REUSEADDR}
+	reusePort    = option{syscall.SOL_SOCKET, 15} // SO_REUSEPORT; the first listener gets all
+	linger       = option{syscall.SOL_SOCKET, syscall.SO_LINGER}
+	lastError    = option{syscall.SOL_SOCKET, syscall.SO_ERROR}
+	keepAlive    = option{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
+	keepIdle     = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
+	keepInterval = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL}
+	keepCount    = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT}
+	userTimeout  = option{syscall.IPPROTO_TCP, 18} // TCP_USER_TIMEOUT
+)
+
+// A setting is an int of C, or the two of SO_LINGER.
+type setting [2]int32
+
+var defaults = map[option]setting{
+	keepIdle: {7200}, keepInterval: {75}, keepCount: {9},
+
+	{syscall.SOL_SOCKET, syscall.SO_DOMAIN}:   {syscall.AF_INET},
+	{syscall.SOL_SOCKET, syscall.SO_TYPE}:     {syscall.SOCK_STREAM},
+	{syscall.SOL_SOCKET, syscall.SO_PROTOCOL}: {syscall.IPPROTO_TCP},
+	{syscall.SOL_SOCKET, syscall.SO_SNDBUF}:   {sendBuffer},
+	{syscall.SOL_SOCKET, syscall.SO_RCVBUF}:   {window},
+}
+
+type options struct {
+	settings map[option]setting
+
+	// These follow from the settings. Each event reads them for each stream.
+	keepsAlive, resetsOnClose   bool
+	idle, interval, userTimeout time.Duration
+	probes                      int32
+}
+
+func (o options) clone() options {
+	settings := make(map[option]setting, len(o.settings))
+	for name, value := range o.settings {
+		settings[name] = value
+	}
+	o.settings = settings
+	return o
+}
+
+func (o *options) setting(name option) setting {
+	if value, ok := o.settings[name]; ok {
+		return value
+	}
+	return defaults[name]
+}
+
+func (o *options) get(name option) int32 { return o.setting(name)[0] }
+
+func (o *options) set(name option, value setting) errno {
+	switch number := value[0]; {
+	case (name == keepIdle || name == keepInterval) && (number < 1 || number > 32767),
+		name == keepCount && (number < 1 || number > 127),
+		name == userTimeout && number < 0:
+		return syscall.EINVAL
+	}
+	o.settings[name] = value
+	o.keepsAlive, o.probes = o.get(keepAlive) != 0, o.get(keepCount)
+	o.resetsOnClose = o.get(linger) != 0 && o.setting(linger)[1] == 0
+	o.idle = time.Duration(o.get(keepIdle)) * time.Second
+	o.interval = time.Duration(o.get(keepInterval)) * time.Second
+	o.userTimeout = time.Duration(o.get(userTimeout)) * time.Millisecond
+	return 0
+}

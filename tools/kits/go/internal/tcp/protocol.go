@@ -1,0 +1,159 @@
+// How the two ends of a stream exchange segments.
+
+package tcp
+
+import "sort"
+
+// A probe repeats at most this many bytes, because it is probably lost in a partition. If it
+// arrives, the peer asks for the rest.
+const probeSize = 4 << 10
+
+// final returns the position up to which the peer must acknowledge.
+func (t *stream) final() uint64 {
+	if t.hasShutWrite {
+		return t.written + 1
+	}
+	return t.written
+}
+
+// sendable returns the position up to which the stream may send. A close needs no room.
+func (t *stream) sendable() uint64 {
+	if t.written > t.peerLimit {
+		return t.peerLimit
+	}
+	return t.final()
+}
+
+func (t *stream) limit() uint64 { return t.received - uint64(t.input.Len()) + window }
+
+func (t *stream) isWaiting() bool { return t.phase != established || t.acknowledged < t.final() }
+
+func (t *stream) beginWaiting() {
+	if !t.isWaiting() {
+		now := clock()
+		t.waitsSince, t.triedAt, t.retries = now, now, 0
+	}
+}
+
+func (t *stream) header(flags uint64) segment {
+	return segment{flags: flags, from: t.id, to: t.peerID, source: t.local, target: t.remote,
+		sent: t.sent, received: t.received, limit: t.limit()}
+}
+
+// transmit adds to the outbox all that is worth sending, given that a message leaves anyway.
+func (t *stream) transmit(now instant) {
+	due := t.nextProbe()
+	if t.retries > 0 && t.isWaiting() { // so that the stalled streams of a link fall into step
+		due -= t.retryDelay() / 2
+	}
+	if due <= now {
+		if !t.isWaiting() && t.triedAt <= t.heardAt { // the first probe of an idle peer
+			t.waitsSince = now
+		}
+		t.triedAt, t.retries = now, t.retries+1
+		t.emit(probes, t.acknowledged, least(t.sent, t.acknowledged+probeSize))
+	}
+	if from, to := t.next, t.sendable(); from < to || t.isUrgent || t.owesSince != never {
+		t.next, t.sent = to, to
+		t.emit(0, from, to)
+	}
+	t.endIfDone()
+}
+
+// endIfDone needs no TIME-WAIT. If the last acknowledgment is lost, the peer's next try gets a
+// reset, which does no harm, because both ends have all data.
+func (t *stream) endIfDone() {
+	if t.hasPeerClosed && t.hasShutWrite && !t.isWaiting() && t.owesSince == never {
+		t.phase = ended
+	}
+}
+
+func (t *stream) emit(flags, from, to uint64) {
+	g := t.header(flags)
+	if g.position = from; from < to {
+		g.data = t.output[from-t.acknowledged : least(to, t.written)-t.acknowledged]
+		if to > t.written {
+			g.flags |= closes
+		}
+	}
+	if t.phase != established {
+		g.flags |= opens
+	} else if t.received < t.peerSent {
+		g.flags |= lacks
+	}
+	t.isUrgent, t.owesSince, t.toldLimit = false, never, g.limit
+	t.link.outbox = append(t.link.outbox, g)
+}
+
+func (t *stream) isTargetOf(g *segment) bool {
+	if t.phase == dialing {
+		return g.to == t.id
+	}
+	return t.phase != ended && g.from == t.peerID && (g.to == t.id || g.to == 0)
+}
+
+func (t *stream) receive(g *segment, now instant) {
+	if g.has(resets) {
+		t.wasReset()
+		return
+	}
+	t.heardAt = now
+	t.isUrgent = t.isUrgent || g.has(opens|probes)
+	if t.phase == dialing {
+		t.phase, t.peerID = established, g.from
+	} else if t.phase == accepting && !g.has(opens) {
+		t.phase = established
+		t.listener.offer(t)
+	}
+	if t.phase != established {
+		return
+	}
+	t.takeAcknowledgment(g, now)
+	if len(g.data) > 0 || g.has(closes) {
+		t.owesSince = least(t.owesSince, now)
+		t.takeInOrder(g)
+	}
+	if t.isOrphan && t.input.Len() > 0 {
+		t.abort()
+	}
+	t.endIfDone()
+	t.wake()
+}
+
+func (t *stream) takeAcknowledgment(g *segment, now instant) {
+	t.peerLimit, t.peerSent = greatest(t.peerLimit, g.limit), greatest(t.peerSent, g.sent)
+	if g.received > t.acknowledged {
+		t.output = t.output[least(g.received, t.written)-t.acknowledged:]
+		t.acknowledged, t.next = g.received, greatest(t.next, g.received)
+		t.triedAt, t.retries, t.rewoundAt = now, 0, 0
+	}
+	// Each segment of the peer reports the gap until it is filled, and one repair is enough.
+	if g.has(lacks) && g.received == t.acknowledged && now >= t.rewoundAt+t.stack.heartbeat/2 {
+		t.next, t.rewoundAt = t.acknowledged, now
+	}
+}
+
+func (t *stream) takeInOrder(g *segment) {
+	if g.position > t.received {
+		kept := *g
+		kept.data = append([]byte(nil), g.data...)
+		i := sort.Search(len(t.early), func(i int) bool { return t.early[i].position > g.position })
+		t.early = append(t.early, kept)
+		copy(t.early[i+1:], t.early[i:])
+		t.early[i] = kept
+		return
+	}
+	for t.take(g); len(t.early) > 0 && t.early[0].position <= t.received; t.early = t.early[1:] {
+		t.take(&t.early[0])
+	}
+}
+
+// take skips the part that has arrived before. REQUIRES: g.position <= t.received.
+func (t *stream) take(g *segment) {
+	if end := g.position + uint64(len(g.data)); end >= t.received {
+		t.input.Write(g.data[t.received-g.position:])
+		if t.received = end; g.has(closes) {
+			t.received, t.hasPeerClosed = end+1, true
+		}
+	}
+}

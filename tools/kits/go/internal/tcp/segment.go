@@ -1,0 +1,121 @@
+// The segments of streams, and the messages that carry them.
+
+package tcp
+
+import (
+	"encoding/binary"
+	"fmt"
+	"net/netip"
+	"strings"
+)
+
+// The flags of a segment
+const (
+	opens  = 1 << iota // SYN
+	closes             // FIN, which takes up the position after the data
+	resets             // RST
+	probes             // the sender wants an answer at once
+	lacks              // the sender has missed the data at `received`
+)
+
+// A segment has data for one stream, and the state of its sender. Positions count from 0.
+type segment struct {
+	flags uint64
+	// The IDs of the two ends, which do the job of TCP's initial sequence numbers. No ID is used
+	// twice, so a late copy of a request can't get into a new stream. A dialer begins with to = 0.
+	from, to       uint64
+	source, target netip.AddrPort
+
+	position uint64 // of the data
+	sent     uint64 // the end of all that the sender has sent
+	received uint64 // the end of what it has received without a gap
+	limit    uint64 // the end of what it has room for
+	data     []byte
+}
+
+func (g *segment) has(flags uint64) bool { return g.flags&flags != 0 }
+
+// refusal returns the answer of a machine that doesn't know the stream.
+func (g *segment) refusal() segment {
+	return segment{flags: resets, from: g.to, to: g.from, source: g.target, target: g.source}
+}
+
+func encode(segments []segment) []byte {
+	const usualHeader = 32
+	size := 0
+	for i := range segments {
+		size += usualHeader + len(segments[i].data)
+	}
+	message := make([]byte, 0, size)
+	for _, g := range segments {
+		for _, number := range [...]uint64{g.flags, g.from, g.to, g.position, g.sent, g.received,
+			g.limit, uint64(g.source.Port()), uint64(g.target.Port()), uint64(len(g.data))} {
+			message = binary.AppendUvarint(message, number)
+		}
+		message = append(message, g.data...)
+	}
+	return message
+}
+
+// decode returns the first segment, which shares its data with the message. REQUIRES: the message
+// comes from encode; the network changes no bytes.
+func decode(message []byte, from, to uint64) (g segment, rest []byte) {
+	var source, target, size uint64
+	for _, field := range [...]*uint64{&g.flags, &g.from, &g.to, &g.position, &g.sent, &g.received,
+		&g.limit, &source, &target, &size} {
+		number, length := binary.Uvarint(message)
+		*field, message = number, message[length:]
+	}
+	g.source = netip.AddrPortFrom(addressOf(from), uint16(source))
+	g.target = netip.AddrPortFrom(addressOf(to), uint16(target))
+	g.data = message[:size]
+	return g, message[size:]
+}
+
+// describe returns a text such as "tcp 32768>2380 57 bytes, 2380>32771 close".
+func describe(message []byte) string {
+	const mostParts = 3
+	var parts []string
+	for len(message) > 0 {
+		var g segment
+		if g, message = decode(message, 0, 0); g.news() != "" {
+			parts = append(parts, fmt.Sprint(g.source.Port(), ">", g.target.Port(), " ", g.news()))
+		}
+	}
+	if len(parts) == 0 {
+		return "tcp ack"
+	} else if len(parts) > mostParts {
+		parts = append(parts[:mostParts], fmt.Sprintf("and %d more", len(parts)-mostParts))
+	}
+	return "tcp " + strings.Join(parts, ", ")
+}
+
+// news returns "" for a mere acknowledgment.
+func (g *segment) news() (text string) {
+	if text = fmt.Sprint(len(g.data), " bytes"); len(g.data) == 1 {
+		text = "1 byte"
+	}
+	switch {
+	case g.has(resets):
+		return "reset"
+	case g.has(opens) && g.to == 0:
+		text = "connect"
+	case g.has(opens):
+		text = "accept"
+	case g.has(closes) && len(g.data) > 0:
+		text += " and close"
+	case g.has(closes):
+		text = "close"
+	case len(g.data) > 0:
+	case g.has(probes):
+		return "probe"
+	case g.has(lacks):
+		return "gap"
+	default:
+		return ""
+	}
+	if g.has(probes) {
+		text += " again"
+	}
+	return text
+}

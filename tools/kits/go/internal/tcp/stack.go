@@ -1,0 +1,195 @@
+// Package tcp gives a simulated server the TCP sockets of Linux. It answers their system calls, so
+// Go's own package net runs above it, with its types and errors. Streams travel as Whitewater's
+// messages, which may be lost, delayed, duplicated, and reordered.
+//
+// Each message and each timer that fires costs a round trip to the harness. So an event sends at
+// most one message to each peer, acknowledgments wait for such a message, and all streams share
+// one timer. Only one goroutine of a server runs at a time, so nothing here needs a lock.
+package tcp
+
+import (
+	"syscall"
+	"time"
+)
+
+// Stack holds the sockets of one start of a server. Its exported methods never block. Call Receive,
+// PeerEnded, and Flush inside the server's world.
+type Stack struct {
+	self      uint64
+	send      func(to uint64, message []byte, text func() string)
+	heartbeat time.Duration
+
+	descriptors    map[int]*descriptor
+	lastDescriptor int
+	bound          []*socket // those that have called bind
+	lastPort       uint16
+
+	links  []*link
+	lastID uint64 // of a stream; its upper half is the incarnation
+
+	timer *time.Timer
+	alarm instant // for which the timer is set
+}
+
+// A link holds the streams to one machine, which may be this one.
+type link struct {
+	peer    uint64
+	streams []*stream
+	outbox  []segment
+}
+
+// New returns a stack without sockets. Only Flush calls send. text describes a message for traces.
+func New(self, incarnation uint64,
+	send func(to uint64, message []byte, text func() string)) *Stack {
+	return &Stack{self: self, send: send, heartbeat: usualHeartbeat, alarm: never,
+		descriptors: map[int]*descriptor{}, lastDescriptor: lowestDescriptor,
+		lastPort: highestPort, lastID: incarnation << 32}
+}
+
+// Receive handles a message of another stack. It keeps no reference to it.
+func (s *Stack) Receive(from uint64, message []byte) {
+	for l, now := s.linkTo(from), clock(); len(message) > 0; {
+		var g segment
+		g, message = decode(message, from, s.self)
+		s.dispatch(l, &g, now)
+	}
+}
+
+// PeerEnded resets the streams to a process that has ended. A dial that has had no answer goes on,
+// because this news may be late, and the next process may already listen.
+func (s *Stack) PeerEnded(peer, incarnation uint64) {
+	for _, t := range s.linkTo(peer).streams {
+		if t.phase != dialing && t.peerID>>32 == incarnation {
+			t.wasReset()
+		}
+	}
+}
+
+// Flush sends what is due, and sets the timer. Call it at the end of each event. It wakes nobody.
+func (s *Stack) Flush() {
+	now, next := clock(), never
+	for _, l := range s.links {
+		if l.peer == s.self {
+			continue
+		}
+		if l.collect(now); len(l.outbox) > 0 {
+			message := encode(l.outbox)
+			l.outbox = l.outbox[:0]
+			s.send(l.peer, message, func() string { return describe(message) })
+		}
+		for _, t := range l.streams {
+			next = least(next, least(t.nextSegment(), t.expiry()))
+		}
+	}
+	s.setAlarm(next, now)
+}
+
+// deliverLocally passes segments between the streams within this machine until all are quiet. That
+// takes no time and meets no faults, so these streams need no timer.
+func (s *Stack) deliverLocally() {
+	l, now := s.linkTo(s.self), clock()
+	for l.collect(now); len(l.outbox) > 0; l.collect(now) {
+		for i := 0; i < len(l.outbox); i++ { // refusals make it grow
+			s.dispatch(l, &l.outbox[i], now)
+		}
+		l.outbox = l.outbox[:0]
+	}
+}
+
+func (s *Stack) linkTo(peer uint64) *link {
+	for _, l := range s.links {
+		if l.peer == peer {
+			return l
+		}
+	}
+	s.links = append(s.links, &link{peer: peer})
+	return s.links[len(s.links)-1]
+}
+
+// collect fills the outbox, and forgets the streams that have ended. If one segment is due, those
+// that could still wait go with it.
+func (l *link) collect(now instant) {
+	isDue := len(l.outbox) > 0
+	for _, t := range l.streams {
+		isDue = isDue || t.nextSegment() <= now
+	}
+	alive := l.streams[:0]
+	for _, t := range l.streams {
+		if isDue && t.phase != ended {
+			t.transmit(now)
+		}
+		if t.phase != ended {
+			alive = append(alive, t)
+		}
+	}
+	l.streams = alive
+}
+
+func (s *Stack) dispatch(l *link, g *segment, now instant) {
+	for _, t := range l.streams {
+		if t.isTargetOf(g) {
+			t.receive(g, now)
+			return
+		}
+	}
+	if g.has(resets) {
+		return
+	}
+	listener := s.listenerAt(g.target)
+	if g.to != 0 || listener == nil {
+		l.outbox = append(l.outbox, g.refusal())
+		return
+	}
+	accepted := &socket{stack: s, local: g.target, options: listener.options.clone()}
+	t := accepted.newStream(l, g.source)
+	t.phase, t.peerID, t.listener = accepting, g.from, listener
+}
+
+func (s *Stack) setAlarm(next, now instant) {
+	switch {
+	case next == s.alarm:
+	case next == never:
+		s.timer.Stop()
+	case s.timer == nil:
+		s.timer = time.AfterFunc(next-now, s.expire)
+	default:
+		s.timer.Reset(next - now)
+	}
+	s.alarm = next
+}
+
+// expire gives up on peers that have been silent for too long. Flush does the timer's other work.
+func (s *Stack) expire() {
+	s.alarm = never
+	now := clock()
+	for _, l := range s.links {
+		for _, t := range l.streams {
+			if l.peer != s.self && t.expiry() <= now {
+				t.end(syscall.ETIMEDOUT)
+			}
+		}
+	}
+}
+
+func least[T ~int | ~int64 | ~uint64](a, b T) T {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func greatest[T ~int64 | ~uint64](a, b T) T {
+	if a > b {
+		return a
+	}
+	return b
+}
+
+func without[T comparable](all []T, unwanted T) (rest []T) {
+	for _, each := range all {
+		if each != unwanted {
+			rest = append(rest, each)
+		}
+	}
+	return rest
+}

@@ -1,0 +1,171 @@
+// One end of a connection, as its server sees it.
+
+package tcp
+
+import (
+	"bytes"
+	"net/netip"
+	"syscall"
+)
+
+// A writer blocks once its own buffer and the peer's window are full.
+const sendBuffer, window = 1 << 20, 256 << 10
+
+type phase int
+
+const (
+	dialing   phase = iota // SYN-SENT
+	accepting              // SYN-RECEIVED
+	established
+	ended
+)
+
+type stream struct {
+	*socket
+	link       *link
+	remote     netip.AddrPort
+	id, peerID uint64
+	phase      phase
+	listener   *socket // that gets the stream after the handshake
+	failure    errno   // which only one call reports, as on Linux
+	isOrphan   bool    // the server has closed the socket
+
+	// Sending. Always acknowledged <= next <= sent.
+	output                   []byte // begins at acknowledged
+	acknowledged, next, sent uint64
+	written                  uint64 // the end of the data
+	peerLimit                uint64
+	hasShutWrite             bool
+
+	// Receiving
+	input              bytes.Buffer
+	early              []segment // that came after a gap, by position
+	received, peerSent uint64
+	toldLimit          uint64
+	hasShutRead        bool
+	hasPeerClosed      bool
+
+	// Timing
+	isUrgent   bool    // a segment must leave in this event
+	owesSince  instant // an acknowledgment; or never
+	waitsSince instant // for an answer
+	heardAt    instant
+	triedAt    instant // the start of the delay before the next probe
+	rewoundAt  instant // after the peer has reported a gap
+	retries    int
+}
+
+func (k *socket) newStream(l *link, remote netip.AddrPort) *stream {
+	k.stack.lastID++
+	now := clock()
+	k.stream = &stream{socket: k, link: l, remote: remote, id: k.stack.lastID,
+		isUrgent: true, owesSince: never, waitsSince: now, triedAt: now}
+	l.streams = append(l.streams, k.stream)
+	return k.stream
+}
+
+func (t *stream) isLocal() bool { return t.link.peer == t.stack.self }
+
+// peek copies input, and leaves it there. Data that came before a reset can still be read.
+func (t *stream) peek(buffer []byte) (int, errno) {
+	switch {
+	case t.input.Len() > 0 || t.hasPeerClosed:
+		return copy(buffer, t.input.Bytes()), 0
+	case t.phase == ended || t.hasShutRead:
+		return 0, t.takeFailure()
+	}
+	return 0, syscall.EAGAIN
+}
+
+func (t *stream) read(buffer []byte) (int, errno) {
+	count, err := t.peek(buffer)
+	t.input.Next(count)
+	if count > 0 && t.limit() >= t.toldLimit+window/2 {
+		t.isUrgent = true
+	}
+	return count, err
+}
+
+func (t *stream) write(data []byte) (int, errno) {
+	switch {
+	case t.failure != 0:
+		return 0, t.takeFailure()
+	case t.phase == ended || t.hasShutWrite:
+		return 0, syscall.EPIPE
+	case !t.isWritable():
+		return 0, syscall.EAGAIN
+	}
+	count := least(len(data), sendBuffer-len(t.output))
+	if count > 0 {
+		t.beginWaiting()
+	}
+	t.output = append(t.output, data[:count]...)
+	t.written += uint64(count)
+	return count, 0
+}
+
+func (t *stream) isReadable() bool {
+	return t.input.Len() > 0 || t.hasPeerClosed || t.hasShutRead || t.phase == ended
+}
+
+func (t *stream) isWritable() bool {
+	return t.phase == established && len(t.output) < sendBuffer ||
+		t.hasShutWrite || t.phase == ended
+}
+
+func (t *stream) takeFailure() (err errno) {
+	err, t.failure = t.failure, 0
+	return err
+}
+
+func (t *stream) shutDown(how int) errno {
+	if t.phase != established {
+		return syscall.ENOTCONN
+	}
+	if how != syscall.SHUT_WR {
+		t.hasShutRead = true
+	}
+	if how != syscall.SHUT_RD && !t.hasShutWrite {
+		t.beginWaiting()
+		t.hasShutWrite = true
+	}
+	t.wake()
+	return 0
+}
+
+// abandon lets the stream deliver its output after a close. But if input is unread, the peer must
+// learn that it was lost (RFC 2525, 2.17).
+func (t *stream) abandon() {
+	t.isOrphan = true
+	if t.phase != established || t.input.Len() > 0 || t.options.resetsOnClose {
+		t.abort()
+	} else {
+		t.shutDown(syscall.SHUT_RDWR)
+	}
+}
+
+// abort first sends what this event has written, because a kernel would have done so already.
+func (t *stream) abort() {
+	if t.phase == established {
+		t.transmit(clock())
+		t.link.outbox = append(t.link.outbox, t.header(resets))
+	}
+	t.end(0)
+}
+
+func (t *stream) wasReset() {
+	switch {
+	case t.phase == ended:
+	case t.phase == dialing:
+		t.end(syscall.ECONNREFUSED)
+	case t.hasPeerClosed:
+		t.end(syscall.EPIPE)
+	default:
+		t.end(syscall.ECONNRESET)
+	}
+}
+
+func (t *stream) end(failure errno) {
+	t.phase, t.failure, t.output, t.early = ended, failure, nil, nil
+	t.wake()
+}

@@ -1,0 +1,96 @@
+// When a stream acknowledges, retransmits, probes, and gives up.
+
+package tcp
+
+import (
+	"math"
+	"time"
+)
+
+// An instant is the time since 1970 on the server's clock.
+type instant = time.Duration
+
+const atOnce, never instant = 0, math.MaxInt64
+
+func clock() instant { return instant(time.Now().UnixNano()) }
+
+// Linux gives up after these times of silence, with its default settings.
+const (
+	handshakeTimeout = 127 * time.Second
+	dataTimeout      = 925 * time.Second
+	orphanTimeout    = 60 * time.Second
+)
+
+const usualHeartbeat = 50 * time.Millisecond
+
+// SetHeartbeat adapts the delays to the interval of the server's heartbeats. With 100 ms or more,
+// the first retransmission comes after 200 ms, as on Linux.
+func (s *Stack) SetHeartbeat(interval time.Duration) {
+	s.heartbeat = greatest(5*time.Millisecond, least(interval, 100*time.Millisecond))
+}
+
+// retryDelay doubles only once. Linux goes on up to two minutes, so after a partition of 30 s, it
+// may be silent for 20 s more. That would look like a cluster that doesn't recover.
+func (t *stream) retryDelay() time.Duration {
+	return 2 * t.stack.heartbeat << least(t.retries, 1)
+}
+
+// nextSegment returns when the stream must send, even if no other stream does.
+func (t *stream) nextSegment() instant {
+	switch {
+	case t.phase == ended:
+		return never
+	case t.isUrgent || t.next < t.sendable():
+		return atOnce
+	}
+	return least(t.nextAcknowledgment(), t.nextProbe())
+}
+
+// nextAcknowledgment waits a little longer than a heartbeat, so that a leader's next one carries
+// the acknowledgment of the last answer. A gap waits only for a message that was overtaken.
+func (t *stream) nextAcknowledgment() instant {
+	switch {
+	case t.owesSince == never:
+		return never
+	case t.isLocal():
+		return atOnce
+	case t.received < t.peerSent:
+		return t.owesSince + t.stack.heartbeat/8
+	}
+	return t.owesSince + t.stack.heartbeat*5/4
+}
+
+// nextProbe returns the time for a retransmission, or for a probe of a full window or an idle peer.
+func (t *stream) nextProbe() instant {
+	switch o := &t.options; {
+	case t.isLocal():
+	case t.isWaiting():
+		return t.triedAt + t.retryDelay()
+	case o.keepsAlive && t.triedAt > t.heardAt:
+		return t.triedAt + o.interval
+	case o.keepsAlive:
+		return t.heardAt + o.idle
+	}
+	return never
+}
+
+// expiry returns when the stream times out, unless it hears from its peer.
+func (t *stream) expiry() instant {
+	switch o, since := &t.options, greatest(t.heardAt, t.waitsSince); {
+	case t.phase == ended:
+	case t.isWaiting() && o.userTimeout > 0:
+		return since + o.userTimeout
+	case t.phase != established:
+		return since + handshakeTimeout
+	case t.isOrphan:
+		return since + orphanTimeout
+	case t.isWaiting():
+		return since + dataTimeout
+	case !o.keepsAlive || t.triedAt <= t.heardAt: // no probe is unanswered
+	case o.userTimeout > 0:
+		return greatest(t.heardAt+o.userTimeout, since+o.interval)
+	default:
+		return since + o.interval*time.Duration(o.probes)
+	}
+	return never
+}
