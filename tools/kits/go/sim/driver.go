@@ -136,6 +136,7 @@ func (d *driver) runAndLeave() {
 	if d.server == nil && d.HasFiles() {
 		d.status.Term, d.status.CommitIndex = d.shownTerm, d.snapshotIndex
 	}
+	d.flushStreams()
 	d.status.NextTick = 0
 	if next := d.nextWakeUp(d.world.Leave()); next != 0 && !d.hasEnded {
 		d.status.NextTick = d.clock.fromWorld(time.Duration(next - d.clock.epoch))

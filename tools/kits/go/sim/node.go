@@ -136,6 +136,7 @@ func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
 
 // Leave says that the server has left the cluster, and that its process ends.
 func (n *Node) Leave() {
+	n.flushStreams()
 	if n.harness.Leave(); n.library.isWhole {
 		n.endProcess() // or the os.Exit that follows would be a halt
 	}

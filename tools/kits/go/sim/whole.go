@@ -12,6 +12,14 @@ import (
 type network interface {
 	Receive(from uint64, segment []byte)
 	PeerEnded(peer, incarnation uint64)
+	Flush()
+}
+
+// flushStreams sends what the server has written in this event.
+func (n *Node) flushStreams() {
+	if n.network != nil && !n.hasEnded {
+		n.network.Flush()
+	}
 }
 
 // A whole server's clock creeps within an event. Otherwise, two Raft groups that seed their names

@@ -6,12 +6,14 @@ import (
 	"os"
 	"syscall"
 
+	"whitewater/internal/tcp"
 	"whitewater/sim"
 	"whitewater/ww"
 )
 
 // host drops what it is asked before the server has started, because Whitewater asks again.
 type host struct {
+	*tcp.Stack
 	node   *sim.Node
 	server Server // nil until it has started
 	output output
@@ -24,8 +26,25 @@ var current *host
 
 func newHost(n *sim.Node) *host {
 	current = &host{node: n}
+	current.Stack = tcp.New(n.ID, n.Incarnation, current.send)
+	current.SetHeartbeat(n.HeartbeatInterval)
 	os.Setenv("TMPDIR", sim.Folder)
 	return current
+}
+
+func currentStack() *tcp.Stack {
+	if current == nil {
+		return nil
+	}
+	return current.Stack
+}
+
+func (h *host) send(to uint64, segments []byte, text func() string) {
+	message := ww.Message{Data: segments}
+	if h.node.IsRecorded {
+		message.Text = text()
+	}
+	h.node.Send(to, message)
 }
 
 // Handle is never called, because all messages are segments.

@@ -11,6 +11,7 @@ import (
 	"os"
 
 	"whitewater/internal/methods"
+	"whitewater/internal/tcp"
 	"whitewater/sim"
 	"whitewater/ww"
 )
@@ -44,7 +45,7 @@ func (m *Machine) Run(main func(), arguments ...string) {
 }
 
 // Host returns the IP address of a server, such as "10.0.0.1". Its name, such as "n1", works too.
-func Host(id uint64) string { return fmt.Sprint("10.0.0.", id) }
+func Host(id uint64) string { return tcp.Host(id) }
 
 // Main runs the adapter. start starts the server, and may block, even forever. Network and files
 // work meanwhile, and requests are refused.
@@ -61,6 +62,7 @@ func Main[S Server](adapter sim.Adapter, start func(*Machine) S) {
 		os.Exit(2)
 	}
 	takeOver(func() {
+		tcp.Install(currentStack)
 		sim.MainWithState(adapter, func(n *sim.Node) *host {
 			h := newHost(n)
 			go func() { h.server = start(&Machine{n}) }()

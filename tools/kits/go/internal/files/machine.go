@@ -61,8 +61,6 @@ func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 
 func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 	switch c.Number {
-	case syscall.SYS_SOCKET, syscall.SYS_SOCKETPAIR:
-		return 0, syscall.EAFNOSUPPORT
 	case syscall.SYS_OPENAT, sysFstatat, syscall.SYS_READLINKAT:
 		return c.answerForSpecialFile(path.Clean(c.text(1)))
 	case syscall.SYS_GETCWD:

@@ -12,3 +12,8 @@ type Poller interface {
 
 // PollerOf returns nil unless the descriptor is a simulated socket. Package tcp replaces it.
 var PollerOf = func(descriptor int) Poller { return nil }
+
+// ObservedFcntl makes this call in the way that the observer sees.
+func ObservedFcntl(descriptor, command, value int) (int, error) {
+	return fcntl(descriptor, command, value)
+}

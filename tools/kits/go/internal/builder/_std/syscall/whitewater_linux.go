@@ -25,15 +25,9 @@ var wwKernel func(number uintptr, arguments wwArguments) (uintptr, Errno)
 // ProcessID is the result of Getpid, unless it is 0.
 var ProcessID int
 
-// wwIsForbidden keeps a whole server from the real network, even in Status.
-//
-//go:nosplit
-func wwIsForbidden(number uintptr) bool { return number == SYS_SOCKET && runtime.IsWhole() }
-
 //go:nosplit
 func wwDiverts(number uintptr) bool {
-	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap() ||
-		wwIsForbidden(number)
+	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap()
 }
 
 // The child of a fork makes raw calls in its parent's memory, and must not run the observer. With
@@ -41,14 +35,14 @@ func wwDiverts(number uintptr) bool {
 //
 //go:nosplit
 func wwDivertsRaw(number uintptr) bool {
-	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP || wwIsForbidden(number)
+	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
 }
 
 // wwDivert gets the place that the stack had when the caller turned its pointers into numbers.
 func wwDivert(old runtime.StackPlace, number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr,
 	errno Errno) {
 	if !runtime.IsObserved() {
-		return ^uintptr(0), 0, EINVAL // see MayUnmap and wwIsForbidden
+		return ^uintptr(0), 0, EINVAL // see MayUnmap
 	}
 	var arguments wwArguments
 	for i, word := range [...]uintptr{a1, a2, a3, a4, a5, a6} {
