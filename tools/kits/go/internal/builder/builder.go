@@ -16,8 +16,11 @@ type Package struct {
 	ImportPath, Name, Dir string
 	GoFiles               []string
 	Standard              bool
-	Module                struct{ Path string }
-	Error                 struct{ Err string }
+	Module                struct {
+		Path    string
+		Replace struct{ Path string }
+	}
+	Error struct{ Err string }
 }
 
 // Build holds the overlay for one adapter. Close it afterwards.

@@ -28,6 +28,9 @@ type manifest struct {
 	Version  string   // the one that the adapter is written for
 	Adapt    string   // the adapter's file that depends on the version
 	Variants []string // build tags for other versions
+
+	// Subfolder holds the library's module, if its repository has several that belong together.
+	Subfolder string
 }
 
 // A job is one build. Its paths are absolute.
@@ -135,7 +138,7 @@ func (j *job) compile(tags string) error {
 	packages := j.packagesOfLibrary(build)
 	flags := []string{"-o", filepath.Join(j.Out, "adapter")}
 	if j.Source != "" {
-		version, err := versionOfCheckout(j.Source, packages)
+		version, err := j.versionOfCheckout(build)
 		if err != nil {
 			return err
 		}

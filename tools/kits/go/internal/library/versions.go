@@ -37,33 +37,66 @@ func (j *job) useVersion() error {
 	if err != nil {
 		return j.explainVersion(err)
 	}
+	if answer.Version != j.manifest.Version {
+		if err := j.unpinDependencies(); err != nil {
+			return err
+		}
+	}
 	// A `require` is only a minimum. If the adapter uses a store that requires v1.7.0, Go would
 	// silently build that instead of v1.6.0.
 	exact := library + "@" + answer.Version
 	return editModule("-require="+exact, "-replace="+library+"="+exact)
 }
 
-func (j *job) useCheckout() error {
-	library := j.manifest.Library
-	remedy := fmt.Sprintf("Pass --raft-source the folder whose go.mod says `module %s`.", library)
-	if _, err := os.Stat(filepath.Join(j.Source, "go.mod")); err != nil {
-		return fmt.Errorf("%s has no go.mod.\n%s", j.Source, remedy)
+// unpinDependencies lets a library of several modules choose all other versions. The adapter for
+// etcd 3.7 also requires the client and bbolt of that release. Go would keep them for the server of
+// 3.5, which then doesn't compile, or isn't what was released.
+func (j *job) unpinDependencies() error {
+	if j.manifest.Subfolder == "" {
+		return nil
 	}
-	checkout, err := readModule(j.Source)
+	own, err := readModule(".")
+	if err != nil {
+		return err
+	}
+	flags := []string{"-fmt"}
+	for _, each := range own.Require {
+		if each.Path != "whitewater" {
+			flags = append(flags, "-droprequire="+each.Path)
+		}
+	}
+	return editModule(flags...)
+}
+
+// useCheckout takes the top of the repository, or the folder of the module.
+func (j *job) useCheckout() error {
+	library, subfolder := j.manifest.Library, j.manifest.Subfolder
+	if _, err := os.Stat(filepath.Join(j.Source, subfolder, "go.mod")); err != nil {
+		j.Source = strings.TrimSuffix(j.Source, "/"+subfolder)
+	}
+	folder := filepath.Join(j.Source, subfolder)
+	remedy := fmt.Sprintf("Pass --raft-source the folder whose go.mod says `module %s`.", library)
+	if _, err := os.Stat(filepath.Join(folder, "go.mod")); err != nil {
+		return fmt.Errorf("%s has no go.mod.\n%s", folder, remedy)
+	}
+	checkout, err := readModule(folder)
 	if err != nil {
 		return j.explainBrokenLibrary(err)
 	} else if checkout.Module.Path != library {
-		return fmt.Errorf("%s holds the module %s.\n%s", j.Source, checkout.Module.Path, remedy)
+		return fmt.Errorf("%s holds the module %s.\n%s", folder, checkout.Module.Path, remedy)
 	}
 	if err := os.Symlink(j.Source, checkoutPath); err != nil {
+		return err
+	}
+	if err := j.unpinDependencies(); err != nil {
 		return err
 	}
 	// Stacks show the version that is required, so it must not look like a release.
 	major, _, _ := strings.Cut(strings.TrimPrefix(j.manifest.Version, "v"), ".")
 	required := fmt.Sprintf("-require=%s@v%s.0.0-checkout", library, major)
 	// Go ignores the `replace` lines of a dependency, but a maintainer's checkout may need them.
-	flags := append(checkout.replacements(), required, "-replace="+library+"="+checkoutPath)
-	return editModule(flags...)
+	replaced := "-replace=" + library + "=" + filepath.Join(checkoutPath, subfolder)
+	return editModule(append(checkout.replacements(), required, replaced)...)
 }
 
 // versionOfCheckout returns one of these, where the last number is a digest of the compiled files:
@@ -71,14 +104,21 @@ func (j *job) useCheckout() error {
 //	checkout-c0dc6a0b2c7e                     a commit
 //	checkout-c0dc6a0b2c7e-changed-5d41402a    a commit with changes
 //	checkout-files-5d41402a                   a folder that git doesn't track
-func versionOfCheckout(folder string, packages []builder.Package) (string, error) {
-	digest, err := digestOf(packages)
+func (j *job) versionOfCheckout(build *builder.Build) (string, error) {
+	folder, goMod := j.Source, filepath.Join(j.manifest.Subfolder, "go.mod")
+	packages := j.packagesOfLibrary(build)
+	for _, each := range build.Packages { // those of the repository's other modules
+		if replacement := each.Module.Replace.Path; strings.HasPrefix(replacement, folder+"/") {
+			packages = append(packages, each)
+		}
+	}
+	digest, err := digestOf(filepath.Join(folder, goMod), packages)
 	if err != nil {
 		return "", err
 	}
 	commit, hasCommit := askGit(folder, "rev-parse", "--short=12", "HEAD")
 	// A copy may lie in the repository of another project, whose commit says nothing about it.
-	_, isTracked := askGit(folder, "ls-files", "--error-unmatch", "go.mod")
+	_, isTracked := askGit(folder, "ls-files", "--error-unmatch", goMod)
 	changes, hasStatus := askGit(folder, "status", "--porcelain", "--untracked-files=normal", ".")
 	switch {
 	case !hasCommit || !isTracked || !hasStatus:
@@ -97,8 +137,8 @@ func askGit(folder string, arguments ...string) (answer string, ok bool) {
 	return strings.TrimSpace(string(printed)), err == nil
 }
 
-func digestOf(packages []builder.Package) (string, error) {
-	paths := []string{filepath.Join(checkoutPath, "go.mod")}
+func digestOf(goMod string, packages []builder.Package) (string, error) {
+	paths := []string{goMod}
 	for _, each := range packages {
 		for _, name := range each.GoFiles {
 			paths = append(paths, filepath.Join(each.Dir, name))

@@ -126,6 +126,7 @@ func (j *job) checkGo() error {
 // A module is what a go.mod says.
 type module struct {
 	Module  reference
+	Require []reference
 	Replace []struct{ Old, New reference }
 	folder  string
 }
