@@ -1,0 +1,132 @@
+// The adapter for whole etcd servers, with their own transport, log, and database.
+//
+// It starts package embed, and then plays the clients and the operator on that machine.
+// observations.go says how it checks the guarantees of etcd's API.
+package main
+
+import (
+	"context"
+	"io"
+	"sync"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/server/v3/embed"
+	"go.etcd.io/etcd/server/v3/etcdserver"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/v3client"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/v3rpc"
+	"go.etcd.io/etcd/server/v3/proxy/grpcproxy/adapter"
+	"go.uber.org/zap"
+	"google.golang.org/grpc/grpclog"
+
+	"whitewater/sim"
+	"whitewater/whole"
+	"whitewater/ww"
+)
+
+// Stalls hit the server and these packages. One within raft would let Status see half of a step.
+var stalled = []string{"go.etcd.io/etcd/pkg", "go.etcd.io/etcd/client/pkg", "go.etcd.io/bbolt"}
+
+func main() {
+	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
+	whole.Main(sim.Adapter{Library: etcdserver.NewServer, Packages: stalled, Raft: ww.Raft{
+		Name:    "etcd",
+		Version: ww.VersionOf("go.etcd.io/etcd/server/v3"),
+		Supports: ww.SupportsReads | ww.SupportsFollowerReads | ww.SupportsPreVote |
+			ww.AlwaysCheckQuorum | ww.SupportsSnapshots | ww.SupportsTransfer |
+			ww.SupportsMembership | ww.PlannedChanges | ww.AppliesMembers | supportsLearners |
+			ww.SupportsShutdown,
+		Needs:      ww.NeedsNewIDs | ww.NeedsNoDemotion,
+		Obeys:      ww.ObeysKeep,
+		Options:    options,
+		Operations: namesOfOperations(),
+
+		MinHeartbeatInterval:     time.Millisecond,
+		MinHeartbeatsPerElection: 5,
+	}}, start)
+}
+
+// A server is one start of etcd.
+type server struct {
+	*whole.Machine
+	*statusReader
+	etcd *embed.Etcd
+
+	admin   *clientv3.Client // always within the process
+	kv      clientv3.KV
+	watches watchStream
+
+	isServing bool
+	calls     sync.WaitGroup
+	lifetime  context.Context // of all calls
+	endCalls  context.CancelFunc
+
+	newest int64 // the highest revision in any answer so far
+}
+
+func start(m *whole.Machine) *server {
+	etcd, err := startOrJoin(m)
+	if err != nil {
+		m.Halt(err)
+	}
+	s := &server{Machine: m, etcd: etcd, statusReader: newStatusReader(etcd.Server)}
+	s.lifetime, s.endCalls = context.WithCancel(context.Background())
+	go func() {
+		<-etcd.Server.ReadyNotify()
+		s.connect()
+		s.isServing = s.lifetime.Err() == nil
+	}()
+	go func() {
+		<-etcd.Server.StoppingNotify()
+		if s.lifetime.Err() == nil { // etcd stops by itself when it hears of its removal
+			s.Leave()
+		}
+	}()
+	return s
+}
+
+func (s *server) connect() {
+	s.admin = v3client.New(s.etcd.Server)
+	s.kv, s.watches.server = s.admin, s
+	s.watches.api = adapter.WatchServerToWatchClient(v3rpc.NewWatchServer(s.etcd.Server))
+	if s.Options["api"] == "grpc" {
+		client, err := clientv3.New(clientv3.Config{
+			Endpoints: []string{urlOf(s.ID, clientPort).Host}, Logger: zap.NewNop()})
+		check(err)
+		s.kv, s.watches.api = client, pb.NewWatchClient(client.ActiveConnection())
+	}
+}
+
+// call runs a function that uses etcd's API, unless etcd isn't ready yet, or shuts down.
+func (s *server) call(use func(context.Context) error) error {
+	if !s.isServing {
+		return ww.ErrNeverHappened
+	}
+	s.calls.Add(1)
+	defer s.calls.Done()
+	ctx, cancel := context.WithTimeout(s.lifetime, s.etcd.Server.Cfg.ReqTimeout())
+	defer cancel()
+	return use(ctx)
+}
+
+// attempt is like call, for work whose error nobody waits for.
+func (s *server) attempt(name string, use func(context.Context) error) {
+	if err := s.call(use); err != nil {
+		s.Logf("adapter: %s failed: %v", name, err)
+	}
+}
+
+// Shutdown first ends our calls, because etcd only waits for those that came through gRPC.
+func (s *server) Shutdown() {
+	s.isServing = false
+	s.endCalls()
+	s.calls.Wait()
+	s.etcd.Close()
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,123 @@
+// The work that a scenario asks for with `do NAME on A`, and that the swarm draws.
+
+package main
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+var operations = map[string]func(*operation) error{
+	"compact":    (*operation).compact,
+	"defragment": (*operation).defragment,
+	"hash":       (*operation).hash,
+	"read-past":  (*operation).readPast,
+	"transact":   (*operation).transact,
+
+	"watch":            (*operation).watchPresent,
+	"watch-past":       (*operation).watchPast,
+	"watch-future":     (*operation).watchFuture,
+	"pause-watches":    (*operation).pauseWatches,
+	"request-progress": (*operation).requestProgress,
+}
+
+func namesOfOperations() []string { return slices.Sorted(maps.Keys(operations)) }
+
+// An operation is one call of Operate.
+type operation struct {
+	*server
+	ctx      context.Context
+	random   *rand.Rand
+	revision int64 // the latest one that this server had applied at the beginning
+}
+
+// ownKeys begins the keys that operations write. No client of a scenario can name them.
+const ownKeys = "own key "
+
+func (s *server) Operate(name string, random uint64) {
+	s.attempt(name, func(ctx context.Context) error {
+		local, err := s.admin.Get(ctx, ownKeys, clientv3.WithSerializable())
+		if err != nil {
+			return err
+		}
+		choices := rand.New(rand.NewPCG(random, 0))
+		return operations[name](&operation{s, ctx, choices, local.Header.Revision})
+	})
+}
+
+func (o *operation) tossCoin() bool { return o.random.IntN(2) == 0 }
+
+// distance returns a number of revisions below 64. Small ones are the most frequent.
+func (o *operation) distance() int64 { return o.random.Int64N(1 << o.random.IntN(7)) }
+
+// roundRevisions returns 77, 76, and 64 at revision 77. Other servers are asked at other times, so
+// only round numbers are likely to be compared.
+func (o *operation) roundRevisions() (revisions []int64) {
+	for step := int64(1); step <= o.revision; step *= 4 {
+		revisions = append(revisions, o.revision-o.revision%step)
+	}
+	return slices.Compact(revisions)
+}
+
+// compact discards all history, as etcd's guide to maintenance does, or keeps a little.
+func (o *operation) compact() error {
+	revision := o.revision
+	if o.tossCoin() {
+		revision = max(1, revision-o.distance())
+	}
+	o.Logf("adapter: compacting at revision %d", revision)
+	_, err := o.admin.Compact(o.ctx, revision)
+	return err
+}
+
+func (o *operation) defragment() error {
+	_, err := o.admin.Defragment(o.ctx, "")
+	return err
+}
+
+func (o *operation) hash() error {
+	for _, revision := range o.roundRevisions() {
+		got, err := o.admin.HashKV(o.ctx, "", revision)
+		if err != nil {
+			return err
+		}
+		sequence := fmt.Sprint("hash-since-", max(0, got.CompactRevision))
+		o.Observe(sequence, uint64(revision), fmt.Append(nil, got.Hash))
+	}
+	return nil
+}
+
+func (o *operation) readPast() error {
+	for _, revision := range o.roundRevisions() {
+		got, err := o.admin.Get(o.ctx, "",
+			clientv3.WithPrefix(), clientv3.WithRev(revision), clientv3.WithSerializable())
+		if err != nil {
+			return err
+		}
+		o.observeStore(revision, got.Kvs)
+	}
+	return nil
+}
+
+// transact changes several keys in one revision, which no request of a client does.
+func (o *operation) transact() error {
+	var steps []clientv3.Op
+	for _, number := range o.random.Perm(3) {
+		key := fmt.Sprint(ownKeys, number)
+		write := put(key, fmt.Sprint(o.random.IntN(1e6)))
+		if o.random.IntN(3) == 0 {
+			write = remove(key)
+		}
+		steps = append(steps, write, clientv3.OpGet(key))
+	}
+	if o.random.IntN(4) == 0 {
+		steps = []clientv3.Op{remove(ownKeys, clientv3.WithPrefix())}
+	}
+	_, err := o.do(o.ctx, clientv3.OpTxn(nil, steps, nil))
+	return err
+}

@@ -1,0 +1,124 @@
+// The settings of etcd. Most options make work frequent that only a large or old cluster does.
+
+package main
+
+import (
+	"fmt"
+	"math"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"go.etcd.io/etcd/server/v3/embed"
+	"go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
+
+	"whitewater/sim"
+	"whitewater/whole"
+	"whitewater/ww"
+)
+
+// The defaults are etcd's, except for segment-bytes.
+var options = []ww.Option{
+	// Whether requests and watches call the server directly, or through its port for clients.
+	{Name: "api", Values: "embedded grpc"},
+	// The size of a file of the log. etcd's 64 MB would be slow to allocate, and never fill.
+	{Name: "segment-bytes", Values: "131072 4096"},
+	// The database commits after this time, or this many changes (--backend-batch-…).
+	{Name: "commit-interval", Values: "100ms 10ms 2s"},
+	{Name: "commit-limit", Values: "10000 1 5"},
+	// The revisions that a compaction handles between two commits (--compaction-batch-limit).
+	{Name: "compaction-batch", Values: "1000 1 3"},
+	// How often an idle watch hears of the revision (--watch-progress-notify-interval).
+	{Name: "progress-interval", Values: "10m 100ms"},
+	// Limits without a flag, which etcd's own tests lower, too: see privateLimits.
+	{Name: "private-limits", Values: "usual tiny"},
+}
+
+// privateLimits count the responses that wait for a watch stream, the revisions that a late watch
+// gets at once, and the keys in one step of loading and of defragmenting the database.
+var privateLimits = []*int{&chanBufLen, &watchBatchMaxRevs, &restoreChunkKeys, &defragLimit}
+
+const clientPort, peerPort = 2379, 2380
+
+func urlOf(id uint64, port int) *url.URL {
+	return &url.URL{Scheme: "http", Host: fmt.Sprint(whole.Host(id), ":", port)}
+}
+
+// versioned holds the settings whose names depend on the version.
+type versioned struct {
+	peerURLs, clientURLs []url.URL
+	openClientURLs       []url.URL // those that it listens on
+	segmentBytes         int
+	compactionBatch      int
+	progressInterval     time.Duration
+}
+
+// configure sets etcd's package variables, and returns the other settings.
+func configure(m *whole.Machine, members []ww.Member) *embed.Config {
+	c := embed.NewConfig()
+	c.Name, c.Dir = fmt.Sprint("n", m.ID), sim.Folder
+	var peers []string
+	for _, member := range members {
+		peers = append(peers, fmt.Sprintf("n%d=%v", member.ID, urlOf(member.ID, peerPort)))
+	}
+	c.InitialCluster = strings.Join(peers, ",")
+	c.ZapLoggerBuilder = embed.NewZapLoggerBuilder(newLogger(m))
+	c.EnableGRPCGateway = false
+	// With this check, etcd refuses changes until its members have been connected for 5 seconds.
+	c.StrictReconfigCheck = false
+
+	c.PreVote = m.PreVote
+	c.TickMs = uint(m.HeartbeatInterval.Milliseconds())
+	c.ElectionMs = uint(m.ElectionTimeoutMin.Milliseconds())
+	// For both, etcd would take 0 for its default.
+	c.SnapshotCount, c.SnapshotCatchUpEntries = m.SnapshotEvery, max(m.Keep, 1)
+	if m.SnapshotEvery == 0 {
+		c.SnapshotCount = math.MaxInt64
+	}
+
+	c.BackendBatchInterval = duration(m.Options["commit-interval"])
+	c.BackendBatchLimit = number(m.Options["commit-limit"])
+	if m.Options["private-limits"] == "tiny" {
+		for _, limit := range privateLimits {
+			*limit = 2
+		}
+	}
+	more := versioned{
+		peerURLs:         []url.URL{*urlOf(m.ID, peerPort)},
+		clientURLs:       []url.URL{*urlOf(m.ID, clientPort)},
+		segmentBytes:     number(m.Options["segment-bytes"]),
+		compactionBatch:  number(m.Options["compaction-batch"]),
+		progressInterval: duration(m.Options["progress-interval"]),
+	}
+	if m.Options["api"] == "grpc" {
+		more.openClientURLs = more.clientURLs
+	}
+	more.applyTo(c)
+	return c
+}
+
+// newLogger writes to the trace, which has its own times. Without one, only last words matter.
+func newLogger(m *whole.Machine) *zap.Logger {
+	level := zap.PanicLevel
+	if m.IsRecorded {
+		level = zap.InfoLevel
+	}
+	encoder := zapcore.NewConsoleEncoder(zapcore.EncoderConfig{
+		MessageKey: "message", ConsoleSeparator: " ",
+		EncodeDuration: zapcore.StringDurationEncoder, EncodeTime: zapcore.ISO8601TimeEncoder})
+	return zap.New(zapcore.NewCore(encoder, zapcore.AddSync(m), level))
+}
+
+func number(text string) int {
+	value, err := strconv.Atoi(text)
+	check(err)
+	return value
+}
+
+func duration(text string) time.Duration {
+	value, err := time.ParseDuration(text)
+	check(err)
+	return value
+}
