@@ -128,6 +128,7 @@ void Worker::work(const Task& task) {
     // the main process decides what to do.
     std::signal(SIGINT, SIG_IGN);
     std::signal(SIGTERM, SIG_IGN);
+    std::signal(SIGHUP, SIG_IGN);
     // Standard output belongs to the main process. The code under test may print, too. If the
     // output is full, its buffer still holds text of the main process.
     ::__fpurge(stdout);

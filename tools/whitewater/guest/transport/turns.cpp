@@ -122,7 +122,8 @@ void route_signals() {
         struct sigaction action = theirs.handlers[signal];
         if (action.sa_handler == SIG_DFL || action.sa_handler == SIG_IGN) continue;
         action.sa_sigaction = route_signal;
-        if (signal == SIGINT || signal == SIGTERM) action = ours.handlers[signal];
+        if (signal == SIGINT || signal == SIGTERM || signal == SIGHUP)
+            action = ours.handlers[signal];
         ::sigaction(static_cast<int>(signal), &action, nullptr);
     }
 }
