@@ -55,6 +55,9 @@ type FileChange struct {
 // only once is gone when ChangeFile has reported it.
 func (h *Harness) DiskFaults() DiskFaults { return h.diskFaults }
 
+// ReadsBeforeFailure returns how many reads succeed before ReadFailsOnce applies.
+func (f DiskFaults) ReadsBeforeFailure() int { return int(f >> 16) }
+
 // ChangeFile reports a call in Start.Folder. The next start finds the changes that have survived.
 func (h *Harness) ChangeFile(c FileChange) {
 	h.diskFaults &^= c.Error & (WriteFailsOnce | ReadFailsOnce | SyncFailsOnce)

@@ -24,7 +24,7 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 		offset = node.size
 	}
 	change := ww.FileChange{Kind: ww.Write, File: node.number, Offset: uint64(offset), Data: data}
-	if room := node.size - offset; d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
+	if room := d.roomFor(node, offset, len(data)); d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
 		return 0, syscall.EIO
 	} else if room <= 0 && d.fails(change, ww.DiskIsFull) {
 		return 0, syscall.ENOSPC
@@ -51,6 +51,33 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 	return count, err
 }
 
+// roomFor returns how many bytes a full disk takes. It fills up in the middle of the first write
+// that makes a file grow, so that one leaves half a record.
+func (d *Disk) roomFor(node *inode, offset int64, size int) int64 {
+	room := node.size - offset
+	if !d.isFull() {
+		d.hasFilledUp = false
+	} else if !d.hasFilledUp && 0 <= room && room < int64(size) {
+		d.hasFilledUp = true
+		room += (int64(size) - room) / 2
+	}
+	return room
+}
+
+// faultsOfRead counts a read, and returns the faults that may hit it.
+func (d *Disk) faultsOfRead() ww.DiskFaults {
+	faults := d.harness.DiskFaults()
+	if d.IsFaultless {
+		return 0
+	}
+	if faults&ww.ReadFailsOnce != 0 && d.sparedReads < faults.ReadsBeforeFailure() {
+		d.sparedReads++
+		return ww.ReadsFail
+	}
+	d.sparedReads = 0
+	return ww.ReadsFail | ww.ReadFailsOnce
+}
+
 // read advances the position.
 func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errno) {
 	node := file.node
@@ -64,7 +91,7 @@ func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errn
 	case len(data) == 0 || *position >= node.size: // this needs no disk, so it can't fail
 		return 0, 0
 	case d.fails(ww.FileChange{Kind: ww.ReadFile, File: node.number, Offset: uint64(*position)},
-		ww.ReadsFail|ww.ReadFailsOnce):
+		d.faultsOfRead()):
 		return 0, syscall.EIO
 	}
 	count, err := d.transfer(syscall.SYS_PREAD64, node, data, *position)
