@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/connections.hpp"
 #include "kv/transactions/requests.hpp"
 #include "raft/consensus.hpp"
 #include "sim/base/check.hpp"
@@ -77,6 +78,14 @@ void Client::attempt() {
     ++attempts_;
     is_pausing_ = false;
     target_ = choose_server();
+    send();
+}
+
+bool Client::must_not_repeat() const {
+    return settings_.connections != nullptr && queue_.front().request.kind != OperationKind::get;
+}
+
+void Client::send() {
     const Task& task = queue_.front();
     Command command;
     command.op = task.op;
@@ -101,7 +110,7 @@ void Client::attempt() {
     label.term = task.op.value;
     label.index = attempts_;
     label.op = task.op;
-    label.is_numbered = true;
+    label.is_numbered = settings_.connections == nullptr;
     const Duration wait = settings_.attempt * queue_.front().patience;
     machine_.set_timer(std::min(give_up_at_, machine_.now() + wait));
     machine_.send(target_, label, scratch_);
@@ -133,6 +142,10 @@ void Client::receive(NodeId from, ByteView bytes) {
     if (!reply.has_value() || queue_.empty() || reply->op != queue_.front().op) return;
     if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
         return handle_refusal(*reply);
+    if (reply->status == ReplyStatus::unknown) {  // a read is repeated when its time is up
+        if (must_not_repeat()) finish(without_answer(OperationResult::Ending::timed_out));
+        return;
+    }
     if (!asks_any_reader()) leader_ = from;
     if (reply->status != ReplyStatus::done) return handle_session(*reply);
     OperationResult result{OperationResult::Ending::answered, std::move(reply->response),
@@ -177,6 +190,9 @@ void Client::pause() {
 void Client::timer_fired() {
     if (queue_.empty()) return;
     if (machine_.now() >= give_up_at_) return give_up();
+    if (!is_pausing_ && must_not_repeat() &&
+        !settings_.connections->withdraw(machine_.id(), sequence_, attempts_))
+        return send();                   // which only asks for the reply
     if (!is_pausing_) leader_ = nobody;  // it did not answer in time, so try another server
     attempt();
 }
@@ -184,7 +200,9 @@ void Client::timer_fired() {
 void Client::give_up() {
     using enum OperationResult::Ending;
     const bool had_no_effect = refused_ == attempts_;
-    finish(without_answer(had_no_effect ? refused : timed_out));
+    OperationResult result = without_answer(had_no_effect ? refused : timed_out);
+    if (had_no_effect && must_not_repeat()) result.response = Response::not_done();
+    finish(result);
 }
 
 void Client::finish(const OperationResult& result) {

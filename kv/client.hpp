@@ -21,7 +21,7 @@ struct OperationResult {
         timed_out,  // the outcome is unknown
     };
     Ending ending{};
-    Response response;        // answered
+    Response response;        // answered; also not_done() if it was refused, and no copy can arrive
     std::uint64_t index = 0;  // answered: the log index at which the store was read or written
     std::uint64_t term = 0;   // answered: the term of that entry; 0 for a read without a log entry
     NodeId by;                // answered: the replica that answered
@@ -50,6 +50,8 @@ class ClientListener {
     virtual void on_result(NodeId client, const Task& task, const OperationResult& result) = 0;
 };
 
+class Connections;
+
 struct ClientSettings {
     std::uint64_t seed = 1;
     NodeSet servers;
@@ -60,6 +62,7 @@ struct ClientSettings {
     // address, this must be at least the last number of that one.
     std::uint64_t sequence = 0;
     NodeSet readers{};  // a read first goes to a random one of these; none: to the leader
+    Connections* connections = nullptr;  // not null: the servers have no sessions
 };
 
 // Carries out one operation at a time and queues the others. All retries of an operation have the
@@ -87,6 +90,8 @@ class Client : public sim::Process {
   private:
     void begin();
     void attempt();
+    void send();
+    bool must_not_repeat() const;
     NodeId choose_server() const;
     bool asks_any_reader() const;
     void handle_refusal(const Reply& reply);

@@ -94,7 +94,7 @@ std::optional<Reply> decode_reply(ByteView bytes) {
     const std::uint8_t has_value = reader.u8();
     const std::string_view value = as_text(reader.blob());
     if (!reader.ok() || !reader.at_end()) return std::nullopt;
-    if (status > static_cast<std::uint8_t>(ReplyStatus::expired)) return std::nullopt;
+    if (status > static_cast<std::uint8_t>(ReplyStatus::unknown)) return std::nullopt;
     if (outcome > static_cast<std::uint8_t>(Outcome::not_done)) return std::nullopt;
     reply.status = static_cast<ReplyStatus>(status);
     reply.response.outcome = static_cast<Outcome>(outcome);

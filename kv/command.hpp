@@ -44,6 +44,7 @@ enum class ReplyStatus : std::uint8_t {
     busy,     // the leader is overloaded, or hands over to another one; try again later
     opened,   // not executed, because the client needs a session; `index` is the ID to use
     expired,  // the session is gone, so nobody knows whether an earlier attempt was executed
+    unknown,  // a guest's own state machine can't tell whether this attempt takes effect
 };
 
 // A replica's answer to one attempt.

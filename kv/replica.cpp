@@ -45,6 +45,8 @@ void Replica::start() {
     raft::DiskImage image = raft::image_of(files);
     image.sector = settings_.sector;
     consensus_->start(machine_.now(), image, effects_);
+    if (const ByteView bytes = effects_.view(effects_.farewell); !bytes.empty())
+        machine_.set_farewell(static_cast<std::uint8_t>(raft::MessageKind::other), bytes);
     if (effects_.log_end) machine_.truncate(log_file, *effects_.log_end);
     execute_effects();
 }
@@ -98,6 +100,7 @@ void Replica::execute_portion() {
         listener_.on_stall(machine_.id(), stall.duration);
         if (const ByteView place = effects_.view(stall.place); !place.empty())
             machine_.remark(as_text(place));
+        machine_.stall(stall.duration);
     }
     for (const raft::Notice& notice : effects_.notices) listener_.on_notice(notice);
     listener_.on_election_due(machine_.id(), effects_.election_due);
@@ -119,6 +122,7 @@ void Replica::execute_portion() {
     report_placed();
     if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
     apply_committed();
+    if (settings_.connections != nullptr || !effects_.said.empty()) pass_on_from_own_state();
     refuse_unplaced();
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();

@@ -44,13 +44,17 @@ class ReplicaListener {
     // A thread of its consensus sleeps for this long.
     virtual void on_stall(NodeId, Duration) {}
     virtual void on_notice(const raft::Notice&) {}
+    virtual void on_observed(const raft::SequenceItem&) {}
     // Follows on_read_served().
     virtual void on_read_index(const raft::ServedRead&) {}
 
     // Only somebody who sees the whole cluster can answer these.
     virtual raft::Index last_acknowledged() const { return {}; }  // to any client
     virtual const raft::SafetyChecker* checker() const { return nullptr; }
+    virtual std::any* run_memo() { return nullptr; }
 };
+
+class Connections;
 
 struct ReplicaSettings {
     raft::ReadMode reads = raft::ReadMode::index;
@@ -58,7 +62,8 @@ struct ReplicaSettings {
     // True: it loads each snapshot that it takes, so the checkers notice a wrong one even if nobody
     // else loads it. That takes longer than the snapshot itself.
     bool reloads_snapshots = true;
-    std::uint64_t sector = 512;  // see raft::DiskImage
+    std::uint64_t sector = 512;          // see raft::DiskImage
+    Connections* connections = nullptr;  // not null: consensus has its own state machine
 };
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only
@@ -123,6 +128,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     bool is_committed(raft::EntryId entry) const override;
     raft::Index first_entries() const override;
     OwnDisk own_disk() const override { return machine_.own_disk(); }
+    std::any* run_memo() const override { return listener_.run_memo(); }
     State state_after(const std::optional<raft::Restore>& restore,
                       const std::vector<raft::Committed>& entries) const override;
     void execute_effects();
@@ -138,14 +144,16 @@ class Replica : public sim::Process, private raft::StateMachine {
     raft::Index last_due_entry();
     void apply(const raft::Committed& committed);
     bool awaits(raft::EntryId entry) const;  // true if a client of this server waits for the entry
-    void answer_pending(const Store::Result& result);
+    void answer_pending(const Store::Result& result, OperationKind kind);
     void place(const Command& command, raft::EntryId entry);
     void refuse_unplaced();
     void refuse_pending(raft::Index index);
     void take_read_answers();
     void serve_reads();
     void refuse(const Asker& asker, NodeId leader, ReplyStatus status = ReplyStatus::refused);
-    void answer(NodeId client, const Reply& reply);
+    void answer(NodeId client, const Reply& reply, OperationKind kind = OperationKind::get);
+    void pass_to_own_state(const Command& command);
+    void pass_on_from_own_state();
     raft::Observation observation(raft::ObservationKind kind) const;
 
     sim::Machine& machine_;

@@ -15,6 +15,7 @@ namespace whitewater::kv {
 using raft::MessageKind;
 
 void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
+    if (settings_.connections != nullptr) return pass_to_own_state(command);
     const Asker asker{client, command.op, command.attempt};
     const bool without_entry =
         command.kind == OperationKind::get && settings_.reads != raft::ReadMode::log;
@@ -124,7 +125,7 @@ void Replica::apply(const raft::Committed& committed) {
     seen.detail = static_cast<std::uint8_t>(effect_of(result.taken));
     listener_.on_observation(seen);
     listener_.on_applied(machine_.id(), entry, *command, result.taken);
-    if (awaits(entry)) return answer_pending(result);
+    if (awaits(entry)) return answer_pending(result, command->kind);
     refuse_pending(entry.index);
 }
 
@@ -141,7 +142,7 @@ void Replica::refuse_pending(raft::Index index) {
 }
 
 // Answers the client whose entry was applied last.
-void Replica::answer_pending(const Store::Result& result) {
+void Replica::answer_pending(const Store::Result& result, OperationKind kind) {
     const Asker asker = pending_.front().asker;
     pending_.pop_front();
     if (result.taken == Store::Taken::outdated) return;  // its client no longer waits
@@ -149,7 +150,8 @@ void Replica::answer_pending(const Store::Result& result) {
     if (result.taken == Store::Taken::opened) status = ReplyStatus::opened;
     if (result.taken == Store::Taken::expired) status = ReplyStatus::expired;
     answer(asker.client,
-           {asker.op, asker.attempt, status, result.response, result.index, result.term, nobody});
+           {asker.op, asker.attempt, status, result.response, result.index, result.term, nobody},
+           kind);
 }
 
 // If the command was proposed here, its client waits for this entry. Only the command itself tells,
@@ -217,7 +219,7 @@ void Replica::refuse(const Asker& asker, NodeId leader, ReplyStatus status) {
     answer(asker.client, {asker.op, asker.attempt, status, {}, 0, 0, leader});
 }
 
-void Replica::answer(NodeId client, const Reply& reply) {
+void Replica::answer(NodeId client, const Reply& reply, OperationKind kind) {
     scratch_.clear();
     encode(reply, scratch_);
     sim::MessageLabel label;
@@ -225,7 +227,8 @@ void Replica::answer(NodeId client, const Reply& reply) {
     label.term = reply.op.value;
     label.index = reply.attempt;
     label.op = reply.op;
-    label.is_numbered = true;
+    label.is_numbered = settings_.connections == nullptr;
+    label.confirms_write = reply.status == ReplyStatus::done && kind != OperationKind::get;
     const bool is_taken = reply.status == ReplyStatus::done || reply.status == ReplyStatus::opened;
     label.answer = is_taken ? ReplyAnswer::accepted : ReplyAnswer::rejected;
     if (machine_.is_tracing()) {

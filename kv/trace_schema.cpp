@@ -55,6 +55,7 @@ void add_kinds(std::vector<sim::Schema::KindRow>& kinds) {
     add(members, "members", "", "index");
     add(requested, "requested", "request");
     add(stalled, "stall", "", "lasting_us");
+    add(observed, "observed", "", "position", "data_hash");
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {
@@ -76,6 +77,11 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(paired_terms, "paired_terms", Type::flag);
     add(read_index, "read_index");
     add(acknowledged, "acknowledged");
+    add(own_state, "own_state", Type::flag);
+    add(hidden_log, "hidden_log", Type::flag);
+    add(subscriber, "subscriber");
+    add(from_position, "from_position");
+    add(progress, "progress", Type::flag);
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");
@@ -146,9 +152,11 @@ sim::Schema trace_schema() {
          {"other", "closing", "round", "wait", "at", "await", "elect", "let", "expect", "watch",
           "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"}},
         {"request",
-         {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot"}},
+         {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot",
+          "operation"}},
         {"outcome",
-         {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired"}},
+         {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired",
+          "unknown"}},
         {"refusal",
          {"none", "stale_term", "already_voted", "log_behind", "before_joining", "log_too_short",
           "conflict"}},

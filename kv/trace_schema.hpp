@@ -54,6 +54,7 @@ enum class TraceKind : std::uint8_t {
                 //   one, all servers are voters
     requested,  // by the administrator: label = RequestKind, details = nodes and lasting_us
     stalled,    // a thread of another Raft: node, a = microseconds, text = its place
+    observed,   // a raft::SequenceItem: node, a = position, b = hash, text = sequence, space, shown
 };
 
 inline bool has_kind(const sim::Record& event, TraceKind kind) {
@@ -99,6 +100,13 @@ enum class TraceDetail : std::uint8_t {
     // of `read_served`: a raft::ServedRead
     read_index,
     acknowledged,
+    // more traits
+    own_state,
+    hidden_log,
+    // of `observed`
+    subscriber,
+    from_position,
+    progress,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal
@@ -124,6 +132,7 @@ enum class MessageOutcome : std::uint8_t {
     busy,
     opened,
     expired,
+    unknown,
 };
 
 // The label of a `step` event. From `wait` on, these are in the order of scenarios::Action.
@@ -157,6 +166,7 @@ enum class RequestKind : std::uint8_t {
     remove,
     members,
     snapshot,
+    operation,  // that a guest has declared; the text is its step
 };
 
 // Returns the label of a `step` event, or nullopt for any other event.

@@ -49,6 +49,8 @@ void Effects::clear() {
     file_changes.clear();
     notices.clear();
     exits = false;
+    said.clear();
+    farewell = {};
 }
 
 }  // namespace whitewater::raft

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include <any>
 #include "raft/observation.hpp"
 #include "raft/types.hpp"
 #include "sim/base/bytes.hpp"
@@ -62,6 +63,9 @@ struct Synced {  // the sync that was requested with this token has ended
 struct Propose {  // append this command to the log; its bytes are valid during the step
     ByteView command;
     ProposalId id{};
+    // Input can't gain an alternative, so this also carries an operation that a guest has declared.
+    // Then `command` is its name, and `id` a random number.
+    bool is_operation = false;
 };
 struct ReadRequest {  // find out at which index this read may be served
     ReadId id;
@@ -189,6 +193,15 @@ struct Applied {  // apply this entry now
     ByteRange command;
 };
 
+// The answer of a guest's own state machine to a Propose, which may also have been a read.
+struct OwnAnswer {
+    enum class Outcome : std::uint8_t { done, no_match, unknown };
+    ProposalId id;
+    Outcome outcome{};
+    std::string value;
+    EntryId entry;  // of a write, if that is known
+};
+
 // A thread of the server sleeps where the operating system could have interrupted it.
 struct Stall {
     Duration duration;
@@ -243,6 +256,8 @@ struct Effects {
     std::vector<FileChange> file_changes{};  // in place of `writes` and `syncs`
     std::vector<Notice> notices{};
     bool exits = false;  // like has_left, but it stays a member
+    std::vector<std::variant<OwnAnswer, SequenceItem>> said{};  // these follow `applied`
+    ByteRange farewell{};  // only from start(): see sim::Machine::set_farewell()
 
     void clear();
     ByteView view(ByteRange range) const {
@@ -303,6 +318,8 @@ class StateMachine {
 
     // See sim::Machine::own_disk().
     virtual OwnDisk own_disk() const { return {}; }
+    // Returns a place that all servers of the run share; null if there is none.
+    virtual std::any* run_memo() const { return nullptr; }
 };
 
 class Consensus {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include <string>
 #include "raft/configuration.hpp"
 #include "raft/types.hpp"
 
@@ -87,6 +88,18 @@ struct Observation {
     std::uint64_t hash = 0;  // of the log up to an entry, or of the state machine
     Token token;
     Configuration configuration{};
+};
+
+// A guest's ww_observation: what it has seen at a position of a named sequence.
+struct SequenceItem {
+    NodeId node;
+    std::string sequence;
+    std::uint64_t position = 0;
+    std::uint64_t hash = 0;  // of the bytes
+    std::string shown;       // their beginning, as printable text
+    std::uint64_t subscriber = 0;
+    std::uint64_t from = 0;
+    bool is_progress = false;
 };
 
 // Returns true if the observation is about the term of its entry, and not that of the server.

@@ -11,12 +11,13 @@
 namespace whitewater::sim {
 
 enum class EventKind : std::uint8_t {
-    deliver,    // slot = the packet
-    sync_done,  // node, slot = the sync
-    timer,      // node, stamp = the generation of the machine's timer
-    catch_up,   // node: process the next event that waited during a pause
-    call,       // slot = the actor's call
-    undo,       // stamp = the fault's ordinal
+    deliver,     // slot = the packet
+    sync_done,   // node, slot = the sync
+    timer,       // node, stamp = the generation of the machine's timer
+    catch_up,    // node: process the next event that waited during a pause
+    call,        // slot = the actor's call
+    undo,        // stamp = the fault's ordinal
+    stall_ends,  // node, stamp = the ordinal of the crash that waits for that
 };
 
 // An event has 32 bytes. Larger data is in a slab.

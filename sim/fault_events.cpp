@@ -37,6 +37,9 @@ struct Writer {
         list.add(crash.at->moment == CrashAt::Moment::before ? before : after, crash.at->action);
         list.add(nth, crash.at->nth);
     }
+    void operator()(const DiskFails& fails) const {
+        if (fails.nth != 0) list.add(nth, fails.nth);
+    }
     void operator()(const MessageRule& rule) const {
         if (rule.nth != 0) list.add(nth, rule.nth);
         if (rule.share != Ratio::percent(100)) list.add(share_ppm, rule.share.max.ppm);

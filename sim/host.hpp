@@ -65,6 +65,8 @@ class SimulatedMachine final : public Machine {
     Duration apply_delay() override;
     OwnDisk own_disk() override;
     void change_file(const FileChange& change) override;
+    void stall(Duration lasting) override;
+    void set_farewell(std::uint8_t kind, ByteView bytes) override;
 
   private:
     World& world_;
@@ -83,6 +85,8 @@ struct Host {
     World::Program program;
     std::unique_ptr<Process> process;  // null while down
     std::uint64_t incarnation = 0;
+    Bytes farewell;  // of the running process; empty: none
+    std::uint8_t farewell_kind = 0;
     Seq replaced_at = 0;  // stays 0; only kept for programs that name it
     bool is_up = false;
     bool is_paused = false;

@@ -15,15 +15,18 @@ void flip_a_bit(Packet& packet, Key key) {
     packet.bytes[bit / 8] ^= static_cast<std::uint8_t>(1U << (bit % 8));
 }
 
+bool counts_as(CrashAt::IoAction action, CrashAt::IoAction awaited) {
+    using Io = CrashAt::IoAction;
+    return action == awaited || (action == Io::rename && awaited == Io::write) ||
+           (action == Io::answer && awaited == Io::send);
+}
+
 }  // namespace
 
 std::optional<PendingCrash> World::State::due_crash(Host& host, CrashAt::IoAction action) {
     std::optional<PendingCrash> due;
     for (PendingCrash& crash : host.pending_crashes) {
-        const bool counts =
-            crash.at.action == action ||
-            (crash.at.action == CrashAt::IoAction::write && action == CrashAt::IoAction::rename);
-        if (!counts || --crash.remaining > 0) continue;
+        if (!counts_as(action, crash.at.action) || --crash.remaining > 0) continue;
         const bool is_first = !due || (due->at.moment == CrashAt::Moment::after &&
                                        crash.at.moment == CrashAt::Moment::before);
         if (is_first) due = crash;
@@ -40,6 +43,25 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
     const std::optional<PendingCrash> due = due_crash(host, action);
     if (!due || due->at.moment == CrashAt::Moment::after) act();
     if (due) crash_at(host, *due);
+}
+
+void World::State::crash_in_stall(const Event& event) {
+    Host& host = *hosts[event.node];
+    const auto found =
+        std::find_if(host.pending_crashes.begin(), host.pending_crashes.end(),
+                     [&](const PendingCrash& each) { return each.ordinal == event.stamp; });
+    if (found == host.pending_crashes.end()) return;  // it was called off
+    const PendingCrash due = *found;
+    host.pending_crashes.erase(found);
+    if (host.is_up) crash_at(host, due);
+}
+
+void World::State::send_farewell(Host& host) {
+    if (host.farewell.empty()) return;
+    MessageLabel label;
+    label.kind = host.farewell_kind;
+    for (const NodeId other : machines)
+        if (is_node(other) && other != host.machine.id()) send(host, other, label, host.farewell);
 }
 
 // -- I/O ----------------------------------------------------------------------------------------
@@ -156,7 +178,8 @@ Seq SimulatedMachine::send(NodeId to, const MessageLabel& label, ByteView bytes)
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     Seq sent = 0;
-    s.perform(host, CrashAt::IoAction::send, [&] { sent = s.send(host, to, label, bytes); });
+    s.perform(host, label.confirms_write ? CrashAt::IoAction::answer : CrashAt::IoAction::send,
+              [&] { sent = s.send(host, to, label, bytes); });
     return sent;
 }
 
@@ -181,6 +204,27 @@ void SimulatedMachine::change_file(const FileChange& change) {
     auto action = change.is_sync() ? CrashAt::IoAction::sync : CrashAt::IoAction::write;
     if (change.kind == FileChange::Kind::rename) action = CrashAt::IoAction::rename;
     s.perform(host, action, [&] { s.change_file(host, change); });
+}
+
+// The crash stays pending until its moment, so that it can be called off, but counts no more
+// stalls.
+void SimulatedMachine::stall(Duration lasting) {
+    World::State& s = *world_.state_;
+    Host& host = s.host(id_);
+    std::optional<PendingCrash> due = World::State::due_crash(host, CrashAt::IoAction::stall);
+    if (!due) return;
+    due->remaining = ~std::uint64_t{0};
+    host.pending_crashes.push_back(*due);
+    const Time wakes = std::min(host.clock.reaches(now() + lasting, s.now), s.now + lasting);
+    Event& end = s.queue.push(std::max(s.now, Time{wakes.us - 1}), EventKind::stall_ends);
+    end.stamp = due->ordinal;
+    end.node = address_of(id_);
+}
+
+void SimulatedMachine::set_farewell(std::uint8_t kind, ByteView bytes) {
+    Host& host = world_.state_->host(id_);
+    host.farewell_kind = kind;
+    host.farewell.assign(bytes.begin(), bytes.end());
 }
 
 void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {

@@ -31,6 +31,7 @@ struct MessageLabel {
     const DetailList* content = nullptr;      // for the trace; valid during Machine::send()
     const std::string_view* words = nullptr;  // likewise
     ReplyAnswer answer = ReplyAnswer::any;
+    bool confirms_write = false;  // to a client, for "crash n1 after answer #1"
 };
 
 // A running program. A crash destroys the object, and a restart constructs a new one that can only
@@ -113,6 +114,12 @@ class Machine {
     // Process::synced reports the end of a sync, with the file 0. REQUIRES: own_disk() has files,
     // and they have no problem with the change.
     virtual void change_file(const FileChange& /*change*/) {}
+
+    // A thread of the program sleeps for this long on the machine's clock.
+    virtual void stall(Duration /*lasting*/) {}
+    // If this process ends while its machine runs on, each other server gets this message, as a
+    // kernel resets the connections of a dead process.
+    virtual void set_farewell(std::uint8_t /*kind*/, ByteView /*bytes*/) {}
 };
 
 }  // namespace whitewater::sim

@@ -137,8 +137,10 @@ Schema simulator_schema() {
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     Schema::LabelList faults{"fault", {}};
     for (const FaultRow& row : fault_rows) faults.words.emplace_back(row.label);
-    schema.labels = {{"message", {}}, {"file", {}}, drops,
-                     styles,          faults,       {"io", {"write", "sync", "send", "rename"}}};
+    schema.labels = {
+        {"message", {}}, {"file", {}},
+        drops,           styles,
+        faults,          {"io", {"write", "sync", "send", "rename", "answer", "stall"}}};
     schema.labels.push_back({"call",
                              {"create", "create_folder", "link", "unlink", "rename", "write",
                               "resize", "sync", "sync_data", "read"}});

@@ -17,6 +17,8 @@ void World::State::execute(const Event& event) {
             return call_actor(event);
         case EventKind::undo:
             return undo_on_time(event);
+        case EventKind::stall_ends:
+            return crash_in_stall(event);
     }
 }
 

@@ -94,6 +94,8 @@ struct World::State : Timeline {
     void perform(Host& host, CrashAt::IoAction action, Act act);
     // Counts the action for pending crashes. Removes the crash that is due and returns it.
     static std::optional<PendingCrash> due_crash(Host& host, CrashAt::IoAction action);
+    void crash_in_stall(const Event& event);
+    void send_farewell(Host& host);
 
     // -- Machines up and down (world_machines.cpp) ------------------------------------------------
     Host& host(NodeId id) const {

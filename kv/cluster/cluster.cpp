@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include "kv/connections.hpp"
 #include "raft/audit/audited_server.hpp"
 #include "raft/server.hpp"
 
@@ -49,12 +50,18 @@ Cluster::Cluster(const ClusterSettings& settings)
     world_.recorder().attach(settings.trace);
     settings_.client.seed = settings.seed;
     settings_.client.servers = servers_;
+    if (settings.traits.has_own_state) {
+        connections_ = std::make_unique<Connections>();
+        settings_.client.connections = connections_.get();
+        operations_.know_only_answers();
+    }
     if (settings.raft.follower_reads == raft::Switch::on) settings_.client.readers = servers_;
     if (configuration().voters() != servers_) members_changed();
     safety_.declare(settings.quorums);
     safety_.declare_traits(settings.traits);
     emitter_.emit_traits(configuration(), settings.traits);
     membership_.declare(settings.quorums);
+    membership_.declare_traits(settings.traits);
     for (const raft::QuorumSize size : settings.quorums)
         if (size.voters <= servers_.size()) emitter_.emit_quorum(configuration(), size);
     note_failures([this] {
@@ -76,7 +83,8 @@ void Cluster::add_server(NodeId id) {
     raft.seed = settings_.seed;
     const ReplicaSettings store{.reads = raft.reads,
                                 .session_expiry = settings_.session_expiry,
-                                .sector = settings_.world.disk.sector};
+                                .sector = settings_.world.disk.sector,
+                                .connections = connections_.get()};
     const auto program = [this, id, raft, store](sim::Machine& machine) {
         // No rule blames the server for what it has forgotten, but the properties still apply.
         if (forgetful_starts_ < world_.forgetful_starts().size()) {
@@ -217,6 +225,11 @@ void Cluster::on_election_due(NodeId node, LocalTime due) {
 
 void Cluster::on_snapshot(std::uint64_t size) {
     largest_snapshot_ = std::max(largest_snapshot_, size);
+}
+
+void Cluster::on_observed(const raft::SequenceItem& item) {
+    safety_.observed(item, world_.now(), emitter_.emit_observed(item));
+    report_new_violations();
 }
 
 void Cluster::on_notice(const raft::Notice& notice) {

@@ -178,6 +178,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_left(NodeId node) override { departed_.insert(node); }
     void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
     void on_notice(const raft::Notice& notice) override;
+    void on_observed(const raft::SequenceItem& item) override;
+    std::any* run_memo() override { return &run_memo_; }
     void on_invoke(NodeId client, const Task& task) override;
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 
@@ -222,6 +224,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::optional<CheckFailure> failed_check_;
     std::optional<raft::ConsensusFailure> failed_consensus_;
     std::vector<raft::Notice> notices_;
+    std::unique_ptr<Connections> connections_;  // only if the servers have their own state
+    std::any run_memo_;
     bool is_ending_ = false;
     // After the members above, which its processes use, so it is destroyed before them.
     sim::World world_;

@@ -56,6 +56,7 @@ bool Cluster::has_settled() const {
 }
 
 bool Cluster::has_idle_leader() const {
+    if (settings_.traits.hides_log) return false;
     const std::optional<NodeId> leading = leader(servers_);
     return leading && has_settled() && view(*leading).last == view(*leading).inherited();
 }
@@ -77,6 +78,7 @@ bool Cluster::is_converged() const {
     if (!leading) return false;
     const ServerView& model = view(*leading);
     const auto has_caught_up = [&](const ServerView& other) {
+        if (settings_.traits.hides_log) return other.applied == model.committed;
         if (is_idle)
             return other.term_at(model.last) == model.term_at(model.last) &&
                    other.applied >= model.applied;

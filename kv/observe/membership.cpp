@@ -29,6 +29,7 @@ Configuration first_configuration(const sim::Trace& trace) {
 
 // Once an entry is committed, each configuration with a smaller ID is either committed or dead.
 bool Membership::follow(const raft::Observation& said, const ServerView& view) {
+    if (is_log_hidden_) return follow_hidden(said);
     if (said.kind == ObservationKind::recovered) used_.erase(said.node);
     // n3 appends a configuration as entry 5, and loses it in a crash before it has sent it. If it
     // resumes its term, its next entry has the same ID.
@@ -59,7 +60,18 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
     return committed_.id != before;
 }
 
+// Only leaders of whole servers report members, with their commit index. A new leader may not have
+// learned yet what its predecessor had committed.
+bool Membership::follow_hidden(const raft::Observation& said) {
+    if (said.kind != ObservationKind::configured || said.entry.index < committed_.id.index ||
+        said.configuration == committed_.configuration)
+        return false;
+    committed_ = {said.entry, said.configuration};
+    return true;
+}
+
 const Configuration& Membership::used_by(NodeId server) const {
+    if (is_log_hidden_) return committed_.configuration;
     const auto found = used_.find(server);
     return found == used_.end() ? first_ : found->second;
 }
@@ -113,6 +125,8 @@ raft::Traits traits_in(const sim::Trace& trace) {
         const sim::Details details = trace.details_of(event.seq);
         traits.resumes_term |= details.find(TraceDetail::resumes_term).has_value();
         traits.has_paired_terms |= details.find(TraceDetail::paired_terms).has_value();
+        traits.has_own_state |= details.find(TraceDetail::own_state).has_value();
+        traits.hides_log |= details.find(TraceDetail::hidden_log).has_value();
     }
     return traits;
 }

@@ -19,6 +19,7 @@ class Membership {
   public:
     explicit Membership(const raft::Configuration& first) : first_(first), committed_{{}, first} {}
     void declare(raft::QuorumSizes sizes) { sizes_ = std::move(sizes); }
+    void declare_traits(const raft::Traits& traits) { is_log_hidden_ = traits.hides_log; }
 
     // Returns false if follow() would ignore it. That is much faster than to call it.
     static bool cares_about(raft::ObservationKind kind) {
@@ -43,6 +44,8 @@ class Membership {
     bool was_ever_met_by(NodeSet nodes, NodeId voter) const;
 
   private:
+    bool follow_hidden(const raft::Observation& said);
+
     raft::Configuration first_;
     raft::ConfigurationEntry committed_;
     std::map<raft::EntryId, raft::Configuration> pending_;
@@ -50,6 +53,7 @@ class Membership {
     std::vector<raft::Configuration> ever_used_{first_};
     raft::EntryId last_commit_;
     raft::QuorumSizes sizes_;
+    bool is_log_hidden_ = false;
 };
 
 // Returns the sizes of quorums that the Raft of a trace has declared.

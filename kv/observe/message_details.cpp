@@ -21,7 +21,8 @@ void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::Det
 
 MessageOutcome outcome_of(ReplyStatus status) {
     using enum MessageOutcome;
-    return std::array{done, refused, busy, opened, expired}[static_cast<std::size_t>(status)];
+    return std::array{
+        done, refused, busy, opened, expired, unknown}[static_cast<std::size_t>(status)];
 }
 
 }  // namespace

@@ -77,7 +77,7 @@ class OfflineJudge {
         : trace_(trace), decoder_(trace), safety_(first.voters(), first.learners()) {
         safety_.findings().ignore({trace.known.begin(), trace.known.end()});
         safety_.declare(quorum_sizes_in(trace));
-        safety_.declare_traits(traits_in(trace));
+        safety_.declare_traits(traits_);
         safety_.findings().fail_on(
             raft::gravity_named(trace.fail_on).value_or(raft::default_fail_on(trace.raft)));
     }
@@ -93,6 +93,8 @@ class OfflineJudge {
     void add(const sim::Record& event) {
         if (const auto said = decoder_.observation(event)) {
             ++judgement_.observations;
+            // The entries of a hidden log have no events, and the checkers don't read its indexes.
+            if (traits_.hides_log && said->entry.index != raft::Index{}) return;
             check_index(event);
             if (said->kind == ObservationKind::recovered) up_.insert(said->node);
             safety_.observe(*said, event.time, event.seq);
@@ -113,6 +115,7 @@ class OfflineJudge {
         if (has_kind(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
         if (has_kind(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
         if (has_kind(event, TraceKind::read_served)) add_read(event);
+        if (has_kind(event, TraceKind::observed)) add_observed(event);
         if (has_kind(event, TraceKind::requested)) add_request(event);
         if (has_kind(event, TraceKind::members))
             safety_.members_committed({entry_of(event), configuration_of(trace_, event.seq)},
@@ -173,6 +176,17 @@ class OfflineJudge {
                                     details.nodes(TraceDetail::learners)));
     }
 
+    void add_observed(const sim::Record& event) {
+        const sim::Details details = trace_.details_of(event.seq);
+        const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
+        const std::string text(trace_.text_of(event.seq));
+        const std::size_t space = text.find(' ');
+        safety_.observed({event.node, text.substr(0, space), event.a, event.b,
+                          text.substr(space + 1), number(TraceDetail::subscriber),
+                          number(TraceDetail::from_position), number(TraceDetail::progress) != 0},
+                         event.time, event.seq);
+    }
+
     void add_call(const sim::Record& event, std::string_view text) {
         const auto request = parse_request(text);
         CHECK(request.has_value(), "event {} calls no operation: '{}'", event.seq, text);
@@ -197,6 +211,7 @@ class OfflineJudge {
     }
 
     const sim::Trace& trace_;
+    raft::Traits traits_ = traits_in(trace_);
     ObservationDecoder decoder_;
     raft::SafetyChecker safety_;
     NodeSet up_;

@@ -54,7 +54,8 @@ std::string OperationTracker::service_details(OperationId op) const {
     if (service.term != 0) details += fmt::format(" of term {}", service.term);
     if (service.by == 0) return details;
     if (service.believed == 0)
-        return fmt::format("{}, served by {}", details, name_of(node(service.by)));
+        return fmt::format("{}{}served by {}", details, details.empty() ? "" : ", ",
+                           name_of(node(service.by)));
     return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
                        details.empty() ? "" : ", ", name_of(node(service.by)),
                        raft::name_of(service.role), service.believed);
@@ -64,6 +65,8 @@ std::string OperationTracker::service_details(OperationId op) const {
 // be in flight to a node that will be the leader when it arrives.
 void OperationTracker::resulted(const Task& task, const OperationResult& result, Time now,
                                 sim::Seq event) {
+    if (result.response.outcome == Outcome::not_done)
+        return history_.complete(task.op, result.response, now);
     if (result.ending != OperationResult::Ending::answered) {
         history_.abandon(task.op, now);
         return;
@@ -77,6 +80,10 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
     services_[operation].index = small(result.index);
     services_[operation].term = small(result.term);
     services_[operation].answer = small(event);
+    if (!knows_effects_) {
+        services_[operation].by = static_cast<std::uint8_t>(result.by.value);
+        return;
+    }
     if (result.term != 0) return real_time_order_.answered_from_log(operation, result.index, now);
     reads_.push_back({small(result.index), small(operation)});
     real_time_order_.answered_without_log_entry(operation, result.index, now);

@@ -31,6 +31,9 @@ class OperationTracker {
     OperationTracker(const OperationTracker&) = delete;  // real_time_order_ refers to history_
     OperationTracker& operator=(const OperationTracker&) = delete;
 
+    // The servers have their own state machines, so only their answers tell what took effect.
+    void know_only_answers() { knows_effects_ = false; }
+
     // Prefetches the memory that invoked() needs. Call it some time before.
     void prefetch(OperationId op) const { history_.prefetch(op); }
     void invoked(NodeId client, const Task& task, Time now);
@@ -108,6 +111,7 @@ class OperationTracker {
     raft::Index frontier_;       // the last index that any replica has applied
     std::vector<std::uint64_t> sequences_;  // by client: the last one executed
     std::uint64_t answered_ = 0;
+    bool knows_effects_ = true;
 };
 
 }  // namespace whitewater::kv

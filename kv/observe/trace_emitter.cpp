@@ -88,6 +88,8 @@ sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const Operat
     event.a = result.index;
     event.term = result.term;
     event.label = static_cast<std::uint8_t>(word_for(task.request.kind, result));
+    if (result.response.outcome == Outcome::not_done)
+        return timeline_.recorder.record(std::move(event), never_happened);
     const bool has_value =
         result.ending == OperationResult::Ending::answered && result.response.value.has_value();
     return timeline_.recorder.record(
@@ -156,10 +158,24 @@ sim::Seq TraceEmitter::emit_stall(NodeId node, Duration duration) {
     return timeline_.recorder.record(std::move(event));
 }
 
+sim::Seq TraceEmitter::emit_observed(const raft::SequenceItem& item) {
+    sim::Record event = record(TraceKind::observed, item.node);
+    event.a = item.position;
+    event.b = item.hash;
+    sim::DetailList details;
+    if (item.subscriber != 0) details.add(TraceDetail::subscriber, item.subscriber);
+    if (item.from != 0) details.add(TraceDetail::from_position, item.from);
+    if (item.is_progress) details.add(TraceDetail::progress, true);
+    return timeline_.recorder.record(std::move(event), details.view(),
+                                     item.sequence + " " + item.shown);
+}
+
 void TraceEmitter::emit_traits(const raft::Configuration& first, const raft::Traits& traits) {
     sim::DetailList details;
     if (traits.resumes_term) details.add(TraceDetail::resumes_term, true);
     if (traits.has_paired_terms) details.add(TraceDetail::paired_terms, true);
+    if (traits.has_own_state) details.add(TraceDetail::own_state, true);
+    if (traits.hides_log) details.add(TraceDetail::hidden_log, true);
     if (!details.view().is_empty())
         record_with(first, record(TraceKind::members, nobody), timeline_.recorder, details);
 }

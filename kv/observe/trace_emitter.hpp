@@ -41,6 +41,7 @@ class TraceEmitter {
     sim::Seq emit_request(std::string_view text, RequestKind kind, const raft::Configuration& who,
                           std::optional<Duration> lasting);
     sim::Seq emit_stall(NodeId node, Duration duration);
+    sim::Seq emit_observed(const raft::SequenceItem& item);
     void emit_traits(const raft::Configuration& first, const raft::Traits& traits);
     sim::Seq emit_converged();
     // `ordinal` counts the violations of this check, from 1. The first form leads to no finding.

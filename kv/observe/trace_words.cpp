@@ -113,6 +113,8 @@ std::optional<Response> response_of(ResultWord word, std::string_view text) {
         case ResultWord::failed_seeing_none:
             return Response::cas_failed_seeing(std::nullopt);
         case ResultWord::refused:
+            if (text == never_happened) return Response::not_done();
+            break;
         case ResultWord::timeout:
             break;
     }

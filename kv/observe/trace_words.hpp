@@ -23,6 +23,9 @@ enum class ResultWord : std::uint8_t {
     timeout,
 };
 
+// The text of a `refused` that is certain, because no copy of the request can arrive later.
+inline constexpr std::string_view never_happened = "never happened";
+
 // Returns "put x 1". Quotes keys and values that would not read as one word.
 std::string words_of(const Request& request);
 void append_words(const Request& request, std::string& to);
@@ -35,7 +38,7 @@ std::optional<Request> parse_request(std::string_view words);
 NodeSet nodes_in(std::string_view text);
 
 ResultWord word_for(OperationKind kind, const OperationResult& result);
-// Returns the response that the client received; nullopt for `refused` and `timeout`. `text` is the
+// Returns the response that the client received; nullopt if the outcome is unknown. `text` is the
 // text of the `result` event.
 std::optional<Response> response_of(ResultWord word, std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/guest/guest.hpp"
+#include "raft/guest/state/own_snapshots.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {
@@ -85,7 +86,8 @@ void mark_sent_before_save(Call& call) {
 
 }  // namespace
 
-ww_save Guest::checked(ww_save save) const {
+ww_save Guest::checked(ww_save save) {
+    CHECK(!hides_log(), "a server with WW_HIDDEN_LOG only writes files");
     CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
           save.term, save.voted_for);
     CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
@@ -97,6 +99,12 @@ ww_save Guest::checked(ww_save save) const {
         CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
               "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,
               entry.tag);
+    if (!has_own_state() || save.snapshot.index == 0) return save;
+    // It may have applied these entries in this call, so no status has shown that yet.
+    if (const Index end{save.snapshot.index};
+        end > applied_ && disk_.log().matches({{save.snapshot.term}, end}))
+        follow_own_applied(end);
+    save.snapshot = own_snapshots_->wrapped(save.snapshot);
     return save;
 }
 
@@ -109,8 +117,8 @@ void Guest::save(ww_save save) {
     if (save.id != 0 && save.id <= last_save_)
         return fail("adapter", "save_id",
                     fmt::format("save() got the ID {} after {}", save.id, last_save_));
-    CHECK(!store_, "a server with files calls intend() and settle() instead");
     save = checked(save);
+    CHECK(!store_, "a server with files calls intend() and settle() instead");
     if (save.snapshot.index != 0 || save.compact_index != 0) find_entries();
     last_save_ = std::max(last_save_, save.id);
     const std::size_t first_change = call_.changes.size();
@@ -168,7 +176,13 @@ void Guest::report() {
     adapter_.functions().status(server_, &status);
     const Index applied{status.applied_index};
     // Within a call, the log may still have entries that a later save replaces.
-    if (!harness_->is_in_call && applied > reporter_.bootstrapped()) apply_others(applied);
+    if (!harness_->is_in_call && has_own_state())
+        follow_own_applied(applied);
+    else if (!harness_->is_in_call && applied > reporter_.bootstrapped())
+        apply_others(applied);
+    // A durable state machine is ahead of the commit index after a restart.
+    if (has_own_state())
+        status.commit_index = std::max(status.commit_index, std::min(applied, applied_).value);
     call_.report(status, members_.size());
 }
 

@@ -20,25 +20,23 @@ bool is_same(const ww_member& a, const ww_member& b) {
     return a.id == b.id && a.voter == b.voter;
 }
 
+constexpr const char* alphabet = "must consist of letters, digits, '-', '_', and '.'";
+
+std::vector<std::string> words_in(const char* text) {
+    std::vector<std::string> words;
+    std::istringstream stream(text == nullptr ? "" : text);
+    for (std::string word; stream >> word;) words.push_back(word);
+    return words;
+}
+
 std::vector<Option> options_of(const ww_raft& raft) {
     std::vector<Option> options;
-    for (const ww_option& given : std::span(raft.options, raft.option_count)) {
-        options.push_back({given.name == nullptr ? "" : given.name, {}});
-        std::istringstream values(given.values == nullptr ? "" : given.values);
-        for (std::string value; values >> value;) options.back().values.push_back(value);
-    }
+    for (const ww_option& given : std::span(raft.options, raft.option_count))
+        options.push_back({given.name == nullptr ? "" : given.name, words_in(given.values)});
     return options;
 }
 
-bool is_word(const std::string& text) {
-    return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               c == '-' || c == '_' || c == '.';
-    });
-}
-
 std::string problem_with_options(const ww_raft& raft) {
-    constexpr const char* alphabet = "must consist of letters, digits, '-', '_', and '.'";
     if (raft.options == nullptr && raft.option_count > 0) return "ww_raft.options is NULL";
     std::set<std::string> names;
     for (const Option& option : options_of(raft)) {
@@ -102,6 +100,20 @@ std::string problem_with_switches(const ww_raft& raft) {
     return {};
 }
 
+std::string problem_with_own_state(const ww_raft& raft) {
+    const auto has = [&](std::uint64_t flags) { return (raft.supports & flags) == flags; };
+    if (has(WW_HIDDEN_LOG) &&
+        (!has(WW_OWN_STATE | WW_SUPPORTS_FILES) || raft.files_option != nullptr))
+        return "WW_HIDDEN_LOG needs WW_OWN_STATE and WW_SUPPORTS_FILES, and no files_option";
+    if (raft.requests != 0 && (!has(WW_OWN_STATE) || (~raft.requests & (WW_GET | WW_PUT)) != 0))
+        return "ww_raft.requests needs WW_OWN_STATE, and must include WW_GET and WW_PUT";
+    if (raft.min_heartbeats_per_election > 1'000)
+        return "ww_raft.min_heartbeats_per_election can be at most 1000";
+    for (const std::string& name : words_in(raft.operations))
+        if (!is_word(name)) return fmt::format("the name of the operation '{}' {}", name, alphabet);
+    return {};
+}
+
 [[noreturn]] void report_exception(const std::string& what) {
     const NodeId server = activity().server;
     throw ConsensusFailure{"exception",
@@ -126,6 +138,13 @@ auto guarded(Call call) {
 
 }  // namespace
 
+bool is_word(const std::string& text) {
+    return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-' || c == '_' || c == '.';
+    });
+}
+
 std::string Adapter::problem_with(const ww_raft* given) {
     if (given == nullptr) return "whitewater_raft() returned NULL";
     if (given->struct_size < offsetof(ww_raft, bootstrap_entry))
@@ -140,13 +159,18 @@ std::string Adapter::problem_with(const ww_raft* given) {
     if (given->start == nullptr || given->step == nullptr || given->status == nullptr ||
         given->crash == nullptr)
         return "ww_raft needs the functions start, step, status, and crash";
-    for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_options})
+    for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_options,
+                             problem_with_own_state})
         if (std::string problem = check(complete(*given)); !problem.empty()) return problem;
     return {};
 }
 
 std::vector<Option> Adapter::options() const {
     return options_of(raft_);
+}
+
+std::vector<std::string> Adapter::operations() const {
+    return words_in(raft_.operations);
 }
 
 bool Adapter::has_files(const std::vector<std::string>& values) const {

@@ -31,6 +31,9 @@ inline ByteView view_of(const ww_bytes& bytes) {
     return {static_cast<const std::uint8_t*>(bytes.data), bytes.size};
 }
 
+// Returns true if the text can name an option, a value, an operation, or a sequence.
+bool is_word(const std::string& text);
+
 // A switch that an adapter declares.
 struct Option {
     std::string name;
@@ -51,13 +54,16 @@ class Adapter {
     bool supports(std::uint64_t feature) const { return (raft_.supports & feature) != 0; }
     bool needs(std::uint64_t need) const { return (raft_.needs & need) != 0; }
     std::vector<Option> options() const;
+    std::vector<std::string> operations() const;
     // Returns true if its servers keep their own files, given the value of each option, or none.
     bool has_files(const std::vector<std::string>& values) const;
     Traits traits() const {
         return {.resumes_term = supports(WW_RESUMES_TERM),
                 .has_paired_terms = supports(WW_PAIRED_TERMS),
                 .has_priorities = supports(WW_PRIORITIES),
-                .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND)};
+                .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND),
+                .has_own_state = supports(WW_OWN_STATE),
+                .hides_log = supports(WW_HIDDEN_LOG)};
     }
 
     // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.

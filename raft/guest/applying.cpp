@@ -5,6 +5,7 @@
 
 #include "raft/guest/guest.hpp"
 #include "raft/guest/sealed_state.hpp"
+#include "raft/guest/state/own_snapshots.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {
@@ -70,10 +71,11 @@ std::optional<Guest::Mismatch> Guest::find_entry_in(const Log& log, Call::Applyi
     return std::nullopt;
 }
 
-// Returns the last index up to `end` before the next command.
+// Returns the last index up to `end` before the next command for our store.
 Index Guest::skip_others(const Log& log, Index end) const {
     Index index = applied_;
     if (index < log.base().index) return index;
+    if (has_own_state()) return std::max(index, std::min({end, log.last().index, said_applied_}));
     while (index < std::min(end, log.last().index) &&
            log.at(next(index)).kind != EntryKind::command)
         index = next(index);
@@ -85,7 +87,9 @@ Call::Part Guest::apply_others_up_to(const Log& log, Index end) {
     const std::size_t begin = call_.applied.size();
     for (const Index last = skip_others(log, end); applied_ < last;) {
         applied_ = next(applied_);
-        call_.applied.push_back({log.id_at(applied_), log.at(applied_).kind, {}});
+        if (has_own_state()) own_snapshots_->note_applied(applied_);
+        call_.applied.push_back(
+            {log.id_at(applied_), has_own_state() ? EntryKind::noop : log.at(applied_).kind, {}});
     }
     return {begin, call_.applied.size()};
 }

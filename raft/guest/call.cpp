@@ -41,6 +41,7 @@ void Call::clear() {
     bytes.clear();
     changes.clear();
     applied.clear();
+    said.clear();
     status_count = 0;
     demand = {0, 0};
 }

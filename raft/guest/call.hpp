@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include <optional>
 #include "raft/consensus.hpp"
 #include "raft/guest/disk_files.hpp"
 #include "raft/guest/whitewater.h"
@@ -60,6 +61,7 @@ struct Call {
         std::uint64_t index = 0;  // as the adapter gave it
         ByteRange command;
         Part entries;
+        std::optional<std::size_t> said{};  // instead: an answer or an observation in Call::said
     };
     struct Reporting {
         std::size_t status = 0;
@@ -91,6 +93,7 @@ struct Call {
     std::size_t status_count = 0;
     Demand demand{0, 0};  // including the actions that had no effect
     bool leaves = false;
+    decltype(Effects::said) said{};
 };
 
 }  // namespace whitewater::raft::guest

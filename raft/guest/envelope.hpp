@@ -14,7 +14,7 @@ namespace whitewater::raft::guest {
 // message grants a vote, because not every guest tells which votes it counted.
 struct Envelope {
     std::uint64_t incarnation = 0;  // of the sender; a restart begins a new connection
-    std::uint64_t number = 0;       // from 1 in each incarnation
+    std::uint64_t number = 0;       // from 1 in each incarnation; 0: its process has ended
     Term vote;                      // the term of the vote that the message grants; 0: none
     MessageKind kind{};
     // Apart from a vote. `unknown`: the adapter doesn't say what the message promises.

@@ -8,19 +8,15 @@
 
 #include "raft/guest/files/own_store.hpp"
 #include "raft/guest/sealed_state.hpp"
-#include "raft/storage/refusal.hpp"
+#include "raft/guest/state/own_snapshots.hpp"
+#include "raft/guest/state/request.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
-#include "sim/base/prng.hpp"
 
 namespace whitewater::raft::guest {
 
 namespace {
-
-std::uint32_t in_milliseconds(Duration duration) {
-    return static_cast<std::uint32_t>(std::max<std::int64_t>(1, duration.us / 1'000));
-}
 
 // The adapter gets one number for both proposals and reads.
 std::uint64_t event_id(ProposalId id) {
@@ -28,18 +24,6 @@ std::uint64_t event_id(ProposalId id) {
 }
 std::uint64_t event_id(ReadId id) {
     return id.value * 2 + 1;
-}
-
-// n1's store has lost its snapshot, and the library panics in the same call because it misses
-// entries. The loss is the bug.
-template <class CallOfAdapter>
-auto with_first_failure(const std::optional<ConsensusFailure>& first, CallOfAdapter call) {
-    try {
-        return call();
-    } catch (const ConsensusFailure&) {
-        if (first && first->name == "storage") throw ConsensusFailure(*first);
-        throw;
-    }
 }
 
 }  // namespace
@@ -68,93 +52,6 @@ std::string Guest::stacks() const {
     return lines == nullptr ? "" : lines;
 }
 
-// -- Starting -------------------------------------------------------------------------------------
-
-void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
-    effects.clear();
-    effects_ = &effects;
-    clock_offset_ = std::max<std::int64_t>(0, 1 - now.us);
-    set_clock(now);
-    if (adapter_.has_files(settings_.options)) {
-        CHECK(make_folder_ != nullptr && state_machine_ != nullptr,
-              "files need a folder and a machine");
-        store_ = std::make_unique<OwnStore>(*this);
-        boot();
-        return conclude();
-    }
-    if (const auto corruption = disk_.recover(disk, effects))
-        return refuse_to_start(*corruption, effects);
-    if (const auto first = adapter_.first_entry(members_)) {
-        reporter_.set_bootstrapped({1});
-        disk_.write_first_entry(*first, effects);
-    }
-    observer_.recovered(disk_.hard_state(), disk_.log());
-    observer_.missing(Evidence::recovery);
-    boot();
-    conclude();
-}
-
-void Guest::boot() {
-    const DiskContents found = disk_.contents();  // a copy, because it may save during the call
-    const ListedSave saved = found.as_one_save();
-    std::vector<std::string> values = settings_.options;
-    if (values.empty())
-        for (const Option& option : adapter_.options()) values.push_back(option.values.front());
-    std::vector<const char*> options;
-    options.reserve(values.size());
-    for (const std::string& value : values) options.push_back(value.c_str());
-
-    ww_start from{};
-    from.struct_size = sizeof from;
-    from.id = settings_.self.value;
-    from.incarnation = settings_.incarnation;
-    from.seed = Key(settings_.seed)
-                    .with("guest")
-                    .with(settings_.self.value)
-                    .with(settings_.incarnation)
-                    .bits();
-    from.now_us = static_cast<std::uint64_t>(now_us_);
-    from.members = members_.data();
-    from.member_count = static_cast<std::uint32_t>(members_.size());
-    from.pre_vote = settings_.pre_vote == Switch::on ? 1 : 0;
-    from.check_quorum = settings_.check_quorum == Switch::on ? 1 : 0;
-    from.election_timeout_min_ms = in_milliseconds(settings_.election_min);
-    from.election_timeout_max_ms = in_milliseconds(settings_.election_max);
-    from.heartbeat_interval_ms = in_milliseconds(settings_.heartbeat);
-    from.keep = settings_.keep;
-    from.lease_reads = settings_.reads == ReadMode::lease ? 1 : 0;
-    from.drift_bound_ppm = static_cast<std::uint32_t>(settings_.drift_bound.ppm);
-    from.batch = settings_.batch;
-    from.inflight = settings_.inflight;
-    from.chunk = settings_.chunk;
-    from.options = options.data();
-    from.option_count = static_cast<std::uint32_t>(options.size());
-    from.is_recorded = settings_.is_recorded ? 1 : 0;
-    from.yield_ppm = static_cast<std::uint32_t>(settings_.yields.ppm);
-    from.stall_ppm = static_cast<std::uint32_t>(settings_.stalls.ppm);
-    from.longest_stall_us = static_cast<std::uint64_t>(settings_.longest_stall.us);
-    from.apply_delay_us = told_apply_delay_us();
-    from.term = saved.fields.term;
-    from.voted_for = saved.fields.voted_for;
-    from.snapshot = saved.fields.snapshot;
-    from.first_index = saved.fields.first_index;
-    from.entries = saved.entries.data();
-    from.entry_count = saved.entries.size();
-    from.keys = saved.keys.data();
-    from.key_count = saved.keys.size();
-    from.disk_faults = told_disk_faults();
-    if (store_) store_->describe(from);
-
-    const ServerCall call(settings_.self, "start");
-    begin_call();
-    if (from.snapshot.index != 0) restore({from.snapshot.index}, view_of(from.snapshot.state));
-    server_ = with_first_failure(failure_, [&] { return adapter_.start(*harness_, from); });
-    if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
-    end_call();
-}
-
-// -- Events ---------------------------------------------------------------------------------------
-
 void Guest::step(LocalTime now, const Input& input, Effects& effects) {
     effects.clear();
     effects_ = &effects;
@@ -163,10 +60,7 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                    [this](const DeadlinePassed&) { deadline_passed(); },
                    [this](const Packet& packet) { accept(packet); },
                    [this](const Synced& sync) { synced(sync); },
-                   [this](const Propose& proposal) {
-                       effects_->proposed = Proposed{Proposed::Answer::later, {}, nobody};
-                       accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
-                   },
+                   [this](const Propose& proposal) { accept(proposal); },
                    [this](const ChangeMembers& request) { accept(request); },
                    [this](const TransferLeadership& request) {
                        accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to});
@@ -216,14 +110,27 @@ void Guest::set_clock(LocalTime now) {
 
 void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
+    if (envelope && envelope->number == 0)
+        return accept(Event{WW_PEER_ENDED, {}, envelope->incarnation, packet.from});
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
     accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,
                  envelope->claim, envelope->vote});
 }
 
+void Guest::accept(const Propose& proposal) {
+    if (proposal.is_operation)
+        return accept(Event{WW_OPERATION, proposal.command, proposal.id.value});
+    effects_->proposed = Proposed{Proposed::Answer::later, {}, nobody};
+    if (!has_own_state()) return accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
+    if (is_recovering()) return effects_->refused.push_back({proposal.id, nobody});
+    accept(Event{WW_REQUEST, proposal.command, event_id(proposal.id)});
+}
+
 void Guest::accept(const Compact& state) {
     const Index index = offered_ = state.applied;
-    if (index <= disk_.snapshot().last().index || index > disk_.log().last().index) return;
+    if (index <= disk_.snapshot().last().index) return;
+    if (has_own_state()) return accept(Event{WW_SNAPSHOT_TAKEN, {}, index.value});
+    if (index > disk_.log().last().index) return;
     const Snapshot sealed = SealedState::seal(state, disk_.log(), disk_.configured_at(index));
     if (has_applied(index)) return accept(Event{WW_SNAPSHOT_TAKEN, sealed.bytes(), index.value});
     early_state_ = sealed;
@@ -294,13 +201,15 @@ void Guest::call_step(const Event& event) {
     out.data = {event.data.data(), event.data.size()};
     out.apply_delay_us = told_apply_delay_us();
     out.disk_faults = told_disk_faults();
+    ww_request request;
+    if (event.kind == WW_REQUEST) out.request = &(request = request_in(event.data));
     const ServerCall call(settings_.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
     begin_call();
     if (event.kind == WW_MESSAGE) call_.message = event.message;
-    observer_.got_event(event.peer, event.claim);
+    if (!hides_log()) observer_.got_event(event.peer, event.claim);
     if (event.vote != Term{}) observer_.got_vote(event.peer, event.vote);
-    with_first_failure(failure_, [&] { adapter_.step(server_, out); });
+    with_first_failure([&] { adapter_.step(server_, out); });
     end_call();
 }
 
@@ -364,6 +273,12 @@ std::string_view Guest::word_for(const Event& event) {
             return "end_of_sync";
         case WW_SHUT_DOWN:
             return "shutdown";
+        case WW_REQUEST:
+            return "request";
+        case WW_OPERATION:
+            return "operation";
+        case WW_PEER_ENDED:
+            return "message";
         default:
             return event.message < MessageKind::other ? name_of(event.message) : "message";
     }

@@ -33,6 +33,7 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
 }
 
 class Folder;
+class OwnSnapshots;
 class OwnStore;
 // Builds a real folder with these files. Throws ConsensusFailure if it can't.
 using FolderMaker = std::shared_ptr<Folder> (*)(const sim::FileTree&);
@@ -95,11 +96,26 @@ class Guest final : public Consensus {
         std::string sentence;
     };
 
+    // n1's store has lost its snapshot, and the library panics in the same call because it misses
+    // entries. The loss is the bug.
+    template <class CallOfAdapter>
+    auto with_first_failure(CallOfAdapter call) {
+        try {
+            return call();
+        } catch (const ConsensusFailure&) {
+            if (failure_ && failure_->name == "storage") throw ConsensusFailure(*failure_);
+            throw;
+        }
+    }
+
+    // -- starting.cpp
+    void boot();
+
     // -- guest.cpp: events
     void set_clock(LocalTime now);
-    void boot();
     void accept(const Packet& packet);
     void accept(const Event& event);
+    void accept(const Propose& proposal);
     void accept(const Compact& state);
     bool has_applied(Index index) const;
     bool is_early_state_due() const;
@@ -129,7 +145,7 @@ class Guest final : public Consensus {
     template <class Act>
     static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
     bool admit(Demand demand);
-    ww_save checked(ww_save save) const;
+    ww_save checked(ww_save save);
     OwnStore& own_store();
     void save(ww_save save);
     void send(const ww_message& message);
@@ -152,6 +168,20 @@ class Guest final : public Consensus {
     void apply_others(Index end);
     void restore(Index index, ByteView state);
     ByteView state_at(Index index);
+
+    // -- state/own_state.cpp: a state machine of its own
+    bool has_own_state() const { return adapter_.supports(WW_OWN_STATE); }
+    Guest& with_our_state();
+    void answer(const ww_answer& given);
+    void observe(const ww_observation& given);
+    void say(std::variant<OwnAnswer, SequenceItem> said);
+    void play_said(std::size_t position);
+    void follow_own_applied(Index applied);
+
+    // -- state/hidden_log.cpp: a whole server
+    bool hides_log() const { return adapter_.supports(WW_HIDDEN_LOG); }
+    void start_hidden();
+    void show_hidden(const ww_status& status);
 
     // -- playback.cpp: lets the actions take effect
     void play();
@@ -177,6 +207,7 @@ class Guest final : public Consensus {
     FolderMaker make_folder_;
     std::unique_ptr<OwnStore> store_;  // null unless the server keeps its own files
     bool stays_member_ = false;  // it halts or shuts down, so Call::leaves only ends its process
+    std::unique_ptr<OwnSnapshots> own_snapshots_;  // null unless it has its own state
     Observer observer_;
     Call call_;
     std::size_t played_ = 0;  // the count of its actions that have taken effect

@@ -95,13 +95,14 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
         Guest::perform(h, "apply", {.bytes = command.size},
-                       [&](Guest& g) { g.apply(index, view_of(command)); });
+                       [&](Guest& g) { g.with_our_state().apply(index, view_of(command)); });
     };
     refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
         Guest::perform(h, "refuse", {}, [&](Guest& g) { g.refuse(id, {leader}); });
     };
     serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        Guest::perform(h, "serve_read", {}, [&](Guest& g) { g.serve_read(id, {index}); });
+        Guest::perform(h, "serve_read", {},
+                       [&](Guest& g) { g.with_our_state().serve_read(id, {index}); });
     };
     fail = [](ww_harness* h, const char* reason) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
@@ -116,10 +117,11 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
         Guest::perform(h, "restore", {.bytes = given.size},
-                       [&](Guest& g) { g.restore({index}, view_of(given)); });
+                       [&](Guest& g) { g.with_our_state().restore({index}, view_of(given)); });
     };
     add_later_functions();
     add_functions_for_files();
+    add_functions_for_own_state();
 }
 
 // Sets those that came after version 1 of the header.
@@ -135,7 +137,8 @@ void Harness::add_later_functions() {
     };
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;
-        Guest::perform(h, "state", {}, [&](Guest& g) { found = g.state_at({index}); });
+        Guest::perform(h, "state", {},
+                       [&](Guest& g) { found = g.with_our_state().state_at({index}); });
         return bytes_of(found);
     };
     log = [](ww_harness* h, const char* line) {
@@ -194,6 +197,19 @@ void Harness::add_functions_for_files() {
         Guest::perform(h, "warn", {}, [&](Guest& g) {
             g.effects_->notices.push_back({Notice::Kind::warning, text_or_empty(sentence)});
         });
+    };
+}
+
+void Harness::add_functions_for_own_state() {
+    answer = [](ww_harness* h, const ww_answer* given) {
+        const ww_answer whole = complete(*given);
+        Guest::perform(h, "answer", {.bytes = whole.value.size},
+                       [&](Guest& g) { g.answer(whole); });
+    };
+    observe = [](ww_harness* h, const ww_observation* given) {
+        const ww_observation whole = complete(*given);
+        Guest::perform(h, "observe", {.bytes = whole.data.size},
+                       [&](Guest& g) { g.observe(whole); });
     };
 }
 

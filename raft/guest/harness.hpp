@@ -16,6 +16,7 @@ struct Harness : ww_harness {
   private:
     void add_later_functions();
     void add_functions_for_files();
+    void add_functions_for_own_state();
 };
 
 }  // namespace whitewater::raft::guest

@@ -32,7 +32,8 @@ void Guest::play() {
 // slow state machine.
 bool Guest::begins_to_wait(const Call::Action& action) {
     const auto* applying = std::get_if<Call::Applying>(&action);
-    if (applying == nullptr || applying->command.begin == applying->command.end) return false;
+    if (applying == nullptr) return false;
+    if (!has_own_state() && applying->command.begin == applying->command.end) return false;
     if (std::exchange(has_applied_in_call_, true)) return false;
     if (state_machine_ == nullptr || adapter_.supports(WW_SUPPORTS_LATE_APPLYING)) return false;
     const Duration delay = state_machine_->delay();
@@ -56,6 +57,7 @@ void Guest::play(const Call::Saving& saving) {
 
 // Reports the client's commands that a leader appended.
 void Guest::place_commands(Call::Part changes) {
+    if (has_own_state()) return;
     const Log& log = disk_.log();
     for (std::size_t i = changes.begin; i < changes.end; ++i) {
         const Observation& change = call_.changes[i];
@@ -75,7 +77,7 @@ void Guest::play(const Call::Sending& sending) {
         if (save.id != 0) message.after = save.token;
     }
     message.bytes = copy_out(message.bytes);
-    reporter_.sends(played_, message);
+    if (!hides_log()) reporter_.sends(played_, message);
 }
 
 void Guest::play(const Call::Restoring& restoring) {
@@ -86,6 +88,7 @@ void Guest::play(const Call::Restoring& restoring) {
 }
 
 void Guest::play(const Call::Applying& applying) {
+    if (applying.said) return play_said(*applying.said);
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
         Applied& entry = effects_->applied.emplace_back(call_.applied[i]);
         reporter_.relies_on(played_, entry.entry.index);
@@ -104,6 +107,7 @@ void Guest::play(const ReadAnswer& answer) {
 void Guest::play(const Call::Reporting& reporting) {
     if (is_recovering()) return;
     const ww_status& status = call_.statuses[reporting.status].fields;
+    if (hides_log()) return show_hidden(status);
     reporter_.reports(status);
     lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
 }
@@ -111,7 +115,7 @@ void Guest::play(const Call::Reporting& reporting) {
 // Returns true if the last commit index doesn't count yet, or covers a next entry without a
 // command.
 bool Guest::has_open_commit() const {
-    if (!may_follow_commit_ || failure_ || is_recovering()) return false;
+    if (!may_follow_commit_ || failure_ || is_recovering() || hides_log()) return false;
     const Index claimed{latest_status().commit_index};
     if (claimed <= std::max(applied_, reporter_.bootstrapped())) return false;
     return claimed > observer_.commit() || skip_others(disk_.log(), claimed) > applied_;

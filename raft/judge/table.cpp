@@ -47,6 +47,10 @@ constexpr JudgeRow all[] = {
     {"election_safety", unheard, advice, "as long as no other server hears from it",
      "OnlyVoterHabits.AVoteIsGoodForOneElection"},
 
+    // The same happens in a whole server. Nobody can tell what it had saved or sent.
+    {"election_safety", unverifiable, advice, "if it had sent no entry before its restart",
+     "HiddenLog.MayLeadOneTermAgainButNotBesideAnother"},
+
     // n1 gets the vote of n2 while its own is still being written. It leads in memory, but its
     // messages wait for that write.
     {"quorum_recount", unheard, advice, "as long as no other server hears from it",

@@ -59,12 +59,14 @@ enum class Fact : std::uint8_t {
     // Files
     after_disk_error,  // since the server started
     after_posix_loss,  // a power loss did something that neither ext4 nor XFS does
-                       // Steps and runs
-    quality,           // the step has `ideally`
-    lenient,           // the scenario has `lenient on`
+
+    // Steps and runs
+    quality,  // the step has `ideally`
+    lenient,  // the scenario has `lenient on`
     setting_missed,
     request_refused,
     kinds_unknown,
+    write_interrupted,  // a fault left its outcome unknown, and its client may not repeat it
     members_unknown,
     expected,     // by `must violate`
     alternative,  // of `must violate`

@@ -12,6 +12,8 @@ struct Traits {
     bool has_paired_terms = false;      // a term is 64 times a round, plus a candidate
     bool has_priorities = false;        // some voters never win while others run
     bool learners_never_stand = false;  // a server stands only if it is a voter in its own log
+    bool has_own_state = false;         // it answers the clients itself, without sessions
+    bool hides_log = false;             // only its status tells of its Raft
 };
 
 // Returns the text with "term (3, n2)" in place of "term 194" if terms are pairs.

@@ -44,7 +44,8 @@ void Checkers::observe(const Observation& o) {
             if (is_unseen_failure(s, o)) return take_back(s, o.entry.index);
             return truncated(s, o.entry.index);
         case ObservationKind::commit_advanced:
-            return commit_advanced(s, o);
+            if (!traits().hides_log) commit_advanced(s, o);
+            return;
         case ObservationKind::applied:
             return applied(s, o);
         case ObservationKind::match_advanced:
@@ -64,7 +65,8 @@ void Checkers::observe(const Observation& o) {
         case ObservationKind::restored:
             return restored(s, o);
         case ObservationKind::configured:
-            return configured(s, o);
+            if (!traits().hides_log) configured(s, o);
+            return;
         case ObservationKind::replaced:
             return replaced(s);
         case ObservationKind::leased:

@@ -20,6 +20,7 @@
 #include "raft/safety/observed_server.hpp"
 #include "raft/safety/quorums/quorums.hpp"
 #include "raft/safety/safety.hpp"
+#include "raft/safety/sequences.hpp"
 
 namespace whitewater::raft {
 
@@ -72,6 +73,7 @@ class Checkers {
     void read_covers_writes(const ServedRead& read);
     void requested(const MemberRequest& request);
     void members_as_requested(const ConfigurationEntry& committed);
+    void agreed_observations(const SequenceItem& item);
     bool is_committed(const ObservedServer& s, EntryId entry) const;
     Index first_entries() const { return first_entries_.index; }
     std::string known_cause_of(Symptom symptom) const {
@@ -208,6 +210,7 @@ class Checkers {
     bool state_machine_safety_of_entries(const ObservedServer& s, EntryId entry);
     void state_machine_safety_of_states(const ObservedServer& s, Index index, std::uint64_t hash);
     void apply_within_commit(const ObservedServer& s, Index index);
+    void agreed_observations_of_subscriber(const SequenceItem& item);
 
     // -- promises.cpp: requests, votes, and acknowledgements that were sent
     void vote_sent(ObservedServer& s, const Observation& o);
@@ -305,6 +308,7 @@ class Checkers {
     EntryId first_entries_;  // the last of those that each new server writes by itself
     std::optional<MemberRequest>
         requested_;  // the first members and all requests, once there is one
+    Sequences sequences_;
     Ledger ledger_;
     std::array<std::uint64_t, check_count> comparisons_{};
     Time now_;

@@ -60,6 +60,7 @@ void Checkers::election_safety(const ObservedServer& s) {
     if (other == nullptr) return;
     if (other->leader == s.self) {
         if (s.led_in == s.term) return election_safety_of_restart(s, s.term, Fact::never_restarted);
+        if (traits().hides_log) return election_safety_of_restart(s, s.term, Fact::unverifiable);
         const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
         const Facts facts{{Fact::kept_its_term, has_kept_its_term(s)}};
         if (is_alone) unproven_.push_back({s.self, s.term, true, facts});
@@ -235,8 +236,7 @@ void Checkers::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
     // n1 is killed before it syncs term 5, and restarts with that term from the page cache. Then
-    // the
-    // power fails. Term 5 counts as saved only if n1 has used it in between.
+    // the power fails. Term 5 counts as saved only if n1 has used it in between.
     const Term saved =
         s.certain_term
             ? std::max({*s.certain_term, s.followed_in, s.vote_sent.term, s.requested_in})

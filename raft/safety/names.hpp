@@ -55,6 +55,7 @@ enum class Check : std::uint8_t {
     read_covers_writes,
     keeps_saved_vote,
     members_as_requested,
+    agreed_observations,
 };
 
 // A set of harms: properties that break, and a cluster that stops.
@@ -218,6 +219,10 @@ inline constexpr std::array rows = {
     CheckRow{"members_as_requested", "The members change in a way that nobody asked for", rule,
              "§4.1", "the committed members are what some request asked for, or a step towards it",
              EvidenceSet{members}, EvidenceSet{}, hazard, Harms::liveness()},
+    CheckRow{"agreed_observations", "An application sees wrong data", property, "",
+             "all servers observe the same at each position of a sequence, and a subscriber sees "
+             "each position once and in order",
+             EvidenceSet{}, EvidenceSet{}, harm, Harms{linearizability}},
 };
 
 }  // namespace check_table

@@ -36,6 +36,7 @@ void Checkers::crashed(ObservedServer& s) {
     s.owed_to_leader = s.owed_as_committed = {};
     s.beyond_gap = {};
     forget_unproven_elections(s);
+    sequences_.subscribers.erase(s.self);
     s.lease_end = {};
     s.configuration = configurations_.front().configuration;
     s.log.restart({});

@@ -50,6 +50,12 @@ void SafetyChecker::read_served(const ServedRead& read, Time now, std::uint64_t 
     checkers_->read_covers_writes(read);
 }
 
+void SafetyChecker::observed(const SequenceItem& item, Time now, std::uint64_t event) {
+    CHECK(is_node(item.node), "{} is not a server", name_of(item.node));
+    checkers_->set_event(now, event);
+    checkers_->agreed_observations(item);
+}
+
 void SafetyChecker::requested(const MemberRequest& request) {
     checkers_->requested(request);
 }
@@ -107,7 +113,9 @@ CheckSet SafetyChecker::checked(std::uint64_t answers) const {
     CheckSet checks;
     for (std::size_t i = 0; i < check_count; ++i) {
         const auto check = static_cast<Check>(i);
-        const bool is_of_clients = check == Check::exactly_once || check == Check::linearizability;
+        const bool is_of_clients =
+            (check == Check::exactly_once && !checkers_->traits().has_own_state) ||
+            check == Check::linearizability;
         checks[i] =
             !findings().is_skipped(check) && (is_of_clients ? answers : comparisons(check)) > 0;
     }

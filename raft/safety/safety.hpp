@@ -129,6 +129,8 @@ class SafetyChecker {
     void acknowledged_read(EntryId entry, NodeId by, Time now, std::uint64_t event);
 
     void read_served(const ServedRead& read, Time now, std::uint64_t event);
+    // A guest's own state machine has seen this.
+    void observed(const SequenceItem& item, Time now, std::uint64_t event);
     // These report a request to change the members, and a configuration that is now committed.
     void requested(const MemberRequest& request);
     void members_committed(const ConfigurationEntry& members, Time now, std::uint64_t event);

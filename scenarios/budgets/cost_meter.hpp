@@ -19,7 +19,7 @@ class CostMeter : public sim::Sink {
         // The meters assume that all servers vote, and that nobody asks for an election.
         is_over_ = is_over_ || meters::is(event, kv::TraceKind::members) ||
                    (meters::is(event, kv::TraceKind::requested) &&
-                    kv::RequestKind{event.label} != kv::RequestKind::snapshot);
+                    kv::RequestKind{event.label} < kv::RequestKind::snapshot);
         if (is_over_) return;
         if (event.node != nobody && !is_client(event.node)) {
             elections_.follow(event);

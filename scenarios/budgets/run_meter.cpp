@@ -117,6 +117,8 @@ Counts RunMeter::counts() const {
     for (const Cost& cost : costs_.costs()) all.push_back({cost});
     for (const Count& count : duties_->model.counts())
         all.push_back(duties_->model.is_told(raft::Evidence::roles) ? count : Count{});
+    // Each budget counts entries or messages of some kind, and a whole server shows neither.
+    if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
     return all;
 }
 

@@ -109,7 +109,7 @@ class IngredientReader {
     void read_request(kv::RequestKind kind) {
         if (kind == kv::RequestKind::transfer)
             note("transfer");
-        else if (kind != kv::RequestKind::snapshot)
+        else if (kind < kv::RequestKind::snapshot)
             note("members");
     }
 

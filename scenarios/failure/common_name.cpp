@@ -22,8 +22,10 @@ constexpr CommonName common_name_rows[] = {
     {"rewritten log", "leader_append_only", "a leader removed entries from its own log"},
     {"diverged logs", "log_matching", "logs differ up to an entry with the same index and term"},
     {"diverged state",
-     "state_machine_safety.different_states state_machine_safety.snapshot_differs",
+     "state_machine_safety.different_states state_machine_safety.snapshot_differs "
+     "agreed_observations.differs",
      "servers have different data at the same index"},
+    {"broken watch", "agreed_observations", "a subscriber missed a change, or got one twice"},
     {"conflicting commits", "state_machine_safety.committed_other_entry",
      "different entries were committed at the same index"},
     {"wrong apply", "state_machine_safety impossible_state",

@@ -187,6 +187,8 @@ void tap_files(ww_harness& harness) {
     harness.loaded = pass_on<&ww_harness::loaded>;
     harness.unobservable = pass_on<&ww_harness::unobservable>;
     harness.warn = pass_on<&ww_harness::warn>;
+    harness.answer = pass_on<&ww_harness::answer>;
+    harness.observe = pass_on<&ww_harness::observe>;
 }
 
 void* tapped_start(ww_harness* harness, const ww_start* from) {

@@ -52,9 +52,11 @@ struct ChaosRequest {
         one_member,   // "members by one": adds, promotes, demotes, or removes a server
         any_members,  // "members any": changes to random voters by joint consensus
         snapshot,     // "snapshot 1..2 nodes"
+        operation,    // "do compact on 1..2 nodes"
     };
     Kind kind{};
-    Victims who = Range<std::uint32_t>(1);  // of a snapshot, or A in "members any learners A"
+    Victims who = Range<std::uint32_t>(1);  // also A in "members any learners A"
+    std::string operation{};
     friend bool operator==(const ChaosRequest&, const ChaosRequest&) = default;
 };
 

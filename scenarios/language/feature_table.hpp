@@ -39,6 +39,8 @@ enum class Feature {
     own_raft,
     threads,  // that yield and stall; the only one that our own Raft lacks
     follower_reads,
+    sessions,
+    visible_log,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -87,6 +89,10 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::threads, "threads", "this Raft has no threads that could be interrupted"},
     {Feature::follower_reads, "follower-reads",
      "this Raft doesn't declare that its followers serve reads"},
+    {Feature::sessions, "sessions",
+     "this Raft has its own state machine, without our store and its sessions"},
+    {Feature::visible_log, "visible-log",
+     "this is a whole server, whose log and kinds of messages are hidden"},
 };
 // clang-format on
 

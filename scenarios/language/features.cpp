@@ -37,7 +37,7 @@ void add_kinds_of_changes(const Scenario& scenario, std::set<Feature>& used) {
     for (const Step& step : scenario.steps) {
         const auto* request = std::get_if<Administration>(&step.action);
         if (request == nullptr || request->kind == Kind::transfer ||
-            request->kind == Kind::snapshot)
+            request->kind >= Kind::snapshot)
             continue;
         const std::optional<NodeSet> who = literal_nodes(request->who);
         const std::optional<NodeSet> demoted =
@@ -71,13 +71,15 @@ void add_requests(const Scenario& scenario, std::set<Feature>& used) {
         for (const Selector& who : wiped)
             if (step.action == Action(Administration{Administration::Kind::add, who}))
                 used.insert(replacement);
-        if (const auto* request = std::get_if<Administration>(&step.action)) {
+        if (const auto* request = std::get_if<Administration>(&step.action);
+            request && request->operation.empty()) {
             used.insert(of_steps[static_cast<int>(request->kind)]);
             if (request->learners) used.insert(learners);
         }
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* request = std::get_if<ChaosRequest>(&clause.action)) {
+                if (const auto* request = std::get_if<ChaosRequest>(&clause.action);
+                    request && request->operation.empty()) {
                     used.insert(of_chaos[static_cast<int>(request->kind)]);
                     if (request->kind == ChaosRequest::Kind::any_members &&
                         std::holds_alternative<Selector>(request->who))

@@ -85,11 +85,14 @@ struct Administration {
         remove,       // "remove A"
         members,      // "members A": changes the voters to exactly A by joint consensus
         snapshot,     // "snapshot A", which takes effect at once
+        operation,    // "do compact on A [seed 7]", likewise
     };
     Kind kind{};
     Selector who;
     std::optional<Duration> lasting{};  // "for 1s": doesn't wait for earlier requests, and may fail
-    std::optional<Selector> learners{};  // "members A learners B": these become learners
+    std::optional<Selector> learners{};   // "members A learners B": these become learners
+    std::string operation{};              // one that the adapter declares
+    std::optional<std::uint64_t> seed{};  // of its random number; none: the run draws one
     friend bool operator==(const Administration&, const Administration&) = default;
 };
 

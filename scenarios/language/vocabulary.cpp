@@ -94,7 +94,7 @@ VOCABULARY(MessageRule::Effect, "a message fault",  //
 VOCABULARY(CrashAt::Moment, "a moment", {"before", before}, {"after", after})
 
 VOCABULARY(CrashAt::IoAction, "an action", {"write", write}, {"sync", sync}, {"send", send},
-           {"rename", rename})
+           {"rename", rename}, {"answer", answer})
 
 VOCABULARY(DiskFails::Operation, "a disk operation", {"sync", sync}, {"write", write},
            {"read", read})
@@ -127,7 +127,7 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "delay",     "duplicate", "hold",    "release",  "crash",  "restart",  "pause",
      "resume",    "wipe",      "disk",    "clock",    "chaos",  "transfer", "add",
      "promote",   "remove",    "members", "snapshot", "load",   "stop",     "elect",
-     "repeat",    "damage",    "backup",  "restore",  "apply",  "kill"});
+     "repeat",    "damage",    "backup",  "restore",  "apply",  "kill",     "do"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -161,7 +161,7 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words = std::to_array<std::string_view>(
     {"elect", "repeat", "damage", "backup", "restore", "garbling", "read_index", "read_index_reply",
-     "apply", "kill", "rename", "read"});
+     "apply", "kill", "rename", "read", "do", "answer"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -154,12 +154,17 @@ void StepRunner::execute(const Administration& request, const Step& step) {
         return fail(step,
                     {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
                                                  step.text, list_of(who & learners), now)});
-    if (request.kind != Administration::Kind::snapshot)
+    if (request.kind < Administration::Kind::snapshot)
         return administrator_.submit({request.kind, who, request.lasting, &step, learners});
+    const std::string& name = request.operation;
     for (const NodeId id : who)
-        if (const char* obstacle = administrator_.take_snapshot(id))
-            return fail(step, {request.who.at, fmt::format("{} can't take a snapshot at {}: it {}",
-                                                           name_of(id), now, obstacle)});
+        if (const char* obstacle =
+                name.empty() ? administrator_.take_snapshot(id)
+                             : administrator_.operate(id, name, request.seed, key_of(step)))
+            return fail(
+                step, {request.who.at, fmt::format("{} can't {} at {}: it {}", name_of(id),
+                                                   name.empty() ? "take a snapshot" : "do " + name,
+                                                   now, obstacle)});
 }
 
 std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, const Step& step) {

@@ -10,6 +10,7 @@
 #include "raft/guest/guest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/adapters/own_state.hpp"
 #include "scenarios/runner/folder/real_folder.hpp"
 
 namespace whitewater::scenarios {
@@ -50,6 +51,8 @@ constexpr Declaration declarations[] = {
     {Feature::members_on_append, &ww_raft::supports, 0, WW_APPLIES_MEMBERS},
     {Feature::threads, &ww_raft::supports, WW_SUPPORTS_THREADS},
     {Feature::follower_reads, &ww_raft::supports, WW_SUPPORTS_FOLLOWER_READS},
+    {Feature::sessions, &ww_raft::supports, 0, WW_OWN_STATE},
+    {Feature::visible_log, &ww_raft::supports, 0, WW_HIDDEN_LOG},
 };
 
 // Gives each deadline of the scenario `factor` times as long.
@@ -141,7 +144,7 @@ kv::ConsensusFactory GuestRaft::factory() {
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     for (const Feature feature : requirements_of(scenario))
         if (!has(feature)) return std::string(row_of(feature).if_lacking);
-    return {};
+    return state_obstacle(scenario, *this);
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
@@ -157,9 +160,13 @@ Duration GuestRaft::min_heartbeat() const {
     return milliseconds(adapter_.functions().min_heartbeat_interval_ms);
 }
 
+std::uint32_t GuestRaft::min_heartbeats_per_election() const {
+    return adapter_.functions().min_heartbeats_per_election;
+}
+
 Duration GuestRaft::min_election_timeout() const {
     return std::max(milliseconds(adapter_.functions().min_election_timeout_ms),
-                    min_heartbeat() * 3);
+                    min_heartbeat() * std::max(min_heartbeats_per_election(), 3U));
 }
 
 std::set<std::string> GuestRaft::adapt(Scenario& scenario) const {
@@ -178,6 +185,14 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     leave_out_steps(scenario);
     allow_idle_rot(scenario);
     std::set<std::string> changes = lengthen_timeouts(scenario);
+    if (const std::uint32_t least = min_heartbeats_per_election();
+        raft.heartbeat * least > raft.election.min) {
+        raft.heartbeat = std::max(raft.election.min / least, microseconds(1));
+        changes.insert(fmt::format("heartbeats are {} apart: {} needs {} in an election timeout",
+                                   to_text(raft.heartbeat), title(), least));
+    }
+    if (fit_loads(scenario, *this))
+        changes.insert(fmt::format("loads use 'put' for the requests that {} lacks", title()));
     if (adapter_.needs(WW_NEEDS_ORDERED_LINKS))
         changes.insert(fmt::format(
             "messages that arrive late or twice are dropped: {} needs ordered links", title()));

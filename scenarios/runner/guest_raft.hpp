@@ -34,6 +34,7 @@ class GuestRaft {
     std::set<Setting> fixed_settings() const;
     Duration min_election_timeout() const;
     Duration min_heartbeat() const;
+    std::uint32_t min_heartbeats_per_election() const;
     raft::QuorumSizes quorums() const;
 
     // Makes the setup say what this Raft does, and leaves out the steps that are `just with` a

@@ -102,6 +102,8 @@ class RunWriter {
     }
 
     void add_request(const Record& event) {
+        if (kv::RequestKind{event.label} == kv::RequestKind::operation)
+            return add(event.time, std::string(trace_.text_of(event.seq)));
         if (event.label == 0 || kv::RequestKind{event.label} > kv::RequestKind::snapshot) return;
         const sim::Details details = trace_.details_of(event.seq);
         std::optional<Duration> lasting;

@@ -111,6 +111,31 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
     return script;
 }
 
+// A single server has shortcuts of its own, and nobody repairs what it loses.
+Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
+    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
+    if (is_free(Setting::nodes))
+        base.nodes = has(Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
+    if (is_free(Setting::clients)) base.clients = 3;
+    if (is_free(Setting::spares) && has(Feature::membership) && draws["spare"].one_in(5) &&
+        base.machines() < max_nodes)
+        base.spares = 1;
+    swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
+    if (!is_free(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+        swarm.missing.insert(Feature::snapshots);
+    if (has(Feature::snapshots)) {
+        base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
+        if (is_free(Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
+    }
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    Script script(draws["game"], setup, swarm.missing);
+    play_against_application(script, swarm.operations);
+    return script;
+}
+
 // Our own Raft is checked for an uncommitted write only with `each-voter`.
 Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
@@ -124,13 +149,18 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
 std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     if (!swarm.base.steps.empty()) return std::nullopt;
     if (swarm.fixed.contains(Setting::lenient) && !swarm.base.setup.is_lenient) return std::nullopt;
+    const bool has_own_state = swarm.missing.contains(Feature::sessions);
+    const bool hides_log = swarm.missing.contains(Feature::visible_log);
+    if (has_own_state && !draws["not the application"].one_in(hides_log ? 5 : 2))
+        return game_of(game_against_application(draws, swarm, seed));
+    if (hides_log) return std::nullopt;  // the other games need elections and kinds of messages
     if (swarm.has_files && draws["against stores"].one_in(2))
         return game_of(game_against_stores(draws, swarm, seed));
     const bool is_chaos = draws["only chaos"].one_in(2);
     if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))  // chaos costs most
         return with_ending(short_game(draws, swarm, seed), draws, swarm);
     if (is_chaos) return std::nullopt;
-    if (draws["has opening"].one_in(4))
+    if (!has_own_state && draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;

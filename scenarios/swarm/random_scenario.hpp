@@ -33,8 +33,14 @@ struct Swarm {
     bool has_threads = false;  // so that yields and stalls have an effect
     // Its servers go on while their state machine is slow. For other guests, that fault is a pause.
     bool applies_late = false;
-    bool has_files = false;  // its own storage code runs on the simulated disk
+    bool has_files = false;                 // its own storage code runs on the simulated disk
+    std::vector<std::string> operations{};  // that its adapter declares
+    std::uint32_t min_heartbeats_per_election = 0;
 };
+
+class GuestRaft;
+// Takes over all that the guest declares. REQUIRES: the base has its options.
+void fit_to_guest(Swarm& swarm, const GuestRaft& guest);
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step
 // of the base expects something that the random faults prevent.

@@ -46,7 +46,8 @@ class SetupDraw {
     Setup draw() {
         const Draws nodes = draws_["nodes"];
         const std::uint32_t fewest = lacks(Feature::single_voter) ? 2 : 1;
-        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(fewest, 7));
+        const std::uint32_t most = lacks(Feature::visible_log) ? 4 : 7;  // whole servers are large
+        set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(fewest, most));
         draw_rows(Among::all, draws_);
         if (swarm_.base.steps.empty()) draw_limits();  // steps may expect that operations succeed
         draw_snapshots(draws_["snapshots"]);
@@ -139,7 +140,8 @@ class SetupDraw {
         set(Setting::liveness, setup_.liveness,
             is_at_its_best && draws["links"].one_in(2)
                 ? draws.any_of({one_way, partial, flapping})
-                : draws.any_of({cut_off, stalled_disk, each_voter}));
+                : draws.any_of(
+                      {cut_off, stalled_disk, lacks(Feature::visible_log) ? all : each_voter}));
     }
 
     void draw_options(const Draws& draws) {
@@ -183,7 +185,8 @@ class SetupDraw {
     void draw_times() {
         RaftSettings& raft = setup_.raft;
         const bool are_defaults_fine =
-            raft.election.min >= std::max(round_trip(setup_) * 3, shortest_election());
+            raft.election.min >= std::max(round_trip(setup_) * 3, shortest_election()) &&
+            raft.heartbeat * swarm_.min_heartbeats_per_election <= raft.election.min;
         if (are_defaults_fine && draws_["default times"].one_in(3)) return;
         const Times fast{microseconds(100), microseconds(500)};
         const Times slow{milliseconds(5), milliseconds(40)};
@@ -205,7 +208,8 @@ class SetupDraw {
         const Duration trip = round_trip(setup_);
         const Duration election = std::max(two_digits(trip * trips), shortest_election());
         raft.election = {election, two_digits(election * draws_["spread"].between(18, 30) / 10)};
-        raft.heartbeat = two_digits(election / draws_["heartbeats"].between(3, 6));
+        raft.heartbeat = two_digits(election / std::max(draws_["heartbeats"].between(3, 6),
+                                                        swarm_.min_heartbeats_per_election));
         if (raft.heartbeat > tick * 2) raft.heartbeat = tick * (raft.heartbeat.us / tick.us);
         raft.heartbeat = std::max(raft.heartbeat, swarm_.min_heartbeat);
         setup_.attempt = two_digits(std::max(trip * 4, election * draws_["attempt"].between(0, 2)));

@@ -22,6 +22,7 @@ class FaultDraw {
     // Returns steps that take about this long. `all` are the draws of the whole scenario.
     std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
         has_files_ = swarm.has_files;
+        has_kinds_ = !swarm.missing.contains(Feature::visible_log);
         add_requests(all, swarm);
         add_machine_faults();
         if (swarm.applies_late) add_rows("apply");
@@ -31,7 +32,7 @@ class FaultDraw {
             add_rows("clock");
         for (const char* verb : {"drop", "hold", "duplicate", "damage", "delay"}) add_rows(verb);
         if (setup_.machines() > 1) add_link_faults();
-        if (has_many_snapshots(setup_)) add_snapshot_faults();
+        if (has_kinds_ && has_many_snapshots(setup_)) add_snapshot_faults();
         if (setup_.raft.session_expiry > 0) add_often("drop reply 10%..30%", timeout_ * 2);
         std::string text;
         if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
@@ -48,10 +49,16 @@ class FaultDraw {
         if (uses(Feature::joint_consensus, all, swarm))
             add("members", 2, demotes ? "members any learners voters" : "members any");
         if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
-        if (uses(Feature::transfers, all, swarm)) add("late transfer", 3, "hold timeout_now 100%");
+        if (has_kinds_ && uses(Feature::transfers, all, swarm))
+            add("late transfer", 3, "hold timeout_now 100%");
         if (uses(Feature::snapshots, all, swarm) &&
             !swarm.fixed.contains(Setting::raft_snapshot_every))
             add("snapshot", 4, "snapshot " + some_nodes("snapshot"));
+        for (const std::string& name : swarm.operations)
+            if (const Draws draws = draws_["do " + name]; draws.one_in(2))
+                clauses_ +=
+                    fmt::format("    do {} on 1 nodes every {} just in case\n", name,
+                                to_text(draws.around(draws.any_of({timeout_ / 2, timeout_ * 2}))));
     }
 
     // Adds the clause to one of `rarity` phases.
@@ -92,8 +99,10 @@ class FaultDraw {
     std::string some_messages(std::string_view name) const {
         return fmt::format(
             "{} {}",
-            draws_[name]["kind"].any_of({"any", "any", "append_entries", "append_entries_reply",
-                                         "request_vote", "request_vote_reply", "reply"}),
+            !has_kinds_ ? "any"
+                        : draws_[name]["kind"].any_of({"any", "any", "append_entries",
+                                                       "append_entries_reply", "request_vote",
+                                                       "request_vote_reply", "reply"}),
             draws_[name]["share"].any_of({"5%..30%", "30%..70%", "100%"}));
     }
 
@@ -136,7 +145,7 @@ class FaultDraw {
         add("one member", 1, "members by one");
         if (!swarm.missing.contains(Feature::learners))
             add("with learners", 4, "partition leader learners");
-        if (!draws_["rivals"].one_in(3)) return;
+        if (!has_kinds_ || !draws_["rivals"].one_in(3)) return;
         add_often("members by one", timeout_ / 2);
         add_often("drop append_entries 50%..90%", timeout_);
         add("rivals", 2, "partition isolate leader");
@@ -191,6 +200,7 @@ class FaultDraw {
     Draws draws_;
     const Setup& setup_;
     Duration timeout_;
+    bool has_kinds_ = true;   // of messages between servers
     bool has_files_ = false;  // the guest's own, in which nothing rots
     std::string clauses_;
 };

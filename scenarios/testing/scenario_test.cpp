@@ -115,16 +115,9 @@ scenarios::Swarm swarm() {
     scenarios::Swarm supported;
     TestProject::current().apply_settings(supported);
     if (guest() == nullptr) return supported;
-    supported.fixed.merge(guest()->fixed_settings());
-    supported.missing = guest()->unsupported_features();
-    supported.min_election = guest()->min_election_timeout();
-    supported.min_heartbeat = guest()->min_heartbeat();
-    supported.has_threads = guest()->has(scenarios::Feature::threads);
-    supported.applies_late = adapter()->supports(WW_SUPPORTS_LATE_APPLYING);
-    supported.options = scenarios::option_choices(*adapter());
     for (const auto& [option, value] : fixed_options())
         supported.base.setup.options[option] = value;
-    supported.has_files = guest()->has_files(supported.base.setup);
+    fit_to_guest(supported, *guest());
     return supported;
 }
 

@@ -19,8 +19,8 @@ const char* name_of(CrashStyle style) {
 namespace {
 
 const char* name_of(CrashAt::IoAction action) {
-    static constexpr std::array names = {"write", "sync", "send", "rename"};
-    return name_in<CrashAt::IoAction::rename>(names, action);
+    static constexpr std::array names = {"write", "sync", "send", "rename", "answer", "stall"};
+    return name_in<CrashAt::IoAction::stall>(names, action);
 }
 
 // Returns the fault as its row has it.
@@ -38,6 +38,10 @@ Crash without_amounts(Crash crash) {
 }
 MessageRule without_amounts(const MessageRule& rule) {
     return {rule.effect};
+}
+
+DiskFails without_amounts(const DiskFails& fails) {
+    return {fails.operation, fails.extent};
 }
 
 template <class Variant>
@@ -60,12 +64,16 @@ std::string amount_of(const Fault& fault) {
 std::string amount_of(const ClockStep& step) {
     return (step.by.min < Duration{} ? "" : "+") + to_text(step.by);
 }
+std::string amount_of(const DiskFails& fails) {
+    return fails.nth == 0 ? "" : fmt::format("#{}", fails.nth);
+}
 std::string amount_of(const Crash& crash) {
     std::string text = crash.style && is_power_loss(*crash.style) ? name_of(*crash.style) : "";
     if (!crash.at) return text;
-    const bool is_before = crash.at->moment == CrashAt::Moment::before;
-    return fmt::format("{}{}{} {} #{}", text, text.empty() ? "" : " ",
-                       is_before ? "before" : "after", name_of(crash.at->action), crash.at->nth);
+    const char* moment = crash.at->moment == CrashAt::Moment::before ? "before" : "after";
+    if (crash.at->action == CrashAt::IoAction::stall) moment = "during";
+    return fmt::format("{}{}{} {} #{}", text, text.empty() ? "" : " ", moment,
+                       name_of(crash.at->action), crash.at->nth);
 }
 
 }  // namespace

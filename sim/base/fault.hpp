@@ -46,7 +46,9 @@ const char* name_of(CrashStyle style);
 // The moment just before or after the machine's n-th I/O action from now on.
 struct CrashAt {
     enum class Moment : std::uint8_t { before, after };
-    enum class IoAction : std::uint8_t { write, sync, send, rename };  // a rename is a write, too
+    // A rename is a write, too, and the answer to a client's write is a send. For a stall, `after`
+    // is its last moment, at which the other threads have gone on for longest.
+    enum class IoAction : std::uint8_t { write, sync, send, rename, answer, stall };
     Moment moment = Moment::before;
     IoAction action = IoAction::write;
     std::uint64_t nth = 1;
@@ -96,6 +98,7 @@ struct DiskFails {
     enum class Extent : std::uint8_t { every_time, once };
     Operation operation = Operation::sync;
     Extent extent = Extent::every_time;
+    std::uint64_t nth = 0;  // "fails read once #3": two reads succeed first; 0: none does
     friend bool operator==(const DiskFails&, const DiskFails&) = default;
 };
 

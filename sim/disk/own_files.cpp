@@ -36,8 +36,13 @@ OwnDisk SimulatedMachine::own_disk() {
             OwnFiles{FileRecord(s.settings.disk.is_posix ? posix : journal)});
     }
     OwnDisk disk{&host.files->record.files(), 0, &host.files->memo};
-    for (const DiskFault& each : host.disk_faults)
-        disk.errors |= static_cast<std::uint32_t>(file_error_of(each.fault));
+    for (const DiskFault& each : host.disk_faults) {
+        const auto error = static_cast<std::uint32_t>(file_error_of(each.fault));
+        const auto* fails = std::get_if<DiskFails>(&each.fault);
+        if (fails != nullptr && fails->nth > 1 && (disk.errors & error) == 0)
+            disk.errors |= static_cast<std::uint32_t>(fails->nth - 1) << 16U;
+        disk.errors |= error;
+    }
     return disk;
 }
 

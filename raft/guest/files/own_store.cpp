@@ -20,7 +20,9 @@ OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
 }
 
 OwnStore::OwnStore(Guest& guest)
-    : guest_(guest), memory_(memory_in(guest.state_machine_->own_disk())) {
+    : guest_(guest),
+      memory_(memory_in(guest.state_machine_->own_disk())),
+      has_recovered_(guest.hides_log()) {
     if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
         !path.empty()) {
         guest.fail(

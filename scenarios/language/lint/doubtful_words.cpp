@@ -227,7 +227,7 @@ class WordsCheck {
     }
     bool check_clause(const ChaosRequest& request) {
         if (const auto* who = std::get_if<Selector>(&request.who)) check_selector(*who);
-        return request.kind != ChaosRequest::Kind::snapshot;
+        return request.kind < ChaosRequest::Kind::snapshot;
     }
 
     void check_condition(const Condition& condition) {

@@ -24,9 +24,29 @@ void split_off_learners(Cursor& line, Administration& request) {
     items.erase(word, items.end());
 }
 
+Administration parse_operation(Cursor& line) {
+    Administration request{Administration::Kind::operation, {}};
+    request.operation = parse_operation_name(line);
+    request.who = parse_selector(line, Naming::nodes, {"seed"});
+    if (line.accept("seed")) request.seed = line.count("the seed", {0, ~std::uint64_t{0}});
+    return request;
+}
+
 }  // namespace
 
+std::string parse_operation_name(Cursor& line) {
+    if (line.peek().kind != Token::Kind::word) {
+        line.fail_here("expected an operation of the adapter, as in 'do compact on n1', not " +
+                       line.here());
+        return {};
+    }
+    std::string name = line.take().text;
+    line.expect("on", "do compact on n1");
+    return name;
+}
+
 Administration parse_administration(Cursor& line, std::string_view statement) {
+    if (statement == "do") return parse_operation(line);
     if (statement == "transfer") {
         line.expect("leadership", "transfer leadership to n2");
         line.expect("to", "transfer leadership to n2");

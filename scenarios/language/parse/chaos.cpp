@@ -81,6 +81,11 @@ ChaosAction parse_chaos_action(Cursor& line) {
     }
     if (line.accept("snapshot"))
         return ChaosRequest{ChaosRequest::Kind::snapshot, parse_victims(line, {"every"})};
+    if (line.accept("do")) {
+        std::string name = parse_operation_name(line);
+        return ChaosRequest{ChaosRequest::Kind::operation, parse_victims(line, {"every"}),
+                            std::move(name)};
+    }
     if (line.accept("members")) {
         if (line.accept("any")) {
             ChaosRequest request{ChaosRequest::Kind::any_members};
@@ -95,7 +100,7 @@ ChaosAction parse_chaos_action(Cursor& line) {
     line.fail_choice(
         "a clause of chaos",
         {"crash", "kill", "pause", "wipe", "partition", "cut", "slow", "drop", "delay", "duplicate",
-         "hold", "damage", "clock", "disk", "apply", "transfer", "members", "snapshot"});
+         "hold", "damage", "clock", "disk", "apply", "transfer", "members", "snapshot", "do"});
     return {};
 }
 

@@ -85,6 +85,8 @@ std::vector<const FaultRow*> machine_faults_with(std::string_view statement, Fau
 Words words_after_machines(std::string_view statement);
 
 Administration parse_administration(Cursor& line, std::string_view statement);
+// Reads "compact on", which follows `do`.
+std::string parse_operation_name(Cursor& line);
 ClientOperation parse_client_operation(Cursor& line);
 // Reads "-> ok or timeout", the outcomes of an operation. Accepts any outcome if `kind` is unknown.
 std::vector<Outcome> parse_outcomes(Cursor& line, std::optional<OperationKind> kind);

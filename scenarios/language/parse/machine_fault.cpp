@@ -9,10 +9,14 @@ namespace whitewater::scenarios {
 namespace {
 
 std::optional<CrashAt> parse_crash_at(Cursor& line) {
-    if (!line.is("before") && !line.is("after")) return std::nullopt;
-    CrashAt at;
-    at.moment = line.word<CrashAt::Moment>();
-    at.action = line.word<CrashAt::IoAction>();
+    CrashAt at{CrashAt::Moment::after, CrashAt::IoAction::stall};
+    if (line.accept("during")) {
+        line.expect("stall", "during stall #1");
+    } else {
+        if (!line.is("before") && !line.is("after")) return std::nullopt;
+        at.moment = line.word<CrashAt::Moment>();
+        at.action = line.word<CrashAt::IoAction>();
+    }
     if (line.peek().kind == Token::Kind::ordinal) {
         at.nth = line.ordinal();
     } else {
@@ -77,12 +81,12 @@ Range<Duration> parse_durations(Cursor& line, FaultUse use) {
 }
 
 Words words_after_machines(std::string_view statement) {
-    static const Words crash = {"losing",   "keeping", "prefix", "any",  "tearing",
-                                "garbling", "before",  "after",  "every"};
+    static const Words crash = {"losing",   "keeping", "prefix", "any",    "tearing",
+                                "garbling", "before",  "after",  "during", "every"};
     static const Words disk = {"fails", "full", "slow", "rots", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
     static const Words apply = {"slow", "mends"};
-    static const Words kill = {"before", "after", "for", "every"};
+    static const Words kill = {"before", "after", "during", "for", "every"};
     static const Words others = {"for", "every"};
     if (statement == "crash") return crash;
     if (statement == "kill") return kill;
@@ -129,6 +133,13 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
             if constexpr (requires { one.rate; }) one.rate = parse_rate(line, use);
         },
         fault);
+    // Reads take no time, so nothing else can aim at the third read of a recovery.
+    if (fault == MachineFault(DiskFails{DiskFails::Operation::read, DiskFails::Extent::once}) &&
+        line.peek().kind == Token::Kind::ordinal) {
+        const Spot at = line.peek().at;
+        const std::uint64_t nth = std::get<DiskFails>(fault).nth = line.ordinal();
+        if (nth > 10'000) line.fail(at, "a failing read can be at most #10000");
+    }
     return fault;
 }
 

@@ -56,9 +56,16 @@ class SelectorParser {
         return line_.is("garbling") && line_.scope().find("garbling") == nullptr;
     }
 
+    // Both words may be names, but no number of a crash follows a name.
+    bool is_during_stall() const {
+        return line_.is("during") && (line_.scope().find("during") == nullptr ||
+                                      line_.peek(2).kind == Token::Kind::ordinal);
+    }
+
     std::vector<SelectorItem> items() {
         std::vector<SelectorItem> items;
-        while (selector_starts(line_) && !is_terms() && !is_style()) items.push_back(item());
+        while (selector_starts(line_) && !is_terms() && !is_style() && !is_during_stall())
+            items.push_back(item());
         if (items.empty()) {
             const bool is_word = line_.peek().kind == Token::Kind::word;
             const std::string guess =

@@ -132,7 +132,8 @@ Action parse_statement(Cursor& line, const std::string& statement) {
         line.expect("load", "stop load");
         return StopLoad{};
     }
-    if (is_one_of(statement, {"transfer", "add", "promote", "remove", "members", "snapshot"})) {
+    if (is_one_of(statement,
+                  {"transfer", "add", "promote", "remove", "members", "snapshot", "do"})) {
         return parse_administration(line, statement);
     }
     return parse_fault(line, statement);

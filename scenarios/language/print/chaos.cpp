@@ -42,6 +42,8 @@ std::string text_of(const ChaosPartition& partition) {
 std::string text_of(const ChaosRequest& request) {
     using enum ChaosRequest::Kind;
     if (request.kind == snapshot) return "snapshot " + print_victims(request.who);
+    if (request.kind == operation)
+        return fmt::format("do {} on {}", request.operation, print_victims(request.who));
     if (request.kind == transfer) return "transfer leadership";
     if (const auto* learners = std::get_if<Selector>(&request.who))
         return "members any learners " + print_selector(*learners);

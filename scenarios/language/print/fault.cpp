@@ -71,12 +71,19 @@ std::string print_request(Administration::Kind kind, const std::string& who,
            (lasting ? " for " + to_text(*lasting) : "");
 }
 
+std::string print_operation(const std::string& name, const std::string& who,
+                            std::optional<std::uint64_t> seed) {
+    return fmt::format("do {} on {}{}", name, who, seed ? fmt::format(" seed {}", *seed) : "");
+}
+
 std::string print_members(NodeSet voters, NodeSet learners) {
     return names_of(voters) + (learners.is_empty() ? "" : " learners " + names_of(learners));
 }
 
 Phrase phrase_of(const Administration& request) {
     std::string who = print_selector(request.who);
+    if (request.kind == Administration::Kind::operation)
+        return split(print_operation(request.operation, who, request.seed));
     if (request.learners) who += " learners " + print_selector(*request.learners);
     return split(print_request(request.kind, who, request.lasting));
 }

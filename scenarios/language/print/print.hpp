@@ -66,5 +66,7 @@ std::vector<Setting> changed_settings(const Setup& setup);
 
 // Returns "n1 n2", or "n1 n2 learners n3".
 std::string print_members(NodeSet voters, NodeSet learners);
+std::string print_operation(const std::string& name, const std::string& who,
+                            std::optional<std::uint64_t> seed);
 
 }  // namespace whitewater::scenarios

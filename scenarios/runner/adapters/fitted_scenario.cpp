@@ -97,7 +97,10 @@ void FittedScenario::note_timeouts() {
     if (got.election != asked.election)
         exemptions_.push_back({"setting.election", "'raft election'", reason});
     if (got.heartbeat != asked.heartbeat)
-        exemptions_.push_back({"setting.heartbeat", "'raft heartbeat'", reason});
+        exemptions_.push_back({"setting.heartbeat", "'raft heartbeat'",
+                               got.heartbeat > asked.heartbeat
+                                   ? reason
+                                   : "this Raft needs more heartbeats in an election timeout"});
 }
 
 void FittedScenario::note_steps() {

@@ -1,4 +1,4 @@
-// Looks options up by their names.
+// Looks options and operations up by their names.
 #include "scenarios/runner/adapters/options.hpp"
 
 #include <fmt/format.h>
@@ -10,6 +10,32 @@ namespace whitewater::scenarios {
 
 using raft::guest::Adapter;
 using raft::guest::Option;
+
+namespace {
+
+std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenario& scenario) {
+    std::vector<Diagnostic> mistakes;
+    const auto known = adapter == nullptr ? std::vector<std::string>() : adapter->operations();
+    const auto check = [&](const auto* request, const Spot& at) {
+        if (request == nullptr || request->operation.empty() ||
+            std::count(known.begin(), known.end(), request->operation) > 0)
+            return;
+        mistakes.push_back(diagnostic_at(
+            scenario, at,
+            fmt::format("{} has no operation '{}'{}{}",
+                        adapter == nullptr ? "our own Raft" : adapter->name(), request->operation,
+                        known.empty() ? ", and no other" : "; known: ", fmt::join(known, " "))));
+    };
+    for (const Step& step : scenario.steps) {
+        check(std::get_if<Administration>(&step.action), step.at);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& clause : chaos->clauses)
+                check(std::get_if<ChaosRequest>(&clause.action), clause.at);
+    }
+    return mistakes;
+}
+
+}  // namespace
 
 std::string option_mistake(const Adapter* adapter, const std::string& name,
                            const std::string& value) {
@@ -30,7 +56,7 @@ std::string option_mistake(const Adapter* adapter, const std::string& name,
 }
 
 std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& scenario) {
-    std::vector<Diagnostic> mistakes;
+    std::vector<Diagnostic> mistakes = operation_mistakes(adapter, scenario);
     for (const auto& [name, value] : scenario.setup.options) {
         const std::string mistake = option_mistake(adapter, name, value);
         if (mistake.empty()) continue;

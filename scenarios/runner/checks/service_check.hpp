@@ -53,6 +53,10 @@ std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& 
 // Each member must answer or refuse a read and a write. The arguments must outlive the check.
 std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster);
 
+// A client reads the keys through each member. This never fails by itself, but lets the history
+// show what a guest's own state machine has lost.
+std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster);
+
 // The last write that the leader took in its term must commit by the deadline. Unlike the others,
 // this check comes right after the repairs, because the next write would hide its failure.
 std::unique_ptr<ServiceCheck> check_open_write(kv::Cluster& cluster, Time deadline);

@@ -33,6 +33,7 @@ std::optional<Exemption> exemption_of(const sim::Trace& trace) {
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
+    members.declare_traits(kv::traits_in(trace));
     sim::LostDisks lost;
     for (const sim::Record& event : trace.records) {
         if (const auto said = decoder.observation(event)) {

@@ -275,9 +275,11 @@ std::string describe(const kv::Cluster& cluster) {
         const kv::ServerView& view = cluster.view(id);
         if (!text.empty()) text += "; ";
         if (view.is_up)
-            text += fmt::format("{} {} in term {} (log {}, committed {}, applied {})", name_of(id),
-                                raft::name_of(view.role), view.term.value, view.last.value,
-                                view.committed.value, view.applied.value);
+            text += fmt::format(
+                "{} {} in term {} ({}committed {}, applied {})", name_of(id),
+                raft::name_of(view.role), view.term.value,
+                cluster.settings().traits.hides_log ? "" : fmt::format("log {}, ", view.last.value),
+                view.committed.value, view.applied.value);
         else
             text += name_of(id) + " down";
     }

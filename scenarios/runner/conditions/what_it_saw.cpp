@@ -59,6 +59,9 @@ std::string convergence(const kv::Cluster& cluster) {
     const std::string of_all = fmt::format(" of {}", model.last.value);
 
     if (differs(&View::term)) return compared("term {}", &View::term);
+    if (cluster.settings().traits.hides_log)
+        return compared("applied {} entries", &View::applied) +
+               fmt::format(" of {}", model.committed.value);
     if (differs(&View::last)) return compared("{} log entries", &View::last);
     if (differs(&View::committed) || model.committed != model.last)
         return compared("committed {} entries", &View::committed) + of_all;

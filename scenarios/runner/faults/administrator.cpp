@@ -112,6 +112,20 @@ const char* Administrator::take_snapshot(NodeId id) {
     return nullptr;
 }
 
+// The trace has the seed, so the shrinker can move the step without changing what it does.
+const char* Administrator::operate(NodeId id, const std::string& name,
+                                   std::optional<std::uint64_t> seed, Key key) {
+    if (!cluster_.view(id).is_up) return "is down";
+    if (cluster_.world().is_paused(id)) return "is paused";
+    if (!lacking_.contains(Feature::own_raft))
+        return "runs our own Raft, which declares no operations";
+    if (!seed) seed = uniform(key.with("operation").with(id.value), 1, 999);
+    cluster_.emitter().emit_request(print_operation(name, name_of(id), seed),
+                                    kv::RequestKind::operation, NodeSet::of(id));
+    cluster_.ask(id, raft::Propose{as_bytes(name), {Key(*seed).with(name).bits()}, true});
+    return nullptr;
+}
+
 // A server keeps its disk, so this is as safe as any restart. It may learn of an earlier removal
 // only after it was added again, and then leaves once more.
 void Administrator::restart_members() {

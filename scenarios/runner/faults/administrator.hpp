@@ -45,6 +45,10 @@ class Administrator : public sim::Actor {
     bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key, NodeSet learners = {});
     // Takes a snapshot and returns null, or says why that is impossible: "is down".
     const char* take_snapshot(NodeId id);
+    // Does the same for an operation that the adapter has declared. Without a seed, `key` gives
+    // one.
+    const char* operate(NodeId id, const std::string& name, std::optional<std::uint64_t> seed,
+                        Key key);
 
     // Restarts the servers that have left the cluster, but are members again or are being added.
     void restart_members();

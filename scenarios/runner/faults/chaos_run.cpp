@@ -61,7 +61,7 @@ struct Translator {
         return {partition};
     }
     Actions operator()(const ChaosRequest& request) const {
-        if (request.kind == ChaosRequest::Kind::snapshot) return {snapshots(victims(request.who))};
+        if (request.kind >= ChaosRequest::Kind::snapshot) return {on_each_victim(request)};
         return {sim::ChaosCall([*this, &request](Key key) {
             const Duration lasting =
                 sim::draw(key.with("for"), clause.lasting.value_or(clause.every));
@@ -75,12 +75,14 @@ struct Translator {
     }
 
   private:
-    sim::ChaosCall snapshots(const sim::Victims& who) const {
-        return [on = targets, who](Key key) {
+    sim::ChaosCall on_each_victim(const ChaosRequest& request) const {
+        return [on = targets, who = victims(request.who), &name = request.operation](Key key) {
             const sim::ChaosDraw draw{on.cluster.world(), on.cluster.servers(), key};
             bool has_effect = false;
             for (const NodeId id : draw.draw_nodes(who))
-                if (on.administrator.take_snapshot(id) == nullptr) has_effect = true;
+                has_effect |=
+                    (name.empty() ? on.administrator.take_snapshot(id)
+                                  : on.administrator.operate(id, name, {}, key)) == nullptr;
             return has_effect;
         };
     }

@@ -57,6 +57,9 @@ void race_candidates(Script& script);
 // are then cut off from the leader, which keeps a majority of the new ones.
 void stand_with_old_members(Script& script);
 
+// Plays against a guest's own state machine, with the operations that its adapter declares.
+void play_against_application(Script& script, const std::vector<std::string>& operations);
+
 // -- Each of these begins something, and interrupts it in a random phase --------------------------
 
 void interrupt_change(Script& script);

@@ -47,10 +47,19 @@ class StoreRound {
         if (script_.may_use(Feature::snapshots) && draws_["snapshot"].one_in(4))
             return is_dispensable && draws_["installs"].one_in(2) ? install_snapshot() : compact();
         if (is_dispensable && draws_["conflict"].one_in(4)) return replace_entries();
-        if (draws_["vote"].one_in(4))
-            return disturb(6, [&] { script_.elect(script_.one_of(voters())); });
+        if (draws_["vote"].one_in(4)) return vote();
         if (draws_["recovery"].one_in(5)) return recover();
         disturb(2, [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
+    }
+
+    // The sync of the new leader's first entry would save the vote, too. So that may not arrive.
+    void vote() {
+        const bool stays_alone = draws_["only the vote"].one_in(2);
+        if (stays_alone) script_.add("drop append_entries from all to {}", name_);
+        disturb(6, [&] { script_.elect(script_.one_of(voters())); });
+        if (!stays_alone) return;
+        script_.add("{} just in case\nheal", power_loss());
+        restart();
     }
 
     void compact() {
@@ -70,12 +79,15 @@ class StoreRound {
 
     // The victim leads, and appends entries that nobody else gets. Fewer or more replace them.
     void replace_entries() {
+        // If even its first entry is replaced, the new record has the size of the old one.
+        const bool is_unheard = draws_["unheard"].one_in(2);
+        if (is_unheard) script_.add("drop append_entries from {} to all", name_);
         script_.elect(victim_);
-        settle();
+        if (!is_unheard) settle();
         script_.add("isolate {}", name_);
         write(victim_, draws_["old"].between(1, 4), ignored);
         script_.wait(script_.trip());
-        go_on_without_victim(draws_["new"].between(1, 2));
+        go_on_without_victim(draws_["new"].between(is_unheard ? 0 : 1, 2));
         disturb(8, [&] { script_.add("heal"); });
     }
 
@@ -86,9 +98,12 @@ class StoreRound {
 
     void recover() {
         end_process();
-        script_.add("disk {} {}", name_,
-                    draws_.any_of({"fails read once", "fails read once", "fails write once",
-                                   "fails sync once", "full"}));
+        if (const Draws read = draws_["read"]; read.one_in(2))
+            script_.add("disk {} fails read once #{}", name_,
+                        read.between(1, read.any_of({2U, 4U, 16U})));
+        else
+            script_.add("disk {} {}", name_,
+                        draws_.any_of({"fails write once", "fails sync once", "full"}));
         script_.add("restart {} just in case", name_);
     }
 

@@ -65,7 +65,7 @@ struct FileChange {
 // A machine's files, as the harness of such a program sees them.
 struct OwnDisk {
     const sim::FileTree* files = nullptr;  // with all unsynced changes; null: no such disk
-    std::uint32_t errors = 0;              // FileErrors
+    std::uint32_t errors = 0;  // FileErrors, and from bit 16 on, the reads before `one_read`
     std::any* memo = nullptr;  // for the harness. It is wiped and backed up with the disk
 };
 

@@ -54,16 +54,10 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     if (const std::string obstacle = raft.obstacle(swarm.base); !obstacle.empty())
         return about(file.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
     drop_mutation(swarm.base);
-    swarm.fixed.merge(raft.fixed_settings());
-    swarm.missing = raft.unsupported_features();
-    swarm.options = scenarios::option_choices(raft.adapter());
+    fit_to_guest(swarm, raft);
     // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
     // timeouts.
-    swarm.min_election = std::max(raft.min_election_timeout(), milliseconds(120));
-    swarm.min_heartbeat = raft.min_heartbeat();
-    swarm.has_files = raft.has_files(swarm.base.setup);
-    swarm.has_threads = raft.has(scenarios::Feature::threads);
-    swarm.applies_late = raft.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
+    swarm.min_election = std::max(swarm.min_election, milliseconds(120));
     return swarm;
 }
 

@@ -24,6 +24,13 @@ inline constexpr Row findings[] = {
     {"members_as_requested.voter", "a server became a voter, although nobody asked for that"},
     {"members_as_requested.learner", "a server became a learner, although nobody asked for that"},
     {"members_as_requested.removed", "a server was removed, although nobody asked for that"},
+    {"agreed_observations.differs", "two observations at one position of a sequence differ"},
+    {"agreed_observations.gap", "a subscriber missed a position between two others"},
+    {"agreed_observations.missed_first",
+     "a subscriber missed the first position that it had asked for"},
+    {"agreed_observations.out_of_order", "a subscriber got a position again, or an earlier one"},
+    {"agreed_observations.early_progress",
+     "a subscriber was told that it had positions which it had not got"},
     {"unobserved_violation.real_time_order",
      "the store broke real-time order, but no client noticed; this fails only with --strict"},
 
@@ -210,6 +217,10 @@ inline constexpr Row remedies[] = {
     {"overlapping_quorums one_change_at_a_time members_as_requested",
      "Derive each configuration from the latest one. Change one voter at a time or use joint "
      "consensus, and wait until the last change and an entry of the leader's term are committed."},
+    {"agreed_observations",
+     "Let the state depend on nothing but the log, put all of it into each snapshot, and save it "
+     "together with its applied index. Check what a restore and a compaction do to open "
+     "subscriptions."},
     {"latest_configuration",
      "Update the members after each append, truncation, snapshot, and restart. If the Raft "
      "switches "

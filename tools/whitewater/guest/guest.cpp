@@ -63,6 +63,9 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
     const ww_raft* raft = adapter();
     if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
         return about("--raft", fmt::format("{}: {}", file, problem));
+    if ((raft->needs & WW_NEEDS_NEW_PROCESS) != 0)
+        return about("--raft",
+                     file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command");
     return raft;
 }
 

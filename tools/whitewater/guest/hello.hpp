@@ -33,6 +33,11 @@ class Hello {
         if (raft_.header_version >= 6)
             if (const std::string option = frame.text(); !option.empty())
                 raft_.files_option = keep(option);
+        if (raft_.header_version >= 7) {
+            raft_.requests = frame.short_number();
+            raft_.operations = keep(frame.text());
+            raft_.min_heartbeats_per_election = frame.short_number();
+        }
         raft_.options = options_.data();
         raft_.option_count = static_cast<std::uint32_t>(options_.size());
         raft_.quorums = quorums_.data();

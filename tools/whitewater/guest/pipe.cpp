@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <memory>
-#include <optional>
 #include <span>
 #include <string_view>
 
@@ -21,26 +20,29 @@ namespace whitewater::tools {
 namespace {
 
 // The functions of an adapter don't know what they belong to, so there can be only one.
-std::optional<Program> running;
+std::shared_ptr<Program> running;
+std::string counters_folder;  // empty: nobody wants the coverage
 
-void write_entry(const ww_entry& entry) {
-    FrameWriter& out = running->out();
+bool starts_apart() {
+    return (running->described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
+}
+
+void write_entry(FrameWriter& out, const ww_entry& entry) {
     out.number(entry.term);
     out.number(entry.kind);
     out.number(entry.tag);
     out.bytes(entry.data);
 }
 
-void write_members(const ww_member* members, std::uint32_t count) {
-    running->out().number(count);
+void write_members(FrameWriter& out, const ww_member* members, std::uint32_t count) {
+    out.number(count);
     for (std::uint32_t i = 0; i < count; ++i) {
-        running->out().number(members[i].id);
-        running->out().number(members[i].voter);
+        out.number(members[i].id);
+        out.number(members[i].voter);
     }
 }
 
-void write_version_2(const ww_start& start) {
-    FrameWriter& out = running->out();
+void write_version_2(FrameWriter& out, const ww_start& start) {
     out.number(start.batch);
     out.number(start.inflight);
     out.number(start.chunk);
@@ -55,8 +57,7 @@ void write_version_2(const ww_start& start) {
     out.number(start.is_recorded);
 }
 
-void write_version_3(const ww_start& start) {
-    FrameWriter& out = running->out();
+void write_version_3(FrameWriter& out, const ww_start& start) {
     out.number(start.yield_ppm);
     out.number(start.stall_ppm);
     out.number(start.longest_stall_us);
@@ -67,12 +68,12 @@ bool asks_for(std::uint64_t features) {
     return (running->described().raft().supports & features) != 0;
 }
 
-void write_apply_delay(std::uint64_t delay_us) {
-    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES)) running->out().number(delay_us);
+void write_apply_delay(FrameWriter& out, std::uint64_t delay_us) {
+    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
+        out.number(delay_us);
 }
 
-void write_version_6(const ww_start& start) {
-    FrameWriter& out = running->out();
+void write_version_6(FrameWriter& out, const ww_start& start) {
     out.text(start.folder == nullptr ? "" : start.folder);
     out.number(start.file_count);
     for (const ww_file& file : std::span(start.files, start.file_count)) {
@@ -83,10 +84,9 @@ void write_version_6(const ww_start& start) {
     out.number(start.disk_faults);
 }
 
-void write_changes(const ww_bytes& data) {
+void write_changes(FrameWriter& out, const ww_bytes& data) {
     const std::span changes(static_cast<const ww_change*>(data.data),
                             data.size / sizeof(ww_change));
-    FrameWriter& out = running->out();
     out.number(8 + 16 * changes.size());  // the size of `data`
     out.number(changes.size());
     for (const ww_change& change : changes) {
@@ -99,7 +99,7 @@ void write_changes(const ww_bytes& data) {
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     running->ensure_started();
     running->out().begin('I');
-    write_members(members, count);
+    write_members(running->out(), members, count);
     FrameReader frame = running->ask('I');
     const ww_entry entry = read_entry(frame);
     running->expect_end(frame);
@@ -108,19 +108,20 @@ ww_entry first_entry(const ww_member* members, std::uint32_t count) {
 
 void* start(ww_harness* harness, const ww_start* from) {
     static std::uint64_t servers = 0;
-    running->ensure_started();
     auto server = std::make_unique<PipeServer>();
+    server->program = starts_apart() ? running->sibling(from->seed) : running;
+    server->program->ensure_started();
     server->number = ++servers;
     server->harness = harness;
     server->initial_members = from->member_count;
-    FrameWriter& out = running->out();
+    FrameWriter& out = server->program->out();
     out.begin('B');
     out.number(server->number);
     out.number(from->id);
     out.number(from->incarnation);
     out.number(from->seed);
     out.number(from->now_us);
-    write_members(from->members, from->member_count);
+    write_members(out, from->members, from->member_count);
     out.number(from->pre_vote);
     out.number(from->check_quorum);
     out.number(from->election_timeout_min_ms);
@@ -130,7 +131,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->voted_for);
     out.number(from->first_index);
     out.number(from->entry_count);
-    for (std::size_t i = 0; i < from->entry_count; ++i) write_entry(from->entries[i]);
+    for (std::size_t i = 0; i < from->entry_count; ++i) write_entry(out, from->entries[i]);
     out.number(from->snapshot.index);
     out.number(from->snapshot.term);
     out.bytes(from->snapshot.state);
@@ -138,18 +139,19 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->keep);
     out.number(from->lease_reads);
     out.number(from->drift_bound_ppm);
-    write_version_2(*from);
-    write_version_3(*from);
-    write_apply_delay(from->apply_delay_us);
-    if (asks_for(WW_SUPPORTS_FILES)) write_version_6(*from);
+    write_version_2(out, *from);
+    write_version_3(out, *from);
+    write_apply_delay(out, from->apply_delay_us);
+    if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) write_version_6(out, *from);
+    if (asks_for(WW_OWN_STATE)) out.number(from->snapshot_every);
     out.end();
-    execute_answer(*running, *server);
+    execute_answer(*server->program, *server);
     return server.release();
 }
 
 void step(void* to, const ww_event* event) {
     auto& server = *static_cast<PipeServer*>(to);
-    FrameWriter& out = running->out();
+    FrameWriter& out = server.program->out();
     out.begin('E');
     out.number(server.number);
     out.number(event->kind);
@@ -159,17 +161,17 @@ void step(void* to, const ww_event* event) {
     if (event->kind == WW_CHANGE_MEMBERS) {
         const std::size_t count = event->data.size / sizeof(ww_member);
         out.number(8 + 16 * count);  // the size of `data`
-        write_members(static_cast<const ww_member*>(event->data.data),
+        write_members(out, static_cast<const ww_member*>(event->data.data),
                       static_cast<std::uint32_t>(count));
     } else if (event->kind == WW_CHANGE_STEP) {
-        write_changes(event->data);
+        write_changes(out, event->data);
     } else {
         out.bytes(event->data);
     }
-    write_apply_delay(event->apply_delay_us);
-    if (asks_for(WW_SUPPORTS_FILES)) out.number(event->disk_faults);
+    write_apply_delay(out, event->apply_delay_us);
+    if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) out.number(event->disk_faults);
     out.end();
-    execute_answer(*running, server);
+    execute_answer(*server.program, server);
 }
 
 void status(void* of, ww_status* out) {
@@ -179,17 +181,35 @@ void status(void* of, ww_status* out) {
 // The text stays valid until the next call.
 const char* stacks(void* of) {
     static std::string lines;
-    running->out().begin('W');
-    running->out().number(static_cast<PipeServer*>(of)->number);
-    FrameReader frame = running->ask('W');
+    const auto& server = *static_cast<PipeServer*>(of);
+    server.program->out().begin('W');
+    server.program->out().number(server.number);
+    FrameReader frame = server.program->ask('W');
     lines = frame.text();
-    running->expect_end(frame);
+    server.program->expect_end(frame);
     return lines.c_str();
+}
+
+void save_counters(Program& program) {
+    try {
+        program.ensure_started();
+        program.out().begin('V');
+        program.out().text(counters_folder);
+        program.ask('V');
+    } catch (const raft::ConsensusFailure& failure) {
+        // The disk may be full. That is no finding about the Raft, and can only lower its coverage.
+        print_err("cannot save the coverage: {}\n", failure.sentence);
+    }
 }
 
 // There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
+    if (starts_apart()) {  // its process ends with it
+        if (!counters_folder.empty() && server->program->is_running())
+            save_counters(*server->program);
+        return;
+    }
     running->out().begin('C');
     running->out().number(server->number);
     running->out().end();
@@ -198,21 +218,13 @@ void crash(void* of) {
 }  // namespace
 
 void save_coverage(const std::string& folder) {
-    if (activity().program == Activity::Program::ended) return;
-    try {
-        running->ensure_started();
-        running->out().begin('V');
-        running->out().bytes({folder.data(), folder.size()});
-        running->ask('V');
-    } catch (const raft::ConsensusFailure& failure) {
-        // The disk may be full. That is no finding about the Raft, and can only lower its coverage.
-        print_err("cannot save the coverage: {}\n", failure.sentence);
-    }
+    counters_folder = folder;
+    if (!starts_apart() && activity().program != Activity::Program::ended) save_counters(*running);
 }
 
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name) {
     static ww_raft raft;
-    running.emplace(command, name.empty() ? command : name);
+    running = std::make_shared<Program>(command, name.empty() ? command : name);
     try {
         running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {

@@ -154,8 +154,28 @@ void end_call_of_store(Program& program, FrameReader& frame, ww_harness& harness
     harness.loaded(&harness, number, has_entry ? &entry : nullptr, error);
 }
 
-void execute_version_6(Program& program, FrameReader& frame, ww_harness& harness) {
+void answer_request(Program& program, FrameReader& frame, ww_harness& harness) {
+    const ww_answer answer{sizeof answer, frame.short_number(), frame.number(), frame.bytes(),
+                           frame.number()};
+    program.expect_end(frame);
+    harness.answer(&harness, &answer);
+}
+
+void observe_position(Program& program, FrameReader& frame, ww_harness& harness) {
+    const std::string sequence = frame.text();
+    const ww_observation seen{sizeof seen,    sequence.c_str(), frame.number(),      frame.bytes(),
+                              frame.number(), frame.number(),   frame.short_number()};
+    program.expect_end(frame);
+    harness.observe(&harness, &seen);
+}
+
+// Executes a frame about the server's own files or its own state.
+void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
     switch (frame.letter()) {
+        case 'W':
+            return answer_request(program, frame, harness);
+        case 'V':
+            return observe_position(program, frame, harness);
         case 'O':
             return change_file(program, frame, harness);
         case 'Y':
@@ -235,7 +255,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 read_status(program, frame, server);
                 return program.end_answer();
             default:
-                execute_version_6(program, frame, harness);
+                execute_own(program, frame, harness);
         }
     }
 }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include <memory>
 #include "raft/guest/whitewater.h"
 #include "tools/whitewater/guest/program.hpp"
 
@@ -12,6 +13,7 @@ namespace whitewater::tools {
 struct PipeServer {
     std::uint64_t number = 0;  // differs for each start
     ww_harness* harness = nullptr;
+    std::shared_ptr<Program> program;  // its own only with WW_NEEDS_NEW_PROCESS
     std::size_t initial_members = 0;
 
     // From its last answer. The status points into the lists.

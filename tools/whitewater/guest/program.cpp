@@ -57,6 +57,15 @@ std::string problem_with_frame(ByteView bytes) {
 
 }  // namespace
 
+// A program may draw random numbers before it reads a frame, so its environment has the seed.
+std::shared_ptr<Program> Program::sibling(std::uint64_t seed) const {
+    std::shared_ptr<Program> made(new Program());
+    made->command_ = fmt::format("export WHITEWATER_START_SEED={}; {}{}", seed,
+                                 executable_ != nullptr ? "exec " : "", command_);
+    made->name_ = name_;
+    return made;
+}
+
 void Program::ensure_started() {
     if (!child_ || started_by_ != getpid()) {
         activity().program = Activity::Program::starting;

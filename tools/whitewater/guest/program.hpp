@@ -24,10 +24,15 @@ class Program {
           name_(std::move(name)),
           executable_(Executable::named_by(command_)) {}
 
+    // Returns the same program for one start of one server. It has pipes, because only one program
+    // can share our memory.
+    std::shared_ptr<Program> sibling(std::uint64_t seed) const;
+
     // Starts the program and says hello, unless this process already has.
     void ensure_started();
     // Ends the program.
     void stop();
+    bool is_running() const { return child_.has_value(); }
     // Returns what the program said about itself at its first start.
     const Hello& described() const { return *described_; }
 
@@ -51,6 +56,7 @@ class Program {
     [[noreturn]] void fail(const std::string& what);
 
   private:
+    Program() = default;
     void hello();
 
     std::string command_;

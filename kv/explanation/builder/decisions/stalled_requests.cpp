@@ -107,7 +107,7 @@ void find_unfinished_change(Stall& stall, const Record& election) {
             {run.cite(used), run.never(changes, due)}));
     const auto kind = static_cast<RequestKind>(run[asked].label);
     const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
-    if (kind == RequestKind::transfer || kind == RequestKind::snapshot) return;
+    if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
     if (!is_only && change > asked) return;
     // A leader may wait for a new server to catch up.
     for (const NodeId member : stall.members_of(leader).members())

@@ -106,7 +106,7 @@ const char* duty_on(const Inquiry& run, const Record& arrival) {
 Seq last_request(const Inquiry& run, Seq until) {
     return run.index().previous(nobody, until, [](const Record& each) {
         return has_kind(each, TraceKind::requested) &&
-               static_cast<RequestKind>(each.label) != RequestKind::snapshot;
+               static_cast<RequestKind>(each.label) < RequestKind::snapshot;
     });
 }
 

@@ -31,6 +31,13 @@ namespace {
     _exit(127);
 }
 
+std::shared_ptr<SharedCore> core_of_all_pipes() {
+    static std::weak_ptr<SharedCore> in_use;
+    std::shared_ptr<SharedCore> core = in_use.lock();
+    if (core == nullptr) in_use = core = std::make_shared<SharedCore>();
+    return core;
+}
+
 class Pipes final : public Transport {
   public:
     Pipes(const std::string& command, int errors) {
@@ -70,7 +77,7 @@ class Pipes final : public Transport {
         std::array<std::uint8_t, 65'536> part;
         const ssize_t count = ::read(from_, part.data(), part.size());
         if (count <= 0) return count < 0 && errno == EINTR;
-        core_.note_turn();
+        core_->note_turn();
         into.insert(into.end(), part.begin(), part.begin() + count);
         return true;
     }
@@ -92,7 +99,7 @@ class Pipes final : public Transport {
     pid_t process_ = 0;  // 0: it has ended
     int to_ = -1;
     int from_ = -1;
-    SharedCore core_;
+    std::shared_ptr<SharedCore> core_ = core_of_all_pipes();
 };
 
 }  // namespace

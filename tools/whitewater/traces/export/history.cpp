@@ -48,12 +48,13 @@ std::string append_call(const Record& event, std::string_view text, std::string&
     return {};
 }
 
-// The outcome of a refused operation is unknown, because another server may still receive it.
+// The outcome of a refused operation is unknown if another server may still receive it.
 std::string append_end(const Record& event, std::string_view text, std::string& out) {
     using enum kv::ResultWord;
     if (!is_client(event.node)) return "ends an operation, but not at a client";
     const auto word = static_cast<kv::ResultWord>(event.label);
-    begin_history_line(event, kv::response_of(word, text) ? "ok" : "info", out);
+    const char* if_known = word == refused ? "fail" : "ok";
+    begin_history_line(event, kv::response_of(word, text) ? if_known : "info", out);
     if (word == failed || word == failed_seeing_value || word == failed_seeing_none)
         out += R"(,"r":false)";
     if (word == value || word == failed_seeing_value) out += R"(,"v":)" + json_string(text);

@@ -1,0 +1,65 @@
+// Decides which requests reach a server, and turns its own answers into replies.
+#include "kv/connections.hpp"
+
+namespace whitewater::kv {
+
+Connections::Arrival Connections::arrive(const Command& command, std::uint64_t incarnation) {
+    Latest& latest = latest_[command.client];
+    const std::pair number(command.sequence, command.attempt);
+    if (number < latest.number) return {};
+    if (number == latest.number) {
+        if (incarnation != latest.incarnation && open_.contains(latest.id))
+            close(latest.id, ReplyStatus::unknown);
+        return {.again = latest.answered};
+    }
+    std::erase_if(open_, [&](const auto& each) {
+        return each.second.client == command.client && each.second.reply.op != command.op;
+    });
+    latest = {number, {++arrivals_}, incarnation};
+    open_[latest.id] = {
+        command.client, command.kind, {command.op, command.attempt, {}, {}, 0, 0, nobody}};
+    return {latest.id};
+}
+
+bool Connections::withdraw(NodeId client, std::uint64_t sequence, std::uint32_t attempt) {
+    const std::pair number(sequence, attempt);
+    if (latest_[client].number == number) return false;
+    latest_[client] = {number};
+    return true;
+}
+
+std::optional<Connections::Call> Connections::answer(const raft::OwnAnswer& answer) {
+    using enum raft::OwnAnswer::Outcome;
+    if (!open_.contains(answer.id)) return std::nullopt;
+    if (answer.outcome == unknown) return close(answer.id, ReplyStatus::unknown);
+    Call& call = open_[answer.id];
+    call.reply.index = answer.entry.index.value;
+    call.reply.entry_term = answer.entry.term.value;
+    if (call.kind == OperationKind::get)
+        call.reply.response =
+            Response::read(answer.outcome == done ? std::optional(answer.value) : std::nullopt);
+    else if (answer.outcome == done || call.kind == OperationKind::remove)
+        call.reply.response = Response::done();
+    else if (call.kind == OperationKind::cas)
+        call.reply.response = Response::cas_failed();
+    else
+        throw raft::ConsensusFailure{"adapter",
+                                     "answer(): a put or an append can't end with WW_NO_MATCH", "",
+                                     "bad_argument"};
+    return close(answer.id, ReplyStatus::done);
+}
+
+std::optional<Connections::Call> Connections::refuse(const raft::Refused& refusal) {
+    if (!open_.contains(refusal.id)) return std::nullopt;
+    open_[refusal.id].reply.leader = is_node(refusal.leader) ? refusal.leader : nobody;
+    return close(refusal.id, ReplyStatus::refused);
+}
+
+Connections::Call Connections::close(raft::ProposalId id, ReplyStatus status) {
+    Call call = std::move(open_.extract(id).mapped());
+    call.reply.status = status;
+    if (Latest& latest = latest_[call.client]; latest.id == id) latest.answered = call;
+    return call;
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,36 @@
+// How a replica connects the clients to a guest's own state machine.
+#include "kv/connections.hpp"
+#include "kv/replica.hpp"
+#include "raft/guest/state/request.hpp"
+
+namespace whitewater::kv {
+
+void Replica::pass_to_own_state(const Command& command) {
+    const auto [id, again] = settings_.connections->arrive(command, machine_.incarnation());
+    if (again) answer(again->client, again->reply, again->kind);
+    if (id == raft::ProposalId{}) return;
+    constexpr std::uint32_t kinds[] = {WW_GET, WW_PUT, WW_DELETE, WW_APPEND, WW_CAS};
+    const auto field = [](std::string_view text) { return ww_bytes{text.data(), text.size()}; };
+    const Bytes request =
+        raft::guest::request_bytes({kinds[static_cast<int>(command.kind)], field(command.key),
+                                    field(command.argument), field(command.expected)});
+    step(raft::Propose{request, id});
+}
+
+void Replica::pass_on_from_own_state() {
+    const auto send = [this](const std::optional<Connections::Call>& call) {
+        if (call) answer(call->client, call->reply, call->kind);
+    };
+    for (const auto& said : effects_.said) {
+        if (machine_.is_dying()) return;
+        if (const auto* item = std::get_if<raft::SequenceItem>(&said))
+            listener_.on_observed(*item);
+        else
+            send(settings_.connections->answer(std::get<raft::OwnAnswer>(said)));
+    }
+    if (settings_.connections == nullptr || machine_.is_dying()) return;
+    for (const raft::Refused& refusal : effects_.refused)
+        send(settings_.connections->refuse(refusal));
+}
+
+}  // namespace whitewater::kv

@@ -1,0 +1,47 @@
+// Wraps and unwraps a guest's own snapshots.
+#include "raft/guest/state/own_snapshots.hpp"
+
+#include <fmt/format.h>
+
+#include "raft/guest/adapter.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::guest {
+
+OwnSnapshots::OwnSnapshots(const StateMachine& machine, const Disk& disk)
+    : machine_(machine), disk_(disk) {
+    std::any* memo = machine.run_memo();
+    CHECK(memo != nullptr, "a guest with its own state runs only in a simulated cluster");
+    prefixes_ = memo->has_value() ? std::any_cast<Prefixes>(memo) : &memo->emplace<Prefixes>();
+}
+
+void OwnSnapshots::note_applied(Index index) {
+    (*prefixes_)[disk_.log().id_at(index)] = {disk_.log().hash_at(index),
+                                              disk_.configured_at(index)};
+}
+
+ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
+    const EntryId last{{own.term}, {own.index}};
+    const auto found = prefixes_->find(last);
+    if (found == prefixes_->end())
+        throw ConsensusFailure{
+            "impossible snapshot",
+            fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",
+                        own.index, own.term),
+            "", "wrong_state"};
+    const StateMachine::State empty = machine_.state_after(std::nullopt, {});
+    sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},
+                                Log(last, found->second.log_hash), found->second.configured);
+    metadata_.clear();
+    for (const ww_bytes& part : {own.state, own.metadata}) Writer(metadata_).blob(view_of(part));
+    return {own.index, own.term, bytes_of(sealed_.bytes()), bytes_of(metadata_)};
+}
+
+ww_snapshot OwnSnapshots::unwrapped(ww_snapshot saved) {
+    Reader parts(view_of(saved.metadata));
+    saved.state = bytes_of(parts.blob());
+    saved.metadata = bytes_of(parts.blob());
+    return saved;
+}
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,57 @@
+// Checks what a guest's own state machine observes.
+#include <algorithm>
+
+#include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
+
+namespace whitewater::raft {
+
+// This is State Machine Safety (§3.6.3) for a state that only the guest can read. It notices a
+// server that has skipped an entry, even if a later write hides that from every client. Cost: two
+// lookups.
+void Checkers::agreed_observations(const SequenceItem& item) {
+    if (item.subscriber != 0) agreed_observations_of_subscriber(item);
+    if (item.is_progress) return;
+    const auto found = sequences_.positions.try_emplace(
+        {item.sequence, item.position},
+        Sequences::FirstSeen{item.node, item.hash, item.shown, event_});
+    if (found.second) return;
+    count_comparison(Check::agreed_observations);
+    const Sequences::FirstSeen& first = found.first->second;
+    if (first.hash == item.hash) return;
+    report(Check::agreed_observations, [&] {
+        return details(
+            {"differs", {item.node, first.by}, {}, first.event},
+            "{} observed \"{}\" at position {} of '{}', but {} had observed \"{}\" there.",
+            item.node, item.shown, item.position, item.sequence,
+            first.by == item.node ? std::string("it") : name_of(first.by), first.shown);
+    });
+}
+
+void Checkers::agreed_observations_of_subscriber(const SequenceItem& item) {
+    Sequences::Subscriber& subscriber =
+        sequences_.subscribers[item.node]
+            .try_emplace({item.sequence, item.subscriber}, Sequences::Subscriber{item.from})
+            .first->second;
+    const Sequences::Subscriber before = subscriber;
+    if (item.is_progress)
+        subscriber.next = std::max(before.next, item.position + 1);
+    else
+        subscriber = {item.position + 1, event_};
+    if (before.next == 0) return;
+    count_comparison(Check::agreed_observations);
+    if (item.is_progress ? item.position < before.next : item.position == before.next) return;
+    const char* variant = before.event == 0 ? "missed_first" : "gap";
+    if (item.position < before.next) variant = "out_of_order";
+    if (item.is_progress) variant = "early_progress";
+    report(Check::agreed_observations, [&] {
+        return details(
+            {variant, {item.node}, {}, before.event},
+            "A subscriber of '{}' at {} {} position {}, but its {} one should have been {}.",
+            item.sequence, item.node,
+            item.is_progress ? "was told that it had everything up to" : "got", item.position,
+            before.event == 0 ? "first" : "next", before.next);
+    });
+}
+
+}  // namespace whitewater::raft
