@@ -1,0 +1,59 @@
+// A whole server that is no Raft, and only tries out its machine.
+//
+// usage: machine ACTIVITY      Each start does this in place of starting, so it never has started.
+package main
+
+import (
+	"fmt"
+	"log"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"machine/chores"
+	"whitewater/sim"
+	"whitewater/whole"
+	"whitewater/ww"
+)
+
+var activities = map[string]func(*whole.Machine){
+	"facts":   printFacts,
+	"chores":  func(*whole.Machine) { chores.Run() },
+	"fatal":   func(*whole.Machine) { log.New(os.Stdout, "", 0).Fatal("no license\nand a stack") },
+	"exit":    giveUp,
+	"return":  func(m *whole.Machine) { m.Run(func() {}) },
+	"signal":  func(m *whole.Machine) { m.Run(exitOnSignal) },
+	"differ":  func(m *whole.Machine) { m.Observe("name", 1, fmt.Append(nil, m.ID)) },
+	"skip":    func(m *whole.Machine) { watch(m).Observe(7, nil) },
+	"hurry":   func(m *whole.Machine) { watch(m).Progress(6) },
+	"nothing": func(*whole.Machine) {},
+}
+
+func main() {
+	if os.Args[1] == "block" {
+		select {}
+	}
+	raft := ww.Raft{Name: "machine", Supports: ww.SupportsShutdown}
+	whole.Main(sim.Adapter{Library: main, Raft: raft}, func(m *whole.Machine) whole.Server {
+		activities[os.Args[1]](m)
+		select {}
+	})
+}
+
+func giveUp(*whole.Machine) { os.Exit(3) }
+
+func exitOnSignal() {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGTERM)
+	fmt.Println("got the signal", <-signals)
+	signal.Stop(signals)
+	os.Exit(0)
+}
+
+// watch returns a subscriber that has seen position 5, but not 6.
+func watch(m *whole.Machine) *sim.Subscriber {
+	subscriber := m.Subscribe("revision", 5)
+	subscriber.Observe(5, nil)
+	m.Observe("revision", 6, nil)
+	return subscriber
+}

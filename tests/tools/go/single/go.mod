@@ -1,0 +1,7 @@
+module single
+
+go 1.25
+
+require whitewater v0.0.0
+
+replace whitewater => ../../../../tools/kits/go
