@@ -98,7 +98,7 @@ func (b *Build) fill(adapter []string) (err error) {
 			return err
 		}
 	}
-	if b.imports("whitewater/internal/tcp") {
+	if b.imports("whitewater/sim") && b.imports("whitewater/internal/tcp") {
 		if err := b.changeNetwork(); err != nil {
 			return err
 		}
