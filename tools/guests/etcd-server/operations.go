@@ -75,9 +75,13 @@ func (o *operation) compact() error {
 	return err
 }
 
+// defragment calls what the gRPC service of this version calls. Package v3client builds that
+// service without a health notifier, so its Defragment panics.
 func (o *operation) defragment() error {
-	_, err := o.admin.Defragment(o.ctx, "")
-	return err
+	if core, ok := any(o.core).(interface{ Defragment() error }); ok {
+		return core.Defragment()
+	}
+	return o.core.Backend().Defrag()
 }
 
 func (o *operation) hash() error {
