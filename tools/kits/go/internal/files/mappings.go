@@ -36,6 +36,8 @@ func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 		return d.refuseOn("a writable shared mmap", file.path)
 	}
 	c.Arguments[4] = number(file.node.real)
+	// This flag only reads ahead. For etcd, it would fill 16 MB of holes at each start.
+	c.Arguments[3] = number(c.integer(3) &^ syscall.MAP_POPULATE)
 	begin, err := c.Pass()
 	if err == 0 {
 		isShared := c.word(3)&syscall.MAP_SHARED != 0
