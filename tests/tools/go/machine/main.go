@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+	"time"
 
 	"machine/chores"
 	"whitewater/sim"
@@ -17,16 +18,15 @@ import (
 )
 
 var activities = map[string]func(*whole.Machine){
-	"facts":   printFacts,
-	"chores":  func(*whole.Machine) { chores.Run() },
-	"fatal":   func(*whole.Machine) { log.New(os.Stdout, "", 0).Fatal("no license\nand a stack") },
-	"exit":    giveUp,
-	"return":  func(m *whole.Machine) { m.Run(func() {}) },
-	"signal":  func(m *whole.Machine) { m.Run(exitOnSignal) },
-	"differ":  func(m *whole.Machine) { m.Observe("name", 1, fmt.Append(nil, m.ID)) },
-	"skip":    func(m *whole.Machine) { watch(m).Observe(7, nil) },
-	"hurry":   func(m *whole.Machine) { watch(m).Progress(6) },
-	"nothing": func(*whole.Machine) {},
+	"facts":  printFacts,
+	"chores": func(*whole.Machine) { chores.Run() },
+	"fatal":  func(*whole.Machine) { log.New(os.Stdout, "", 0).Fatal("no license\nand a stack") },
+	"exit":   giveUp,
+	"return": func(m *whole.Machine) { m.Run(func() {}) },
+	"signal": func(m *whole.Machine) { m.Run(exitOnSignal) },
+	"differ": func(m *whole.Machine) { m.Observe("name", 1, fmt.Append(nil, m.ID)) },
+	"skip":   func(m *whole.Machine) { watch(m).Observe(7, nil) },
+	"hurry":  func(m *whole.Machine) { watch(m).Progress(6) },
 }
 
 func main() {
@@ -47,6 +47,8 @@ func exitOnSignal() {
 	signal.Notify(signals, syscall.SIGTERM)
 	fmt.Println("got the signal", <-signals)
 	signal.Stop(signals)
+	time.Sleep(time.Millisecond) // the kit must wait for the exit
+	fmt.Println("cleaned up")
 	os.Exit(0)
 }
 
