@@ -72,6 +72,7 @@ set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
 whitewater_script(guests/real_folders guests
   COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(guests/own_state guests COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd hashicorp hashicorp_files libraft)
   whitewater_script(libraries/${name} guests TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
