@@ -13,6 +13,7 @@ import (
 	"sync"
 	"syscall"
 	"time"
+	"weak"
 
 	"whitewater/whole"
 )
@@ -58,7 +59,7 @@ func printFacts(m *whole.Machine) {
 	}
 	<-numbers
 	fmt.Println("the clock creeps:", time.Now().After(before))
-	fmt.Println("finalized:", isFinalized())
+	fmt.Println("sees the collector:", seesCollector())
 
 	// The file brings these into the fingerprint.
 	drawn := fmt.Sprint(name, " ", born.UnixNano(), time.Now().UnixNano(), os.Getpid(), unsteady())
@@ -66,13 +67,14 @@ func printFacts(m *whole.Machine) {
 	fmt.Println("written:", os.WriteFile("facts", []byte(drawn), 0o600))
 }
 
-func isFinalized() (hasRun bool) {
+func seesCollector() bool {
+	hasRun, pointer := false, weak.Make(new([64]byte))
 	runtime.SetFinalizer(new([64]byte), func(any) { hasRun = true })
 	runtime.AddCleanup(new([64]byte), func(int) { hasRun = true }, 0)
 	for range 3 {
 		runtime.GC()
 	}
-	return hasRun
+	return hasRun || pointer.Value() == nil
 }
 
 // unsteady returns what differs between any two real processes.

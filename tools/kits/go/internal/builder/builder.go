@@ -14,7 +14,7 @@ import (
 // Package is a part of a program, as `go list` describes it.
 type Package struct {
 	ImportPath, Name, Dir string
-	GoFiles               []string
+	GoFiles, Imports      []string
 	Standard              bool
 	Module                struct {
 		Path    string
@@ -103,6 +103,11 @@ func (b *Build) fill(adapter []string) (err error) {
 			return err
 		}
 	}
+	if b.imports("whitewater/whole") && b.hasWeakPointers() {
+		if err := b.files.apply(b.toolchain.source(), hookForWeakPointers); err != nil {
+			return err
+		}
+	}
 	if b.imports("whitewater/lab") {
 		return b.replaceCourse()
 	}
@@ -123,6 +128,18 @@ func (b *Build) imports(path string) bool {
 	for _, each := range b.Packages {
 		if each.ImportPath == path {
 			return true
+		}
+	}
+	return false
+}
+
+// hasWeakPointers ignores Go's own packages, whose callers can't tell when an object is collected.
+func (b *Build) hasWeakPointers() bool {
+	for _, each := range b.Packages {
+		for _, path := range each.Imports {
+			if path == "weak" && !each.Standard {
+				return true
+			}
 		}
 	}
 	return false

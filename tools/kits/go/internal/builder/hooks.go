@@ -131,6 +131,11 @@ var hooksForSpeed = []hook{
 	{"os/file_unix.go", "clearNonBlock := false", "@; pollable = pollable && fd < 1<<30"},
 }
 
+// hookForWeakPointers keeps their objects alive. NATS holds its cache of blocks weakly, so the
+// moment of a collection would decide whether it reads a file again.
+var hookForWeakPointers = hook{"weak/pointer.go", "func Make[…(ptr *T) …{",
+	"var wwAlive []any; @ wwAlive = append(wwAlive, ptr);"}
+
 // hookForCoverage removes a warning that would stand in each report of a panic. Package counters
 // needs no GOCOVERDIR. A Go that it doesn't fit goes without it.
 var hookForCoverage = hook{"internal/coverage/cfile/emit.go",
