@@ -128,7 +128,9 @@ void Replica::execute_portion() {
     if (!confirmed_.empty()) serve_reads();
     machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
     if (effects_.has_left) listener_.on_left(machine_.id());
-    if (effects_.has_left || effects_.exits) machine_.halt();
+    if (!effects_.has_left && !effects_.exits) return;
+    machine_.halt();
+    if (!notes_.empty()) machine_.remark(notes_);  // its last words, which no later event can take
 }
 
 void Replica::record_notes() {

@@ -53,6 +53,7 @@ Cluster::Cluster(const ClusterSettings& settings)
     if (settings.traits.has_own_state) {
         connections_ = std::make_unique<Connections>();
         settings_.client.connections = connections_.get();
+        settings_.client.uses_transactions = false;  // only our store reads them
         operations_.know_only_answers();
     }
     if (settings.raft.follower_reads == raft::Switch::on) settings_.client.readers = servers_;

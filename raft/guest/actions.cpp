@@ -138,7 +138,9 @@ void Guest::send(const ww_message& message) {
         return fail(
             "adapter", "receiver",
             "send() got the sender as the receiver; let the adapter hand such messages back");
-    if (!is_node(to) || !servers.contains(to))
+    const bool exists = is_node(to) && servers.contains(to);
+    if (!exists && adapter_.supports(WW_SUPPORTS_STREAMS)) return;  // it may dial any address
+    if (!exists)
         return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));

@@ -277,6 +277,14 @@ constexpr JudgeRow all[] = {
      "a step selects a kind of message, and this Raft gives no message that kind",
      "AFaultForOneKindOfMessage.ProvesNothingIfTheRaftNamesNoKinds", "step.failed"},
 
+    // `c1 put x 1 -> ok` reaches a leader that is cut off. Our client would repeat it at the next
+    // one, but
+    // without sessions, it could then take effect twice.
+    {"", write_interrupted, not_applicable,
+     "the leader changed during a write, which a client without sessions can't repeat; write '-> "
+     "ok or timeout'",
+     "OwnState.IsNotBlamedForAWriteThatMeetsANewLeader", "step.failed", &Traits::has_own_state},
+
     // `raft pre-vote on`, but the Raft has none. Then `get x -> 99` fails. Nobody can tell whether
     // the setting would have mattered.
     {"", setting_missed, not_applicable,

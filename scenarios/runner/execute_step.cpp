@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "raft/judge/table.hpp"
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
@@ -214,7 +215,12 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
         cursor_ = Answer{
             &operation, &step, {}, operation.within ? now + *operation.within : Time::never()};
         // With `lenient on` or `ideally`, the steps may have gone on without the answer.
-        task.done = [this, event = last_step_event_](const kv::OperationResult& result) {
+        task.done = [this, event = last_step_event_, kind = operation.kind,
+                     elections = cluster_.elections(),
+                     leaders = cluster_.leader_count()](const kv::OperationResult& result) {
+            was_write_interrupted_ = kind != OperationKind::get &&
+                                     result.ending == kv::OperationResult::Ending::timed_out &&
+                                     (leaders > 1 || cluster_.elections() != elections);
             auto* answer = std::get_if<Answer>(&cursor_);
             if (answer != nullptr && last_step_event_ == event) answer->result = result;
         };
@@ -236,11 +242,13 @@ bool StepRunner::is_answered(const Answer& answer) {
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
     has_missed_answer_ = result.ending == kv::OperationResult::Ending::timed_out;
-    return miss(
+    const bool goes_on = miss(
         Verdict::expectation, *answer.step, "outcome",
         fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
                     kv::describe(operation_kind(operation.kind), result),
                     to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
+    if (failure_ && was_write_interrupted_) failure_->facts.add(raft::Fact::write_interrupted);
+    return goes_on;
 }
 
 void StepRunner::execute(const Load& load, const Step& step) {

@@ -43,9 +43,15 @@ std::string remedy_for(raft::EvidenceSet missing) {
 }  // namespace
 
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
+    // A guest that shows neither its disk nor its votes is a whole server, and can show no more.
+    const bool is_whole = std::any_of(skipped.begin(), skipped.end(), [](const auto& each) {
+        return each.missing.contains(raft::Evidence::disk) &&
+               each.missing.contains(raft::Evidence::votes);
+    });
     for (const raft::SkippedCheck& each : skipped) {
         const std::string check(name_of(each.check));
-        add_once({"not_checked." + check, check, raft::reason_for(each), remedy_for(each.missing)},
+        add_once({"not_checked." + check, check, raft::reason_for(each),
+                  is_whole ? "" : remedy_for(each.missing)},
                  list);
     }
 }

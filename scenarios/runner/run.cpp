@@ -286,7 +286,7 @@ class Run {
     }
 
     void add_of_step(Finding finding, raft::Facts facts = {}) {
-        finding.facts = facts | fitted_.differences(steps_.administrator(), cluster_);
+        finding.facts.add(facts | fitted_.differences(steps_.administrator(), cluster_));
         judge_.admit(std::move(finding), result_);
     }
 

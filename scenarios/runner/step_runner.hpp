@@ -201,6 +201,7 @@ class StepRunner {
     std::vector<Finding> missed_qualities_;
     std::set<std::ptrdiff_t> missed_steps_;  // the indexes of their steps
     bool has_missed_answer_ = false;
+    bool was_write_interrupted_ = false;  // by a change of leaders; only for the latest outcome
 };
 
 }  // namespace whitewater::scenarios

@@ -154,8 +154,12 @@ class SetupDraw {
     void draw_interruptions() {
         RaftSettings& raft = setup_.raft;
         draw_rows(Among::with_threads, draws_);
-        if (raft.stalls != Ratio{})
-            set(Setting::raft_longest_stall, raft.longest_stall, two_digits(raft.election.min / 8));
+        if (raft.stalls == Ratio{}) return;
+        // In a whole server, a rare stall must be able to outlast a periodic flush.
+        const bool is_long = lacks(Feature::visible_log) && raft.stalls <= Ratio::percent(3) &&
+                             draws_["long stalls"].one_in(2);
+        set(Setting::raft_longest_stall, raft.longest_stall,
+            two_digits(raft.election.min / (is_long ? 3 : 8)));
     }
 
     // Leases need CheckQuorum, and clocks within their bound.

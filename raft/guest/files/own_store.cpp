@@ -139,6 +139,9 @@ void OwnStore::fail_with(const char* kind, const std::string& error, const std::
 }
 
 void OwnStore::halt(const std::string& reason) {
+    // A whole server may halt for any reason, so its store need not be to blame.
+    if (!had_disk_error_ && guest_.hides_log())
+        return guest_.fail({0, "halt", reason.c_str(), nullptr, 0});
     if (!had_disk_error_ && has_recovered_)
         return fail_with("halts", reason, "it halted, although its disk works");
     if (!had_disk_error_)
