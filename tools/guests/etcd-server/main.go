@@ -70,12 +70,13 @@ func start(m *whole.Machine) *server {
 	if err != nil {
 		m.Halt(err)
 	}
-	s := &server{Machine: m, etcd: etcd, statusReader: newStatusReader(etcd.Server)}
+	s := &server{Machine: m, etcd: etcd, statusReader: newStatusReader(etcd.Server, m.Members)}
 	s.lifetime, s.endCalls = context.WithCancel(context.Background())
 	go func() {
 		<-etcd.Server.ReadyNotify()
 		s.connect()
 		s.isServing = s.lifetime.Err() == nil
+		s.addFirstLearners()
 	}()
 	go func() {
 		<-etcd.Server.StoppingNotify()

@@ -1,23 +1,16 @@
-// Adds, starts, and removes members as an operator does, and moves the leadership.
+// Changes the members, and moves the leadership.
 
 package main
 
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
-	"net"
-	"net/http"
-	"regexp"
 	"slices"
 	"time"
 
-	"go.etcd.io/etcd/server/v3/embed"
+	"go.etcd.io/etcd/client/pkg/v3/types"
 	"go.etcd.io/etcd/server/v3/etcdserver/api/membership"
 
-	"whitewater/sim"
-	"whitewater/whole"
 	"whitewater/ww"
 )
 
@@ -85,53 +78,31 @@ func (s *server) Transfer(to uint64) {
 	})
 }
 
-// A new member gives up if it reaches no other, or one that knows other members than it was told.
-var failedToJoin = regexp.MustCompile(`^(cannot fetch cluster info|error validating peerURLs|` +
-	`incompatible with current running cluster)`)
+func isLearner(member ww.Member) bool { return member.Voter == 0 }
 
-// startOrJoin starts etcd. On a spare machine, it first waits until that has been added.
-func startOrJoin(m *whole.Machine) (*embed.Etcd, error) {
-	if includes(m.Members, m.ID) || hasLog(sim.Folder+"/member/wal") {
-		return embed.StartEtcd(configure(m, m.Members))
-	}
-	for {
-		members, err := askForMembers(awaitCaller(m.ID))
-		if err == nil && includes(members, m.ID) {
-			config := configure(m, members)
-			config.ClusterState = embed.ClusterStateFlagExisting
-			etcd, err := embed.StartEtcd(config)
-			if err == nil || !failedToJoin.MatchString(err.Error()) {
-				return etcd, err
-			}
-			m.Logf("adapter: joining failed: %v", err)
+// firstLearners returns the learners of the scenario's setup. Their IDs are the same on all
+// servers, so each can tell one that hasn't been added yet from one that was removed.
+func firstLearners(initial []ww.Member) (learners []*membership.Member) {
+	for _, each := range initial {
+		if isLearner(each) {
+			urls := types.URLs{*urlOf(each.ID, peerPort)}
+			learners = append(learners, membership.NewMemberAsLearner("", urls, "", nil))
 		}
-		time.Sleep(m.HeartbeatInterval)
 	}
+	return learners
 }
 
-// awaitCaller returns the host of the first member that connects. All do once they have added this
-// machine, so a spare needn't poll, nor know who the members are by now.
-func awaitCaller(id uint64) net.IP {
-	listener, err := net.Listen("tcp", urlOf(id, peerPort).Host)
-	check(err)
-	defer listener.Close()
-	connection, err := listener.Accept()
-	check(err)
-	defer connection.Close()
-	return connection.RemoteAddr().(*net.TCPAddr).IP
-}
-
-func askForMembers(host net.IP) ([]ww.Member, error) {
-	client := http.Client{
-		Timeout: 2 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
-	response, err := client.Get(fmt.Sprintf("http://%v:%d/members", host, peerPort))
-	if err != nil {
-		return nil, err
+// addFirstLearners completes the scenario's setup, because only voters can found a cluster of etcd.
+func (s *server) addFirstLearners() {
+	for missing := s.missingLearners(); len(missing) > 0; missing = s.missingLearners() {
+		if s.latest.Role == ww.Leader {
+			s.attempt("adding a learner", func(ctx context.Context) error {
+				ctx, cancel := context.WithTimeout(ctx, s.ElectionTimeoutMin)
+				defer cancel()
+				_, err := s.core.AddMember(ctx, *missing[0])
+				return err
+			})
+		}
+		time.Sleep(s.HeartbeatInterval)
 	}
-	defer response.Body.Close()
-	var members []*membership.Member
-	if err := json.NewDecoder(response.Body).Decode(&members); err != nil {
-		return nil, err
-	}
-	return membersOf(members), nil
 }

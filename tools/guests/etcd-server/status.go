@@ -22,12 +22,14 @@ type statusReader struct {
 	role, term, commit, leader *uint64
 	isLearner                  *bool
 	members                    *map[types.ID]*membership.Member
+	removed                    *map[types.ID]bool
+	firstLearners              []*membership.Member
 
 	latest       ww.Status
 	latestLeader uint64 // etcd's ID
 }
 
-func newStatusReader(core *etcdserver.EtcdServer) *statusReader {
+func newStatusReader(core *etcdserver.EtcdServer, initial []ww.Member) *statusReader {
 	const raft = "r.raftNodeConfig.Node.rn.raft."
 	return &statusReader{
 		core:      core,
@@ -37,14 +39,24 @@ func newStatusReader(core *etcdserver.EtcdServer) *statusReader {
 		leader:    sim.Field[uint64](core, raft+"lead"),
 		isLearner: sim.Field[bool](core, raft+"isLearner"),
 		members:   sim.Field[map[types.ID]*membership.Member](core, "cluster.members"),
+		removed:   sim.Field[map[types.ID]bool](core, "cluster.removed"),
+
+		firstLearners: firstLearners(initial),
 	}
+}
+
+// missingLearners returns those that addFirstLearners has yet to add. They count as members.
+func (r *statusReader) missingLearners() []*membership.Member {
+	return slices.DeleteFunc(slices.Clone(r.firstLearners), func(each *membership.Member) bool {
+		return (*r.members)[each.ID] != nil || (*r.removed)[each.ID]
+	})
 }
 
 // Status runs after each turn of a goroutine, so it looks at the members only if it has a reason.
 func (r *statusReader) Status() ww.Status {
 	now, applied := &r.latest, r.core.AppliedIndex()
 	if applied != now.AppliedIndex || *r.leader != r.latestLeader {
-		now.Members = membersOf(slices.Collect(maps.Values(*r.members)))
+		now.Members = membersOf(slices.AppendSeq(r.missingLearners(), maps.Values(*r.members)))
 		now.Leader, r.latestLeader = 0, *r.leader
 		if leader := (*r.members)[types.ID(*r.leader)]; leader != nil {
 			now.Leader = machineOf(leader)

@@ -1,0 +1,89 @@
+// Starts a founder of the cluster, or a member that joins it, as an operator does.
+
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"net"
+	"net/http"
+	"regexp"
+	"slices"
+	"time"
+
+	"go.etcd.io/etcd/server/v3/embed"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/membership"
+
+	"whitewater/sim"
+	"whitewater/whole"
+	"whitewater/ww"
+)
+
+// patience is how long we wait for another member. etcd's first start waits as long.
+const patience = time.Second
+
+// A new member gives up if it reaches no other, or one that knows other members than it was told.
+var failedToJoin = regexp.MustCompile(`^(cannot fetch cluster info|error validating peerURLs|` +
+	`incompatible with current running cluster)`)
+
+// startOrJoin starts etcd. On a spare machine, it first waits until that has been added.
+func startOrJoin(m *whole.Machine) (*embed.Etcd, error) {
+	founders := slices.DeleteFunc(slices.Clone(m.Members), isLearner)
+	if hasLog(sim.Folder + "/member/wal") {
+		return embed.StartEtcd(configure(m, founders))
+	}
+	if includes(founders, m.ID) {
+		awaitPredecessor(m)
+		return embed.StartEtcd(configure(m, founders))
+	}
+	for {
+		members, err := askForMembers(awaitCaller(m.ID))
+		if err == nil && includes(members, m.ID) {
+			config := configure(m, members)
+			config.ClusterState = embed.ClusterStateFlagExisting
+			etcd, err := embed.StartEtcd(config)
+			if err == nil || !failedToJoin.MatchString(err.Error()) {
+				return etcd, err
+			}
+			m.Logf("adapter: joining failed: %v", err)
+		}
+		time.Sleep(m.HeartbeatInterval)
+	}
+}
+
+// awaitPredecessor lets the founders start in turn. Each asks all others whether it has been a
+// member before, and answers nobody meanwhile. So five that start together wait for four seconds.
+func awaitPredecessor(m *whole.Machine) {
+	for began := time.Now(); m.ID > 1 && time.Since(began) < patience; {
+		if _, err := askForMembers(whole.Host(m.ID - 1)); err == nil {
+			return
+		}
+		time.Sleep(m.HeartbeatInterval)
+	}
+}
+
+// awaitCaller returns the host of the first member that connects. All do once they have added this
+// machine, so a spare needn't poll, nor know who the members are by now.
+func awaitCaller(id uint64) string {
+	listener, err := net.Listen("tcp", urlOf(id, peerPort).Host)
+	check(err)
+	defer listener.Close()
+	connection, err := listener.Accept()
+	check(err)
+	defer connection.Close()
+	return connection.RemoteAddr().(*net.TCPAddr).IP.String()
+}
+
+func askForMembers(host string) ([]ww.Member, error) {
+	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
+	response, err := client.Get(fmt.Sprintf("http://%v:%d/members", host, peerPort))
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	var members []*membership.Member
+	if err := json.NewDecoder(response.Body).Decode(&members); err != nil {
+		return nil, err
+	}
+	return membersOf(members), nil
+}
