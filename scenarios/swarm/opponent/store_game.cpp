@@ -56,10 +56,24 @@ class StoreRound {
     void vote() {
         const bool stays_alone = draws_["only the vote"].one_in(2);
         if (stays_alone) script_.add("drop append_entries from all to {}", name_);
-        disturb(6, [&] { script_.elect(script_.one_of(voters())); });
+        if (stays_alone && voters().size() >= 3 && draws_["late error"].one_in(2))
+            fail_within_vote();
+        else
+            disturb(6, [&] { script_.elect(script_.one_of(voters())); });
         if (!stays_alone) return;
         script_.add("{} just in case\nheal", power_loss());
         restart();
+    }
+
+    // The victim gets the request late, so it is at any sync of its vote when the others have
+    // elected.
+    void fail_within_vote() {
+        const NodeId candidate = script_.one_of(voters() - NodeSet::of(victim_));
+        const Duration lag = script_.trip() * draws_["lag"].between(10, 60) / 100;
+        script_.add("slow {} -> {} by {}", name_of(candidate), name_, to_text(two_digits(lag)));
+        script_.elect(candidate);
+        script_.add("disk {} fails sync once", name_);
+        script_.wait(script_.trip() * 2);
     }
 
     void compact() {

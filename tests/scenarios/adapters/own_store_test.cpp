@@ -105,6 +105,20 @@ TEST(OwnStore, GoesOnWithoutAFailedEntryUnlessItAppendsToIt) {
     EXPECT_EQ(toy_findings("wait 150ms\n", script(3)), "");
 }
 
+TEST(OwnStore, MayTakeBackAFailedEntryOnlyIfNobodyHasHeardOfIt) {
+    const auto fails = [](std::uint64_t acknowledged) {
+        const RunResult result = ToyStore::run("wait 150ms\n", {.tick = [=](ToyStore& store) {
+                                                   store.append();
+                                                   const std::uint64_t second = store.intend(2);
+                                                   store.acknowledge(acknowledged);
+                                                   store.settle(second, "EIO");
+                                               }});
+        return ids_in(result.findings) + ids_in(result.advice);
+    };
+    EXPECT_EQ(fails(1), "");
+    EXPECT_NE(fails(2).find("persisted_before_sent"), std::string::npos);
+}
+
 TEST(OwnStore, MustReadWhatItHasPromised) {
     const auto reading = [](std::uint64_t term, const char* error) {
         return toy_findings("wait 150ms\n", {.tick = [=](ToyStore& store) {
