@@ -142,8 +142,11 @@ void Client::receive(NodeId from, ByteView bytes) {
     if (!reply.has_value() || queue_.empty() || reply->op != queue_.front().op) return;
     if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
         return handle_refusal(*reply);
-    if (reply->status == ReplyStatus::unknown) {  // a read is repeated when its time is up
-        if (must_not_repeat()) finish(without_answer(OperationResult::Ending::timed_out));
+    // When this attempt's time is up, a read is repeated, and a write ends. A server that fails at
+    // once
+    // would otherwise get thousands of writes whose outcome stays unknown.
+    if (reply->status == ReplyStatus::unknown) {
+        if (must_not_repeat()) give_up_at_ = machine_.now();
         return;
     }
     if (!asks_any_reader()) leader_ = from;

@@ -42,7 +42,7 @@ whitewater_script(stored/files stored
 set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/5f5205e2 stored ${check} PROPERTIES RESOURCE_LOCK ports)
 whitewater_script(stored/5f5205e2/go stored TIER ci ${check} --go)
-foreach(version version_5 version_6)
+foreach(version version_5 version_6 version_7)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()

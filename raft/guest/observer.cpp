@@ -132,6 +132,7 @@ void Observer::got_vote(NodeId voter, Term term) {
 // A server can become leader in the same call in which it counts the last votes, so its status
 // never shows them. It has counted its own vote and those that arrived.
 void Observer::count_remaining_votes() {
+    if (missing_.test(static_cast<std::size_t>(Evidence::votes))) return;
     count_vote(self_);
     if (arrived_votes_of_ == term_)
         for (const NodeId voter : arrived_votes_) count_vote(voter);

@@ -7,7 +7,8 @@ namespace whitewater::raft::guest {
 
 void Guest::start_hidden() {
     observer_.recovered({}, disk_.log());
-    if (settings_.incarnation > 1) return;
+    observer_.missing(Evidence::votes);
+    if (settings_.incarnation > 1) return;  // the checkers know of the rest
     for (std::size_t i = 0; i < evidence_count; ++i)
         if (const auto each = static_cast<Evidence>(i);
             each != Evidence::roles && each != Evidence::members)

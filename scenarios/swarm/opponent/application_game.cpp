@@ -11,11 +11,13 @@ namespace {
 
 class ApplicationGame {
   public:
-    // A game leaves out about half of the operations, so the others meet more often.
+    // A game has about half of the operations, or only about two, which then meet more often.
     ApplicationGame(Script& script, const std::vector<std::string>& declared)
         : script_(script), draws_(script.draw()) {
+        const std::size_t rarity =
+            draws_["few operations"].one_in(2) ? std::max<std::size_t>(2, declared.size() / 2) : 2;
         for (const std::string& name : declared)
-            if (draws_[name].one_in(2)) operations_.push_back(name);
+            if (draws_[name].one_in(rarity)) operations_.push_back(name);
     }
 
     void play() {

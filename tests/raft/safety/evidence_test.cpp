@@ -135,7 +135,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 30 of 32; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 31 of 33; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");
