@@ -6,11 +6,13 @@ namespace whitewater::kv {
 Connections::Arrival Connections::arrive(const Command& command, std::uint64_t incarnation) {
     Latest& latest = latest_[command.client];
     const std::pair number(command.sequence, command.attempt);
+    const Call unanswered{command.client,
+                          command.kind,
+                          {command.op, command.attempt, ReplyStatus::unknown, {}, 0, 0, nobody}};
     if (number < latest.number) return {};
     if (number == latest.number) {
-        if (incarnation != latest.incarnation && open_.contains(latest.id))
-            close(latest.id, ReplyStatus::unknown);
-        return {.again = latest.answered};
+        if (latest.id == raft::ProposalId{}) return {};
+        return {.again = incarnation == latest.incarnation ? latest.answered : unanswered};
     }
     std::erase_if(open_, [&](const auto& each) {
         return each.second.client == command.client && each.second.reply.op != command.op;
