@@ -18,8 +18,7 @@ Connections::Arrival Connections::arrive(const Command& command, std::uint64_t i
         return each.second.client == command.client && each.second.reply.op != command.op;
     });
     latest = {number, {++arrivals_}, incarnation};
-    open_[latest.id] = {
-        command.client, command.kind, {command.op, command.attempt, {}, {}, 0, 0, nobody}};
+    open_[latest.id] = unanswered;
     return {latest.id};
 }
 
