@@ -218,8 +218,14 @@ Explanation around_failed_store(TraceIndex& index, const sim::Trace& trace) {
 // We can't read a store's format, so a loss is only the place to start.
 Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     const FileStory story = file_story(trace);
-    for (const Sentence& each : sentences_of(story, trace))
-        insert_in_order(each, explanation.sentences);
+    std::vector<Sentence>& all = explanation.sentences;
+    for (const Sentence& each : sentences_of(story, trace)) {
+        const auto tells_it = [&](const Sentence& told) {
+            return told.events[0] == each.events[0];
+        };
+        if (each.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
+            insert_in_order(each, all);
+    }
     explanation = in_words_of_the_raft(std::move(explanation), trace);
     if (!explanation.is_decision && !story.losses.empty())
         explanation.cause = story.losses.front().events.front();

@@ -10,12 +10,14 @@
 #include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/files.hpp"
+#include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/markdown.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/shrink/convincing.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
 
@@ -122,6 +124,18 @@ class ReportText {
         return lines.empty() ? "" : "\n" + fenced("text", lines, largest_block);
     }
 
+    // The call in which a store breaks has no effects, so the trace lacks its errors.
+    std::string error_of_last_call() const {
+        std::string row;
+        for (auto part = run_.calls.rbegin();
+             part != run_.calls.rend() && part->kind != CallPart::Kind::call; ++part)
+            if (part->kind == CallPart::Kind::change && part->text.ends_with(failed_call_ending))
+                row = fmt::format(
+                    "last call: {} tried to {}   <== failed\n", name_of(part->node),
+                    printable(part->text.substr(0, part->text.rfind(failed_call_ending))));
+        return row;
+    }
+
     std::string files() const {
         const kv::FileStory story = kv::file_story(run_.trace);
         std::vector<std::string> paragraphs;
@@ -131,6 +145,7 @@ class ReportText {
             rows += fmt::format("{}event {}: {} {}{}\n", row.follows_gap ? "...\n" : "", row.event,
                                 name_of(story.server), row.words,
                                 row.fate.empty() ? "" : "   <== " + row.fate);
+        if (is_of_store()) rows += error_of_last_call();
         if (!rows.empty()) paragraphs.push_back(fenced("text", rows, largest_block));
         if (!context_.found_files.empty())
             paragraphs.push_back(

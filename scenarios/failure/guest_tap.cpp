@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -27,7 +28,8 @@ struct TappedServer : ww_harness {
     void* real_server = nullptr;
     NodeId id;
     std::vector<ww_member> first_members;
-    std::string status;  // the latest one, in words
+    std::map<std::uint64_t, std::string> paths;  // of the files that it found at its start
+    std::string status;                          // the latest one, in words
 };
 
 struct TappedMessage {
@@ -161,7 +163,9 @@ void pass_on(ww_harness* tapped, Arguments... arguments) {
 void tap_files(ww_harness& harness) {
     using enum CallPart::Kind;
     harness.change_file = [](ww_harness* h, const ww_file_change* made) {
-        h = tell_action(h, change, file_words(raft::guest::complete(*made)));
+        const ww_file_change whole = raft::guest::complete(*made);
+        h = tell_action(h, change,
+                        file_words(whole, static_cast<TappedServer*>(h)->paths[whole.file]));
         h->change_file(h, made);
     };
     harness.recovered = [](ww_harness* h, const ww_save* found) {
@@ -197,6 +201,8 @@ void* tapped_start(ww_harness* harness, const ww_start* from) {
     server.real_harness = harness;
     server.id = {from->id};
     server.first_members.assign(from->members, from->members + from->member_count);
+    for (const ww_file& each : std::span(from->files, from->file_count))
+        server.paths[each.number] = each.path;
     tap_actions(server);
     tap_files(server);
     current_tap->tap.tell(PartKind::call, server.id, start_words(*from));

@@ -200,7 +200,7 @@ std::string save_words(const ww_save& save) {
            term_and_vote(save.term, save.voted_for) + stored_words(save);
 }
 
-std::string file_words(const ww_file_change& change) {
+std::string file_words(const ww_file_change& change, std::string_view found_as) {
     constexpr std::array forms = {"create {name} as file {file}",
                                   "create the folder {name} as file {file}",
                                   "link file {file} as {name}",
@@ -219,7 +219,9 @@ std::string file_words(const ww_file_change& change) {
                     fmt::arg("file", change.file), fmt::arg("at", change.offset),
                     fmt::arg("bytes", change.data.size));
     if (change.id != 0) text += fmt::format(", as sync {}", change.id);
-    return change.error == 0 ? text : text + ", which fails";
+    if (change.error == 0) return text;
+    if (!found_as.empty()) text += fmt::format(" (found as '{}')", found_as);
+    return text.append(failed_call_ending);
 }
 
 std::string store_words(const char* action, const ww_save& save) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/guest/whitewater.h"
@@ -17,8 +18,10 @@ std::string sent_words(const ww_message& message);
 std::string save_words(const ww_save& save);
 // Returns "intend change 3, entry 4 (term 2) [no-op]".
 std::string store_words(const char* action, const ww_save& save);
-// Returns "write 14 bytes to file 3 at 0".
-std::string file_words(const ww_file_change& change);
+// Returns "write 14 bytes to file 3 at 0". For a failed call, it adds the file's path at the
+// start, unless that is empty, and `failed_call_ending`.
+std::string file_words(const ww_file_change& change, std::string_view found_as);
+inline constexpr std::string_view failed_call_ending = ", which fails";
 // Returns "crash: panic: the log has a gap".
 std::string crash_words(const ww_crash& crash);
 // `first_members` are those of ww_start.

@@ -46,12 +46,15 @@ class FileHistory {
         show(error_, 3, 3);
         show(truncation_, 0, 1);
         if (crash_ == 0 && error_ == 0) show(trace_.records.size(), 8, 0);
+        show(earlier_loss_, 0, 1);
+        if (!lost_.empty() && story.losses.empty()) show(lost_.front().a, 0, 0);
         for (const Sentence& loss : story.losses) {
             show(loss.events[0], 0, 0);
             show(loss.events[1], 0, 1);
         }
         for (const std::size_t i : shown) {
             story.rows.push_back(rows_[i]);
+            if (rows_[i].event == removal_) story.rows.back().fate = "not replaced";
             story.rows.back().follows_gap = story.rows.size() > 1 && !shown.contains(i - 1);
         }
         return story;
@@ -60,7 +63,8 @@ class FileHistory {
   private:
     void note_fate(const Record& event) {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
-        if (event.kind == Kind::crash) crash_ = event.seq;
+        if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
+        if (event.kind == Kind::crash) note_crash(event);
         if (event.kind == Kind::file_call && is_file_sync(event)) fates_[event.seq] = "unfinished";
         if (event.kind == Kind::file_synced) fates_.erase(event.cause);
         if (event.kind == Kind::file_error) {
@@ -73,13 +77,47 @@ class FileHistory {
         lost_.push_back(event);
     }
 
+    // A power loss tears n1's log, but n1 recovers. After its next crash, it lacks its term.
+    // Nothing connects the two. The torn write keeps its row, because a store may have appended
+    // behind it.
+    void note_crash(const Record& crash) {
+        crash_ = crash.seq;
+        if (lost_.empty() || recovery_ < lost_.back().seq) return;
+        for (const Record& loss : lost_) fates_[loss.a] += " in an earlier crash";
+        earlier_loss_ = lost_.front().a;
+        lost_.clear();
+    }
+
+    // Finds a file that a store removed in the middle of a change, which the last crash cut short.
+    void follow_names(const Record& call) {
+        using enum FileChange::Kind;
+        const FileChange::Kind kind{call.label};
+        const std::string_view path = paths_in(call, trace_.text_of(call.seq)).second;
+        const bool is_first_change = !is_file_sync(call) && changed_.insert(path).second;
+        if (call.seq > crash_ || fates_.contains(call.seq)) return;
+        if (kind <= rename && path == trace_.text_of(removal_)) removal_ = 0;
+        if (kind == unlink && is_first_change) removal_ = call.seq;
+    }
+
+    // n1 lacks its term, and has lost a write to `log` that it hadn't promised yet. That explains
+    // nothing if it saved the term without touching `log`.
+    bool is_beside_the_term(const Record& loss) const {
+        const std::string& id = trace_.findings.front().id;
+        return (id == "storage.lost_term" || id == "storage.lost_vote") && loss.a > promise_ &&
+               FileChange::Kind{loss.label} == FileChange::Kind::write && !of_term_.empty() &&
+               !of_term_.contains(trace_.text_of(loss.seq));
+    }
+
     void add(const Record& event) {
+        if (event.kind == Kind::file_call) follow_names(event);
         if (event.kind == Kind::file_call ||
             (event.kind == Kind::file_error && !is_file_sync(event)))
             add_call(event);
         if (has_kind(event, TraceKind::recovered)) last_promised_ = event.a;
         if (has_kind(event, TraceKind::truncated)) add_truncation(event);
         if (has_kind(event, TraceKind::persisting)) add_promise(event);
+        // A hidden log makes no promises, but its store works if the server applies entries.
+        if (has_kind(event, TraceKind::applied) && event.term == 0) note_promise(event.seq);
         if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
         const CrashStyle style{event.label};
@@ -128,7 +166,16 @@ class FileHistory {
         last_promised_ = state.a;
         if (std::exchange(has_failed_, false)) return;
         add_once(state.seq, words);
-        promise_ = state.seq;
+        const Record* before = promise_ == 0 ? nullptr : &trace_.records[promise_ - 1];
+        if (before == nullptr || before->term != state.term || before->peer != state.peer)
+            of_term_ = changed_;
+        note_promise(state.seq);
+    }
+
+    void note_promise(Seq event) {
+        promise_ = event;
+        removal_ = 0;
+        changed_.clear();
     }
 
     // hashicorp/raft creates and removes `permTest` at each start. Losing both changes nothing.
@@ -151,11 +198,18 @@ class FileHistory {
         for (const Record& loss : lost_)
             if (all.size() < most &&
                 kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
-                !is_of_scratch_file(loss))
+                !is_of_scratch_file(loss) && !is_beside_the_term(loss))
                 all.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
         if (const std::size_t others = lost_.size() - all.size(); others > 0 && !all.empty())
             all.back().text +=
                 fmt::format(" It also hit {} other {}.", others, plural("change", others));
+        if (removal_ == 0) return all;
+        // Only the loss of something promised says more.
+        all.insert(!all.empty() && all.front().events[1] < promise_ ? all.end() : all.begin(),
+                   {fmt::format("'{}' was removed, and the server went down before another file "
+                                "had taken that name for good.",
+                                printable(trace_.text_of(removal_))),
+                    {removal_, removal_}});
         return all;
     }
 
@@ -168,8 +222,10 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
-    bool has_failed_ = false;           // an append, since the latest promise
-    std::map<Seq, const char*> fates_;  // by call
+    bool has_failed_ = false;             // an append, since the latest promise
+    std::map<Seq, std::string> fates_;    // by call
+    std::set<std::string_view> changed_;  // paths, since the latest promise
+    std::set<std::string_view> of_term_;  // those before the latest promise of a new term or vote
     std::vector<FileStory::Row> rows_;
     // Each of these is the latest one.
     std::vector<Record> lost_;
@@ -178,6 +234,9 @@ class FileHistory {
     Seq truncation_ = 0;
     Seq promise_ = 0;
     Seq crash_ = 0;
+    Seq recovery_ = 0;
+    Seq removal_ = 0;
+    Seq earlier_loss_ = 0;  // its call
     Seq error_ = 0;
 };
 
@@ -203,14 +262,15 @@ FileStory file_story(const sim::Trace& trace) {
     return finding.name == "storage" || history.is_recovering() ? history.story() : FileStory{};
 }
 
-// A sentence ends with a crash, so that the losses come before the restart.
+// A sentence has one time. It ends with a crash, so that the losses come before the restart.
 std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace) {
     std::vector<Sentence> all;
     bool is_open = false;
     for (const FileStory::Row& row : story.rows) {
         const Kind kind = trace.records[row.event - 1].kind;
         if (kind == Kind::boot && &row == &story.rows.back()) break;  // the finding says so
-        if (std::exchange(is_open, kind != Kind::crash) && !row.follows_gap)
+        if (std::exchange(is_open, kind != Kind::crash) && !row.follows_gap &&
+            trace.records[row.event - 1].time == trace.records[all.back().events[0] - 1].time)
             all.back().text.back() = ';';
         else
             all.push_back({name_of(story.server), {}});

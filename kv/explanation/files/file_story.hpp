@@ -19,8 +19,9 @@ struct FileStory {
 
     NodeId server{};
     std::vector<Row> rows{};  // none if the run's failure has nothing to do with files
-    // "'a' was renamed to 'b', but its folder was never synced. ..." Only for the latest power loss
-    // that took anything. The first event of each is the loss, and the second one is the call.
+    // "'a' was renamed to 'b', but its folder was never synced. ..." Only for what the store found
+    // missing at its last start. The first event of each is the loss, and the second one is the
+    // call.
     std::vector<Sentence> losses{};
 };
 

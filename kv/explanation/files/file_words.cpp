@@ -56,15 +56,6 @@ const auto& row_or_last(const Table& table, std::uint64_t index) {
     return index < table.size() ? table[static_cast<std::size_t>(index)] : table.back();
 }
 
-// Returns the paths before and after the call.
-std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
-                                                       std::string_view text) {
-    const std::size_t arrow = text.find(rename_arrow);
-    if (FileChange::Kind{call.label} != FileChange::Kind::rename || arrow == std::string_view::npos)
-        return {text, text};
-    return {text.substr(0, arrow), text.substr(arrow + rename_arrow.size())};
-}
-
 std::string with_call(const char* form, const sim::Record& call, std::string_view text) {
     const auto paths = paths_in(call, text);
     return fmt::format(fmt::runtime(form), fmt::arg("path", printable(paths.first)),
@@ -97,6 +88,14 @@ std::string lacking_sync(const sim::Trace& trace, const sim::Record& call, sim::
 }
 
 }  // namespace
+
+std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
+                                                       std::string_view text) {
+    const std::size_t arrow = text.find(rename_arrow);
+    if (FileChange::Kind{call.label} != FileChange::Kind::rename || arrow == std::string_view::npos)
+        return {text, text};
+    return {text.substr(0, arrow), text.substr(arrow + rename_arrow.size())};
+}
 
 const char* file_call_noun(const sim::Record& event) {
     return row_or_last(file_call_forms, event.label).noun;

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "sim/base/disk/file_change.hpp"
 #include "sim/trace.hpp"
@@ -13,6 +15,10 @@ inline bool is_file_sync(const sim::Record& event) {
     const FileChange::Kind kind{event.label};
     return kind == FileChange::Kind::sync || kind == FileChange::Kind::sync_data;
 }
+
+// Returns the paths before and after the call.
+std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
+                                                       std::string_view text);
 
 // Returns "rename of", to be followed by the event's text.
 const char* file_call_noun(const sim::Record& event);

@@ -64,7 +64,10 @@ std::string without_findings(std::string text, const std::vector<const Finding*>
 
 bool is_about_files(const kv::Sentence& sentence, const sim::Trace& trace) {
     return std::any_of(sentence.events.begin(), sentence.events.end(), [&](sim::Seq event) {
-        return trace.records[event - 1].kind == sim::Kind::file_call;
+        const sim::Record& each = trace.records[event - 1];
+        return each.kind == sim::Kind::file_call ||
+               (event == sentence.events.front() && has_kind(each, kv::TraceKind::persisting) &&
+                sentence.text.starts_with(name_of(each.node) + " promised term "));
     });
 }
 

@@ -128,6 +128,34 @@ TEST_F(FileStoryTest, SkipsALostFileThatWasRemovedAnyway) {
     EXPECT_EQ(kv::file_story(trace).losses.size(), 0U);
 }
 
+TEST_F(FileStoryTest, NamesAnUnfinishedReplacementAndNoLossOfAnEarlierCrash) {
+    const sim::Seq change = call(write, "log");
+    crash(CrashStyle::any);
+    lose(change, zeroed);
+    add({.kind = static_cast<sim::Kind>(kv::TraceKind::recovered)});
+    const sim::Seq removal = call(unlink, "meta");
+    crash(CrashStyle::killed);
+    const auto losses = kv::file_story(trace).losses;
+    ASSERT_EQ(losses.size(), 1U);
+    EXPECT_EQ(losses[0].events.front(), removal);
+    EXPECT_EQ(rows(),
+              "wrote 5 bytes to 'log' at offset 0|zeroed in an earlier crash\nlost power|\n"
+              "removed 'meta'|not replaced\nended without a power loss|\n");
+    call(rename, "new -> meta");
+    crash(CrashStyle::killed);
+    EXPECT_TRUE(kv::file_story(trace).losses.empty());
+}
+
+TEST_F(FileStoryTest, ALostTermIsNotBlamedOnAnotherFile) {
+    trace.findings[0].id = "storage.lost_term";
+    call(write, "meta");
+    add({.kind = static_cast<sim::Kind>(kv::TraceKind::persisting), .term = 1});
+    lose(call(write, "log"));
+    EXPECT_TRUE(kv::file_story(trace).losses.empty());
+    lose(call(write, "meta"), torn);
+    EXPECT_EQ(kv::file_story(trace).losses.size(), 1U);
+}
+
 TEST_F(FileStoryTest, TheEndOfAProcessIsNoPowerLoss) {
     call(sync, "log");
     EXPECT_EQ(shown(crash(CrashStyle::killed)), "n1 goes down without a power loss");

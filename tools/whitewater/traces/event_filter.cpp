@@ -103,6 +103,22 @@ bool is_at_detail_level(const Record& record, const EventFilter& filter,
            messages.was_new(record.msg);
 }
 
+// Finds the first calls after an error of a file, which show how the store handles that.
+class CallsAfterErrors {
+  public:
+    // Call it for each event in order.
+    bool has(const Record& record) {
+        constexpr int events_per_error = 4;
+        if (record.kind == sim::Kind::file_error) left_[record.node] = events_per_error;
+        if (record.kind == sim::Kind::crash) left_.erase(record.node);
+        return (record.kind == sim::Kind::file_call || record.kind == sim::Kind::file_synced) &&
+               left_[record.node]-- > 0;
+    }
+
+  private:
+    std::map<NodeId, std::int64_t> left_;
+};
+
 // Returns all nodes and clients that take part in an event.
 NodeSet addresses_in(const Trace& trace) {
     NodeSet all;
@@ -132,9 +148,12 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
     std::vector<bool> result = filter.why ? causes_with_side_effects(trace, *filter.why, formatter)
                                           : std::vector<bool>(trace.records.size(), true);
     RepeatedMessages messages(trace);
+    CallsAfterErrors after_errors;
     for (const Record& record : trace.records) {
         const bool has_detail =
-            filter.why || is_at_detail_level(record, filter, formatter, messages);
+            filter.why ||
+            (filter.detail != EventFilter::Detail::summary && after_errors.has(record)) ||
+            is_at_detail_level(record, filter, formatter, messages);
         // Steps and faults happen at no node, so every selection of nodes includes them.
         const bool is_at_nodes = filter.nodes.is_empty() || record.node == nobody ||
                                  filter.nodes.contains(record.node) ||
