@@ -73,7 +73,7 @@ whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/small
 whitewater_script(guests/real_folders guests
   COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(guests/own_state guests COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
-foreach(name etcd hashicorp hashicorp_files libraft)
+foreach(name etcd etcd_server hashicorp hashicorp_files libraft)
   whitewater_script(libraries/${name} guests TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()

@@ -50,6 +50,13 @@ func (s *server) Operate(name string, random uint64) {
 	})
 }
 
+// Compact is for the step `snapshot`. etcd 3.6 takes it with the next entry, and 3.5 has no way.
+func (s *server) Compact(uint64, []byte) {
+	if core, ok := any(s.core).(interface{ ForceSnapshot() }); ok {
+		core.ForceSnapshot()
+	}
+}
+
 func (o *operation) tossCoin() bool { return o.random.IntN(2) == 0 }
 
 // distance returns a number of revisions below 64. Small ones are the most frequent.
