@@ -135,6 +135,8 @@ foreach(part Folder Debugger Sanitizers)
 endforeach()
 whitewater_script(failure/files tools
   COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(failure/own_state tools
+  COMMAND ${tests}/tools/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/reports tools
   COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
 whitewater_script(failure/reports_of_libraft guests TIER ci

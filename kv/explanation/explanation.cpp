@@ -11,7 +11,9 @@
 #include "kv/explanation/checker/statements.hpp"
 #include "kv/explanation/files/file_story.hpp"
 #include "kv/explanation/guest_log.hpp"
+#include "kv/explanation/own_state_story.hpp"
 #include "kv/observe/membership.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 
@@ -109,8 +111,25 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, Explanation& exp
     if (!steps.empty()) explanation.cause = seq_of(cause == steps.end() ? steps.back() : *cause);
 }
 
-Explanation confirmed_steps(const std::vector<Step>& steps, const sim::Trace& trace,
-                            sim::Seq grave) {
+// We can't tell which request an entry of a guest's own state machine holds. And its client may
+// give up before the timeout, because the server calls the outcome unknown.
+void drop_claims_about_effects(std::vector<Step>& steps) {
+    const auto is_unfounded = [](const Claim& claim) {
+        const auto* event = std::get_if<EventClaim>(&claim);
+        if (event == nullptr) return std::holds_alternative<FateClaim>(claim);
+        return has_kind(event->record, TraceKind::applied) ||
+               (has_kind(event->record, TraceKind::result) &&
+                ResultWord{event->record.label} == ResultWord::timeout);
+    };
+    for (Step& step : steps)
+        if (std::erase_if(step.claims, is_unfounded) > 0 && !step.claims.empty() &&
+            std::holds_alternative<ScenarioStepClaim>(step.claims.front()))
+            step.claims.clear();
+    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+}
+
+Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, sim::Seq grave) {
+    if (traits_in(trace).has_own_state) drop_claims_about_effects(steps);
     ClaimChecker check(trace);
     Explanation explanation;
     std::vector<Step> confirmed;
@@ -240,6 +259,8 @@ Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
 
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
+    if (needs_own_state_story(trace, detected))
+        return with_files(own_state_story(index, detected), trace);
     if (index.finding() != nullptr && index.finding()->name == "storage")
         return with_files(around_failed_store(index, trace), trace);
     std::vector<Step> steps = ExplanationBuilder(index, detected).build();

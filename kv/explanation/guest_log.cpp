@@ -20,6 +20,7 @@ bool may_have_lines(const Record& event) {
     if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
     if (event.kind == sim::Kind::file_error) return is_file_sync(event);
     return is_node(event.node) && event.kind != sim::Kind::send &&
+           !has_kind(event, TraceKind::observed) &&
            event.kind != static_cast<sim::Kind>(TraceKind::configured);
 }
 

@@ -1,6 +1,7 @@
 // Keeps as much of a run as its ingredients need, which costs far less than a whole trace.
 #pragma once
 
+#include "kv/trace_schema.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {
@@ -12,6 +13,8 @@ class EventKeeper final : public sim::Sink {
 
     void on_record(const sim::Record& event, std::string_view text) override {
         if (!is_full()) trace_.records.push_back(event);
+        if (!is_full() && has_kind(event, kv::TraceKind::requested))
+            trace_.add_text(event.seq, text);
         if (next_ != nullptr) next_->on_record(event, text);
     }
     void on_details(sim::Details details) override {
@@ -23,7 +26,8 @@ class EventKeeper final : public sim::Sink {
         if (next_ != nullptr) next_->on_fact(fact);
     }
 
-    // Returns the first events, without texts, facts, and the content of messages.
+    // Returns the first events, without facts and the content of messages. Only requests have
+    // texts.
     const sim::Trace& trace() const { return trace_; }
 
   private:

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::string_view chosen_prefix = "option ";
 constexpr std::string_view default_prefix = "default ";
+constexpr std::string_view operation_prefix = "do ";  // as in its step
 
 struct IngredientRow {
     std::string_view name;
@@ -39,6 +40,8 @@ constexpr auto ingredient_rows = [] {
         {"lost_disk", feature, "a lost disk"},
         {"rotten_file", feature, "a rotten file"},
         {"damaged_message", feature, "a damaged message"},
+        {"crash_after_answer", circumstance, "a crash right after an answer"},
+        {"crash_in_stall", circumstance, "a crash while a thread stalls"},
         {"lost_file_change", circumstance, "a power loss that takes unsynced changes"},
         {"crash_during_save", circumstance, "a crash during a save"},
         {"restart", circumstance, "a restart", "crash_during_save"},
@@ -104,6 +107,7 @@ Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
 IngredientKind kind_of_ingredient(std::string_view name) {
     if (name.starts_with(chosen_prefix)) return IngredientKind::option;
     if (name.starts_with(default_prefix)) return IngredientKind::default_option;
+    if (name.starts_with(operation_prefix)) return IngredientKind::feature;
     const IngredientRow* row = ingredient_row(name);
     return row == nullptr ? IngredientKind::circumstance : row->kind;
 }
@@ -115,6 +119,7 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 
 std::string ingredient_words(std::string_view name) {
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
+    if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
     if (name.starts_with("on ")) return fmt::format("a decision up{}", name);
     return fmt::format("'{}'", name.substr(name.find(' ') + 1));
 }
@@ -123,7 +128,8 @@ std::vector<std::string> telling_words(const Ingredients& ingredients) {
     constexpr std::size_t enough = 3;  // then further circumstances are left out
     std::vector<std::string> words;
     for (const std::string& name : ingredients)
-        if (name.starts_with(chosen_prefix)) words.push_back(ingredient_words(name));
+        if (name.starts_with(chosen_prefix) || name.starts_with(operation_prefix))
+            words.push_back(ingredient_words(name));
     const auto has = [&](std::string_view name) { return ingredients.contains(std::string(name)); };
     for (const IngredientRow& row : ingredient_rows) {
         if (row.name == first_untold) break;

@@ -3,6 +3,7 @@
 #include <map>
 
 #include <utility>
+#include "kv/observe/membership.hpp"
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
 #include "scenarios/cause/ingredients.hpp"
@@ -23,6 +24,7 @@ class IngredientReader {
         for (sim::Seq seq = 1; seq <= last; ++seq) {
             read_world(event(seq));
             read_raft(event(seq));
+            if (traits_.has_own_state) read_moment_of_crash(event(seq));
         }
         if (servers_.size() == 1) note("one_voter");  // its trace needs no `members`
         if (first_.verdict == Verdict::liveness && last > 0 && last >= first_.event)
@@ -41,6 +43,8 @@ class IngredientReader {
         std::uint64_t saving = 0;  // the token of its last write, until that is durable
         std::uint64_t starts = 0;
         bool has_received_snapshot = false;
+        Time answered = Time::never();  // a client, for the last time
+        Time stalled_until{};
         std::map<NodeId, std::uint64_t> newest{};  // of the messages from each sender
     };
 
@@ -50,7 +54,7 @@ class IngredientReader {
     void read_world(const sim::Record& now) {
         using enum sim::Kind;
         if (is_client(now.node) || is_client(now.peer)) return;
-        if (now.kind == deliver) read_message(now);
+        if (now.kind == deliver && !traits_.hides_log) read_message(now);
         if (now.kind == drop) note("lost_message");
         if (now.kind == file_lost) note("lost_file_change");
         if (now.kind == boot && ++servers_[now.node].starts > 1) note("restart");
@@ -66,6 +70,18 @@ class IngredientReader {
         if (fault == "damage") note("damaged_message");
         if (fault == "disk_full" || fault.find("_fails") != std::string_view::npos)
             note("disk_error");
+    }
+
+    void read_moment_of_crash(const sim::Record& now) {
+        if (!is_node(now.node)) return;
+        Server& server = servers_[now.node];
+        if (now.kind == sim::Kind::send && is_client(now.peer)) server.answered = now.time;
+        if (has_kind(now, kv::TraceKind::stalled))
+            server.stalled_until = std::max(server.stalled_until,
+                                            now.time + Duration{static_cast<std::int64_t>(now.a)});
+        if (now.kind != sim::Kind::crash) return;
+        if (server.answered == now.time) note("crash_after_answer");
+        if (std::exchange(server.stalled_until, {}) > now.time) note("crash_in_stall");
     }
 
     void read_message(const sim::Record& delivery) {
@@ -88,7 +104,7 @@ class IngredientReader {
         if (kind == recovered || kind == term_changed) servers_[now.node].term = now.term;
         if (kind == role_changed) read_role(now);
         if (kind == configured || kind == members) read_members(now);
-        if (kind == requested) read_request(kv::RequestKind{now.label});
+        if (kind == requested) read_request(now);
         if (kind == persisting) servers_[now.node].saving = now.b;
         if (kind == persisted && now.b >= servers_[now.node].saving) servers_[now.node].saving = 0;
         if (kind == snapshot_taken) note("snapshot");
@@ -106,7 +122,11 @@ class IngredientReader {
         last_term_led_ = std::max(last_term_led_, change.term);
     }
 
-    void read_request(kv::RequestKind kind) {
+    void read_request(const sim::Record& request) {
+        const kv::RequestKind kind{request.label};
+        const std::string_view step = trace_.text_of(request.seq);  // "do compact on n1"
+        if (kind == kv::RequestKind::operation && !step.empty())
+            note(step.substr(0, step.rfind(" on ")));
         if (kind == kv::RequestKind::transfer)
             note("transfer");
         else if (kind < kv::RequestKind::snapshot)
@@ -126,9 +146,11 @@ class IngredientReader {
         const Server& server = servers_[blamed];
         if (server.starts > 1) note("by_restarted");
         if (server.has_received_snapshot) note("by_receiver_of_snapshot");
-        if (first_.name == "storage") return;  // a store knows nothing of roles and messages
+        // A store and a state machine know nothing of roles and messages.
+        if (first_.name == "storage" || first_.name == "agreed_observations") return;
         note(server.role == raft::Role::leader ? "by_leader" : "by_other");
         note(server.term < last_term_led_ ? "in_old_term" : "in_latest_term");
+        if (traits_.hides_log) return;
         for (sim::Seq seq = first_.event; seq != 0; seq = event(seq).cause) {
             const sim::Record& cause = event(seq);
             if (cause.kind == sim::Kind::timer_fired) return note("on timeout");
@@ -155,13 +177,15 @@ class IngredientReader {
             has_elections |= kind == request_vote || kind == pre_vote;
             has_snapshots |= kind == install_snapshot;
         }
-        note(has_elections ? "stuck_with_elections" : "stuck_without_elections");
         note(has_new_terms ? "stuck_in_rising_terms" : "stuck_in_one_term");
+        if (traits_.hides_log) return;  // its messages have no kinds
+        note(has_elections ? "stuck_with_elections" : "stuck_without_elections");
         note(has_snapshots ? "stuck_with_snapshots" : "stuck_without_snapshots");
     }
 
     const sim::Trace& trace_;
     const Finding& first_;
+    raft::Traits traits_ = kv::traits_in(trace_);
     std::map<NodeId, Server> servers_;
     std::uint64_t last_term_led_ = 0;
     std::set<std::string_view> seen_;

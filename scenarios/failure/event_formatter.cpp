@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "kv/explanation/files/file_words.hpp"
+#include "kv/explanation/own_state_story.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
@@ -84,6 +85,9 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
 
 const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
     const EventPhrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
+    if (phrase != nullptr && traits_.hides_log)
+        if (const auto* variant = phrase_for(fmt::format("hidden {}", phrase->kind)))
+            return variant;
     if (phrase != nullptr && (phrase->kind == "crash" || phrase->kind.starts_with("file_"))) {
         const std::string_view label = word_in(names_.of(record.kind).label.words, record.label);
         if (const auto* variant = phrase_for(fmt::format("{} {}", phrase->kind, label)))
@@ -95,6 +99,9 @@ const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
 }
 
 Importance EventFormatter::importance(const Record& record) const {
+    const bool is_between_servers = record.msg != 0 && record.op == OperationId{};
+    if (traits_.hides_log && (is_between_servers || record.kind == sim::Kind::file_call))
+        return Importance::minor;
     const EventPhrase* const phrase = phrase_of(record);
     return phrase == nullptr ? Importance::standard : phrase->importance;
 }
@@ -115,7 +122,7 @@ std::string EventFormatter::describe(const Record& record) const {
 std::vector<std::string> EventFormatter::remarks(const Record& record) const {
     const EventPhrase* const phrase = phrase_of(record);
     if (trace_.raft.empty() || !is_node(record.node) || phrase == nullptr ||
-        phrase->words.find("{text}") != std::string_view::npos)
+        phrase->kind == "observed" || phrase->words.find("{text}") != std::string_view::npos)
         return {};
     if (record.kind == sim::Kind::send && is_unknown_message(record)) return {};
     std::vector<std::string> lines;
@@ -125,7 +132,7 @@ std::vector<std::string> EventFormatter::remarks(const Record& record) const {
 }
 
 bool EventFormatter::is_unknown_message(const Record& record) const {
-    return value("label", record).text == "other";
+    return word_in(names_.of(record.kind).label.words, record.label) == "other";
 }
 
 std::string EventFormatter::describe_at_node(const Record& record) const {
@@ -161,6 +168,11 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
         return {name_of(record.peer), record.peer == nobody || record.peer == record.node};
     if (placeholder == "label") {
         Value label = number(names.label.words, record.label);
+        if (traits_.hides_log && record.msg != 0 && label.text == "other") label.text = "a message";
+        // A guest's own state machine may say so long before the client's timeout.
+        if (traits_.has_own_state && has_kind(record, kv::TraceKind::result) &&
+            label.text == "timeout")
+            label.text = "unknown";
         if (wording_ == Wording::sentences)
             std::replace(label.text.begin(), label.text.end(), '_', ' ');
         return label;
@@ -200,6 +212,9 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
         text.erase(0, text.find_first_not_of(":, "));
         return {text, text.empty()};
     }
+    if (placeholder == "observation")
+        return {printable(kv::observation_phrase(record.a, trace_.text_of(record.seq),
+                                                 trace_.details_of(record.seq)))};
     if (placeholder == "held")
         return operation({.op = context_.operation_in(record.a, record.term)}, Naming::words_only);
     if (placeholder == "removed") return subject("{entry}[ with {held}]", record);

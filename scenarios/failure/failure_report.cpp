@@ -7,6 +7,7 @@
 #include <cctype>
 
 #include "kv/explanation/files/file_story.hpp"
+#include "kv/observe/membership.hpp"
 #include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/files.hpp"
@@ -27,6 +28,7 @@ constexpr std::size_t largest_scenario = 6'000;  // in bytes
 constexpr std::size_t largest_block = 3'000;
 constexpr std::size_t words_of_a_report = 550;
 constexpr std::size_t fewest_words_of_a_story = 150;
+constexpr std::size_t words_of_a_lone_story = 350;  // without a decision, logs, and a diagram
 
 // Names such as "n1" keep their case.
 std::string capitalized(std::string text) {
@@ -67,15 +69,15 @@ class ReportText {
         const std::string top = title() + harm() + stop() + files() +
                                 section("The wrong decision", decision_paragraph(run_)) + rule() +
                                 section("The scenario", scenario()) + logs();
-        std::string diagram = is_of_store() ? "" : report_diagram(run_);
+        std::string diagram = is_of_store() || is_beyond_raft(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
                                 section("To repeat it", commands()) + origin();
         const std::size_t used =
             std::min(word_count(top + end), words_of_a_report - fewest_words_of_a_story);
-        return top +
-               section("How it happens", story_list(run_, leading_, words_of_a_report - used)) +
-               end;
+        const std::size_t room =
+            is_beyond_raft(run_) ? words_of_a_lone_story : words_of_a_report - used;
+        return top + section("How it happens", story_list(run_, leading_, room)) + own_logs() + end;
     }
 
   private:
@@ -178,8 +180,29 @@ class ReportText {
         return (note.empty() ? "" : note + "\n\n") + fenced("text", scenario_, largest_scenario);
     }
 
+    // A finding that names no server, such as a stall, may be the fault of any.
+    std::string own_logs() const {
+        constexpr std::size_t most_servers = 2;
+        if (!is_beyond_raft(run_)) return {};
+        std::vector<NodeId> servers = worst().servers;
+        if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
+            servers = {run_.calls.back().node};
+        if (servers.empty())
+            for (const CallPart& part : run_.calls) servers.push_back(part.node);
+        std::string text;
+        NodeSet quoted;
+        for (const NodeId server : servers) {
+            if (quoted.contains(server) || quoted.size() == most_servers) continue;
+            quoted.insert(server);
+            if (const std::string lines = log_excerpt(run_, server, worst().at); !lines.empty())
+                text += section("What " + name_of(server) + " logged",
+                                fenced("text", lines, 2 * lines.size()));
+        }
+        return text;
+    }
+
     std::string logs() const {
-        if (is_of_store()) return {};
+        if (is_of_store() || is_beyond_raft(run_)) return {};
         const sim::Seq end = run_.trace.records.size();
         const Finding* const broken = finding_of_decision();
         const auto& entries =
@@ -232,6 +255,14 @@ class ReportText {
 };
 
 }  // namespace
+
+bool is_beyond_raft(const RecordedRun& run) {
+    const raft::Traits traits = kv::traits_in(run.trace);
+    const auto check = raft::check_named(run.result.findings.front().name);
+    return traits.hides_log || check == raft::Check::agreed_observations ||
+           (traits.has_own_state && check == raft::Check::linearizability &&
+            !run.explanation.is_decision);
+}
 
 std::string failure_report(const RecordedRun& run, const ReportContext& context) {
     return ReportText(run, context).text();

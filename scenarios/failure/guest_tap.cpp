@@ -191,8 +191,17 @@ void tap_files(ww_harness& harness) {
     harness.loaded = pass_on<&ww_harness::loaded>;
     harness.unobservable = pass_on<&ww_harness::unobservable>;
     harness.warn = pass_on<&ww_harness::warn>;
-    harness.answer = pass_on<&ww_harness::answer>;
-    harness.observe = pass_on<&ww_harness::observe>;
+}
+
+void tap_own_state(ww_harness& harness) {
+    harness.answer = [](ww_harness* h, const ww_answer* given) {
+        h = tell_action(h, PartKind::change, own_answer_words(raft::guest::complete(*given)));
+        h->answer(h, given);
+    };
+    harness.observe = [](ww_harness* h, const ww_observation* seen) {
+        h = tell_action(h, PartKind::change, observation_words(raft::guest::complete(*seen)));
+        h->observe(h, seen);
+    };
 }
 
 void* tapped_start(ww_harness* harness, const ww_start* from) {
@@ -205,6 +214,7 @@ void* tapped_start(ww_harness* harness, const ww_start* from) {
         server.paths[each.number] = each.path;
     tap_actions(server);
     tap_files(server);
+    tap_own_state(server);
     current_tap->tap.tell(PartKind::call, server.id, start_words(*from));
     server.real_server = current_tap->real.start(&server, from);
     return server.real_server == nullptr ? nullptr : &server;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <span>
 
 #include "kv/command.hpp"
@@ -116,6 +117,17 @@ std::string change_words(const ww_bytes& data) {
     return text;
 }
 
+std::string field_text(const ww_bytes& field) {
+    return std::string(as_text(raft::guest::view_of(field)));
+}
+
+// The bits of the kinds are in the order of kv::OperationKind.
+std::string own_request_words(const ww_request& request) {
+    return kv::words_of(kv::Request{static_cast<kv::OperationKind>(std::countr_zero(request.kind)),
+                                    false, field_text(request.value), field_text(request.key),
+                                    field_text(request.expected)});
+}
+
 }  // namespace
 
 std::string command_words(const ww_bytes& command) {
@@ -157,6 +169,12 @@ std::string event_words(const ww_event& event) {
             return "is asked to shut down";
         case WW_PROPOSE:
             return fmt::format("request {}: propose {}", event.id, command_words(event.data));
+        case WW_REQUEST:
+            return fmt::format("request {}: {}", event.id, own_request_words(*event.request));
+        case WW_OPERATION:
+            return fmt::format("is asked for the operation '{}'", field_text(event.data));
+        case WW_PEER_ENDED:
+            return fmt::format("learns that incarnation {} of n{} has ended", event.id, event.peer);
         case WW_READ:
             return fmt::format("request {}: read", event.id);
         case WW_CHANGE_MEMBERS: {
@@ -172,6 +190,7 @@ std::string event_words(const ww_event& event) {
         case WW_TRANSFER_LEADERSHIP:
             return fmt::format("is asked to transfer its leadership to n{}", event.peer);
         default:
+            if (event.data.size == 0) return "is asked to take a snapshot";
             return fmt::format("gets the state for a snapshot up to entry {}", event.id);
     }
 }
@@ -228,6 +247,23 @@ std::string store_words(const char* action, const ww_save& save) {
     return action + (save.id == 0 ? "" : fmt::format(" {}", save.id)) +
            (save.term == 0 ? "" : ", " + term_and_vote(save.term, save.voted_for)) +
            stored_words(save);
+}
+
+std::string own_answer_words(const ww_answer& answer) {
+    const char* outcome = answer.outcome == WW_NO_MATCH ? "no match" : "unknown";
+    std::string text = fmt::format("answer request {}: {}", answer.id,
+                                   answer.outcome == WW_DONE ? "done" : outcome);
+    if (answer.index != 0) text += fmt::format(", entry {}", answer.index);
+    return answer.value.size == 0 ? text
+                                  : text + ", value " + kv::word_of(field_text(answer.value));
+}
+
+std::string observation_words(const ww_observation& seen) {
+    std::string text =
+        fmt::format("observe {}position {} of '{}'", seen.is_progress != 0 ? "progress up to " : "",
+                    seen.position, seen.sequence == nullptr ? "" : seen.sequence);
+    if (seen.subscriber != 0) text += fmt::format(", for subscriber {}", seen.subscriber);
+    return seen.data.size == 0 ? text : text + ": " + field_text(seen.data);
 }
 
 std::string crash_words(const ww_crash& crash) {

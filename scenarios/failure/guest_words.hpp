@@ -22,6 +22,10 @@ std::string store_words(const char* action, const ww_save& save);
 // start, unless that is empty, and `failed_call_ending`.
 std::string file_words(const ww_file_change& change, std::string_view found_as);
 inline constexpr std::string_view failed_call_ending = ", which fails";
+// Returns "answer request 4: done, value 1".
+std::string own_answer_words(const ww_answer& answer);
+// Returns "observe position 3 of 'revision': put x 1".
+std::string observation_words(const ww_observation& seen);
 // Returns "crash: panic: the log has a gap".
 std::string crash_words(const ww_crash& crash);
 // `first_members` are those of ww_start.

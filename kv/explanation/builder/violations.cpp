@@ -183,7 +183,9 @@ void ExplanationBuilder::add_configurations(Seq event) {
     const NodeId server = trace_.event(event).node;
     if (add_last(TraceKind::configured, server, event) == event)
         add_last(TraceKind::configured, server, event - 1);
-    add_last(TraceKind::members, nobody, event);
+    // The event that declares a guest's own state says nothing else.
+    const Seq members = trace_.previous(nobody, event, of_kind(TraceKind::members));
+    if (!trace_.details(members).find(TraceDetail::own_state)) add_event(essential, members);
 }
 
 // Adds the earlier events that prove the violation. Which ones, depends on the kind of its event

@@ -183,7 +183,8 @@ std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& clai
     const bool is_said = step.text.starts_with(claim.text);
     if (has_kind(record, TraceKind::invoke))
         return fmt::format("{} began to send it to the servers.", name_of(record.node));
-    if (has_kind(record, TraceKind::requested) && is_said)
+    if (has_kind(record, TraceKind::requested) && is_said &&
+        RequestKind{record.label} != RequestKind::operation)
         return "The administrator began to ask the leader for it.";
     if (record.kind != Kind::fault_on) return sentence(claim);
     return fmt::format("{}{}.", meaning_of(sim::row_of(record)),

@@ -77,6 +77,7 @@ constexpr std::array phrases = {
     EventPhrase{"leased", Importance::standard, "{node} [has a lease {until}|gives up its lease]"},
     EventPhrase{"overloaded", Importance::standard, "{node} is overloaded and refuses a command"},
     EventPhrase{"stall", Importance::standard, "{node} stalls a thread for {a}us"},
+    EventPhrase{"observed", Importance::standard, "{node} observes {observation}"},
     EventPhrase{"replaced", Importance::milestone, "{node} returns with another disk"},
     EventPhrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}",
                 "{node} learns that {peer}'s log matches up to entry {a}"},
@@ -110,8 +111,15 @@ constexpr std::array skips = {
     EventPhrase{"expired", Importance::standard, "{node} skips {entry}: its session has expired"},
 };
 
-// Take the place of the phrase of their kind, for one label.
+// Take the place of the phrase of their kind, for one label, or for a hidden log.
 constexpr std::array label_phrases = {
+    EventPhrase{"hidden recovered", Importance::minor, "{node} begins to recover"},
+    EventPhrase{"hidden vote_received", Importance::minor, "{node} stands in term {term}"},
+    EventPhrase{"hidden commit", Importance::minor, "{node} reports the commit index {a}"},
+    EventPhrase{"hidden apply", Importance::minor, "{node} reports the applied index {a}"},
+    EventPhrase{"hidden configured", Importance::minor, "{node} reports the members {text}"},
+    EventPhrase{"hidden members", Importance::milestone, "members: {text}"},
+    EventPhrase{"hidden unreported", Importance::minor, "{node} does not report: {label}"},
     EventPhrase{"crash killed", Importance::milestone, "{node} goes down without a power loss"},
     EventPhrase{"crash stopped", Importance::milestone, "{node} has shut down"},
     EventPhrase{"file_call create", Importance::standard, "{node} creates {text}"},

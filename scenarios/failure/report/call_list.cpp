@@ -6,9 +6,11 @@
 #include <set>
 #include <tuple>
 
+#include "kv/observe/membership.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/failure/failure_report.hpp"
+#include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
 #include "sim/base/printable.hpp"
@@ -41,6 +43,14 @@ bool is_own_action(const sim::Record& event) {
     using enum kv::TraceKind;
     if (event.kind < sim::Kind::first_program_kind) return event.kind == sim::Kind::send;
     return !has_kind(event, vote_sent) && !has_kind(event, ack_sent);
+}
+
+// A whole server does these hundreds of times in a second.
+bool is_routine(const CallPart& part) {
+    if (part.kind == CallPart::Kind::remark || part.text.ends_with(failed_call_ending))
+        return false;
+    return part.text.starts_with("send to ") || part.text.starts_with("write ") ||
+           part.text.starts_with("fsync ") || part.text.starts_with("fdatasync ");
 }
 
 // A call with its actions, or an event between calls.
@@ -137,6 +147,7 @@ class CallList {
                                           line_of(text))});
         }
         if (!latest_.contains(part.node)) return;
+        if (hides_log_ && is_routine(part)) return;
         CallItem& item = items_[latest_[part.node]];
         if (part.kind == CallPart::Kind::remark) {
             item.actions.push_back("log: " +
@@ -145,7 +156,8 @@ class CallList {
         } else if (part.kind != CallPart::Kind::call) {
             item.actions.push_back(line_of(text));
         }
-        if (!part.words.empty()) item.actions.push_back("  \"" + line_of(part.words) + "\"");
+        if (!part.words.empty() && !hides_log_)
+            item.actions.push_back("  \"" + line_of(part.words) + "\"");
         item.meaning += text;
         item.changes |= part.kind == CallPart::Kind::change;
     }
@@ -156,7 +168,10 @@ class CallList {
         for (CallItem& item : items_) {
             if (item.call == 0) continue;
             if (item.changes) seen[item.node].clear();
-            const bool is_idle = item.actions.empty() && (item.meaning == "tick" || is_sync(item));
+            const bool is_idle =
+                item.actions.empty() && (item.meaning == "tick" || is_sync(item) ||
+                                         (hides_log_ && (item.meaning.starts_with("receives ") ||
+                                                         item.meaning.ends_with(" has finished"))));
             if (is_idle || !seen[item.node].insert(item.meaning).second)
                 item.rank = CallItem::Rank::repeated;
         }
@@ -237,6 +252,7 @@ class CallList {
     const RecordedRun& run_;
     EventFormatter formatter_;
     const bool actions_are_events_ = !tells_actions(run_);
+    const bool hides_log_ = kv::traits_in(run_.trace).hides_log;
     std::vector<CallItem> items_;
     std::map<NodeId, std::size_t> latest_;  // the item of each server's latest call
     std::size_t cause_ = 0;                 // its item; after the last one if there is none
@@ -254,7 +270,10 @@ std::string call_list(const RecordedRun& run) {
     std::string text = fmt::format(
         "A line with a server is a call to its Raft, and the indented lines say what that did.\n"
         "Lines with `--` happen outside of the Raft.\n"
-        "An `elect` step makes a server's timer expire, and drops its rivals' messages.\n{}\n\n{}",
+        "{}\n{}\n\n{}",
+        kv::traits_in(run.trace).hides_log
+            ? "Segments, writes, and syncs are left out. `whitewater show --all` has them."
+            : "An `elect` step makes a server's timer expire, and drops its rivals' messages.",
         legend, CallList(run).text(mark));
     if (!run.result.stacks.empty())
         text += "\nThreads that were waiting at the end:\n" + printable_lines(run.result.stacks);

@@ -36,6 +36,13 @@ std::string report_diagram(const RecordedRun& run);
 // Returns a few lines from the stack of a crash, or of the threads that look stuck.
 std::string stack_excerpt(const RecordedRun& run);
 
+// Returns a few lines that the server logged up to that time: the last ones, those before its last
+// crash, those with the position of a cited observation, those about a recovery, and warnings.
+std::string log_excerpt(const RecordedRun& run, NodeId server, Time until);
+
+// Returns true if Raft's logs and messages are hidden, or say nothing about the failure.
+bool is_beyond_raft(const RecordedRun& run);
+
 // Returns the last call and its actions, as in the list of all calls.
 std::string last_call_text(const RecordedRun& run);
 

@@ -87,6 +87,16 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
     return is_implied ? StoryRank::other : StoryRank::milestone;
 }
 
+// The evidence of a finding comes first, and the routine of clients and threads last.
+StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
+    for (const kv::Sentence& each : run.explanation.sentences)
+        if (!each.check.empty() && std::count(each.events.begin(), each.events.end(), seq) > 0)
+            return StoryRank::harm;
+    const sim::Record& event = run.trace.records[seq - 1];
+    return is_client(event.node) || has_kind(event, kv::TraceKind::stalled) ? StoryRank::other
+                                                                            : StoryRank::milestone;
+}
+
 }  // namespace
 
 std::string without_line_numbers(std::string text) {
@@ -145,9 +155,10 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
                  words.ends_with(" began to ask the leader for it."))
             continue;  // the scenario says as much
         if (words.empty()) continue;
-        order.emplace_back(
-            &sentence == cause ? StoryRank::cause : story_rank(sentence, run.trace, above),
-            std::max(event, center) - std::min(event, center), lines.size());
+        const StoryRank rank = is_beyond_raft(run) ? rank_beyond_raft(event, run)
+                                                   : story_rank(sentence, run.trace, above);
+        order.emplace_back(&sentence == cause ? StoryRank::cause : rank,
+                           std::max(event, center) - std::min(event, center), lines.size());
         lines.push_back(
             fmt::format("- {}: {}\n", to_text(run.trace.records[event - 1].time), words));
     }
@@ -162,7 +173,10 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
             ++left_out;
         }
     }
-    if (left_out > 0)
+    if (is_beyond_raft(run) && !lines.empty())
+        lines.emplace_back(
+            "\nThese are the nearest events. `whitewater show` has all faults and operations.\n");
+    else if (left_out > 0)
         lines.push_back(fmt::format("\nThis leaves out {} of {} steps.\n", left_out, lines.size()));
     return fmt::format("{}", fmt::join(lines, ""));
 }

@@ -12,6 +12,7 @@
 #include <tuple>
 #include <utility>
 
+#include "kv/observe/membership.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -56,6 +57,9 @@ class RepeatedMessages {
     bool has_new_text(const Record& record) {
         const std::string_view text = trace_.text_of(record.seq);
         if (text.empty() || trace_.raft.empty()) return false;
+        // A whole server has many ports and paths. All other texts are its own log.
+        if (hides_log_)
+            return record.kind != sim::Kind::send && record.kind != sim::Kind::file_call;
         return std::exchange(texts_[{record.kind, record.node, record.peer}], text) != text;
     }
     bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
@@ -64,6 +68,7 @@ class RepeatedMessages {
     using Message =
         std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>;
     const Trace& trace_;
+    bool hides_log_ = kv::traits_in(trace_).hides_log;
     std::map<Message, std::set<std::optional<std::uint64_t>>> seen_;
     std::set<std::uint64_t> new_messages_;
     std::map<std::tuple<sim::Kind, NodeId, NodeId>, std::string_view> texts_;

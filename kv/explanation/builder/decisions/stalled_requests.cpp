@@ -57,6 +57,11 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
             " It appended it as entry {0.index} and applied that, but never returned the "
             "result. A correct leader answers when it has applied the entry (Figure 3.1).",
             {run.cite(proposed), run.cite(applied), unserved});
+    } else if (traits_in(run.trace()).has_own_state) {
+        said.add(
+            " It still heard from a majority ({0.servers}), but returned no result in the next "
+            "{1.span}.",
+            {run.majority(acks, arrival, confirmed), unserved});
     } else if (access == Access::write) {
         said.add(
             " It never appended the write to its log in the next {0.span}. A correct leader "

@@ -1,0 +1,239 @@
+// Takes the events that a finding cites, and adds a few of each topic.
+#include "kv/explanation/own_state_story.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "kv/explanation/builder/parts.hpp"
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/files/file_words.hpp"
+
+namespace whitewater::kv {
+
+namespace {
+
+class OwnStateStory {
+  public:
+    explicit OwnStateStory(const TraceIndex& trace) : trace_(trace) {}
+
+    // The events of `failure` are its evidence. It ends the story.
+    Explanation leading_to(Sentence failure) {
+        const std::set<Seq> evidence(failure.events.begin(), failure.events.end());
+        for (const Seq seq : evidence)
+            involved_ = involved_ | NodeSet::of(trace_.event(seq).node, trace_.event(seq).peer);
+        Explanation story{{}, {}, failure.events.front()};
+        for (const Seq seq : with_context(evidence)) {
+            if (std::string text = words(trace_.event(seq)); !text.empty())
+                story.sentences.push_back({std::move(text), {seq}});
+            if (seq == story.cause) story.sentences.push_back(failure);
+        }
+        return story;
+    }
+
+  private:
+    enum class Topic : std::uint8_t { life, fault, request, election, snapshot, stall, write };
+
+    // Of each topic, it adds the last events before the first evidence, and the first and last ones
+    // after it. Crashes of other servers must not crowd out those of the servers in question.
+    std::set<Seq> with_context(std::set<Seq> told) const {
+        const Seq first = *told.begin();
+        std::map<std::pair<Topic, bool>, std::vector<Seq>> topics;
+        for (Seq seq = 1; seq < *told.rbegin(); ++seq)
+            if (const auto topic = topic_of(trace_.event(seq)))
+                topics[{*topic, *topic != Topic::write && is_involved(seq)}].push_back(seq);
+        for (const auto& [topic, all] : topics) {
+            const std::ptrdiff_t few =
+                topic.first < Topic::request || topic == std::pair(Topic::request, true) ? 4 : 2;
+            const auto middle = std::lower_bound(all.begin(), all.end(), first);
+            const std::ptrdiff_t after = std::min(few, all.end() - middle);
+            told.insert(middle - std::min(few, middle - all.begin()), middle + after);
+            told.insert(all.end() - after, all.end());
+        }
+        return told;
+    }
+
+    bool is_involved(Seq seq) const {
+        const NodeSet own =
+            NodeSet::of(trace_.event(seq).node) | trace_.details(seq).nodes(sim::DetailKey::nodes);
+        return !(own & involved_ & trace_.servers()).is_empty();
+    }
+
+    std::optional<Topic> topic_of(const Record& event) const {
+        using enum TraceKind;
+        if (of_kind(Kind::crash, Kind::pause, Kind::resume)(event) ||
+            (event.kind == Kind::boot && event.a > 1))
+            return Topic::life;
+        if (of_kind(Kind::fault_on, Kind::fault_off)(event) && !has_own_event(event))
+            return Topic::fault;
+        if (event.kind == Kind::file_error || step_kind(event) == StepKind::closing)
+            return Topic::fault;
+        if (has_kind(event, requested)) return Topic::request;
+        if (trace_.is_election(event.seq)) return Topic::election;
+        if (has_kind(event, result) && !trace_.request(event.op).starts_with("get "))
+            return Topic::write;
+        if (!involved_.contains(event.node)) return std::nullopt;
+        if (has_kind(event, snapshot_loaded)) return Topic::snapshot;
+        return has_kind(event, stalled) ? std::optional(Topic::stall) : std::nullopt;
+    }
+
+    // A crash, a pause, and the end of a fault have one. `elect` has the election.
+    bool has_own_event(const Record& fault) const {
+        const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& each) {
+            return each.kind == Kind::fault_on && each.a == fault.a;
+        });
+        return begin == 0 || trace_.begins<Crash, Pause>(begin) ||
+               sim::row_of(trace_.event(begin)).course == FaultRow::Course::repairs ||
+               trace_.is(trace_.event(begin).cause, StepKind::elect);
+    }
+
+    // Returns an empty string for an event that tells a reader nothing.
+    std::string words(const Record& event) const {
+        const std::string node = name_of(event.node);
+        const std::string_view text = trace_.text(event.seq);
+        if (has_kind(event, TraceKind::observed))
+            return fmt::format("{} observed {}.", node,
+                               observation_phrase(event.a, text, trace_.details(event.seq)));
+        if (!topic_of(event) && !of_kind(TraceKind::invoke, TraceKind::result)(event)) return {};
+        if (trace_.is_election(event.seq))
+            return node + " became leader" +
+                   (event.term == 0 ? "." : fmt::format(" of term {}.", event.term));
+        if (event.kind == Kind::boot) return node + " restarted.";
+        if (event.kind == Kind::file_error)
+            return fmt::format("{}'s {} '{}' failed.", node, file_call_noun(event),
+                               is_file_sync(event) ? trace_.text(event.cause) : text);
+        if (has_kind(event, TraceKind::stalled))
+            return fmt::format("A thread of {} stalled for {}{}.", node,
+                               span_text(Duration{static_cast<std::int64_t>(event.a)}),
+                               place_of(event.seq));
+        if (has_kind(event, TraceKind::result) && ResultWord{event.label} == ResultWord::timeout)
+            return fmt::format("{} never learned the outcome of \"{}\".", node,
+                               shortened(trace_.request(event.op)));
+        const std::string plain = words_of(Claim{trace_.claim_about(event.seq)});
+        if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
+            return plain + " The servers promised that it never happened.";
+        return event.kind == Kind::crash ? plain + moment_of(event) + losses_of(event) : plain;
+    }
+
+    std::string place_of(Seq stall) const {
+        const std::string_view text = trace_.text(stall);
+        return text.empty() ? "" : fmt::format(" in {}", text.substr(0, text.find('\n')));
+    }
+
+    // Of several stalls, it names the one that would have ended first, as `during stall` does.
+    std::string moment_of(const Record& crash) const {
+        std::map<std::uint64_t, Seq> stalls;  // by the time that was left
+        for (Seq seq = crash.seq - 1; seq > 0; --seq) {
+            const Record& each = trace_.event(seq);
+            if (each.node != crash.node) continue;
+            if (each.kind == Kind::boot) break;
+            const auto age = static_cast<std::uint64_t>((crash.time - each.time).us);
+            if (age == 0 && each.kind == Kind::send && is_client(each.peer))
+                return fmt::format(" It had just answered {}'s \"{}\".", name_of(each.peer),
+                                   shortened(trace_.request(each.op)));
+            if (has_kind(each, TraceKind::stalled) && age < each.a) stalls[each.a - age] = seq;
+        }
+        return stalls.empty() ? ""
+                              : " A thread was stalled" + place_of(stalls.begin()->second) + ".";
+    }
+
+    std::string losses_of(const Record& crash) const {
+        constexpr std::size_t most = 3;
+        std::set<std::string> paths;
+        for (Seq seq = crash.seq + 1;
+             seq <= trace_.last() && trace_.event(seq).kind == Kind::file_lost; ++seq)
+            if (FileChange::Kind{trace_.event(seq).label} == FileChange::Kind::write &&
+                paths.size() < most)
+                paths.insert(fmt::format("'{}'", trace_.text(seq)));
+        return paths.empty()
+                   ? ""
+                   : " The power loss hit writes to " + joined({paths.begin(), paths.end()}) + ".";
+    }
+
+    const TraceIndex& trace_;
+    NodeSet involved_;
+};
+
+// Adds where the position that a subscriber lacks was seen, if anywhere.
+Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& found) {
+    Sentence failure{found.sentence, {found.event}, {}, {}, found.property};
+    for (const Seq seq : found.events)
+        if (seq != 0 && seq != found.event) failure.events.push_back(seq);
+    if (!trace.is(found.event, TraceKind::observed) || found.id.ends_with(".differs"))
+        return failure;
+    const auto sequence = [&](Seq seq) {
+        return trace.text(seq).substr(0, trace.text(seq).find(' '));
+    };
+    const std::uint64_t due =
+        failure.events.size() > 1
+            ? trace.event(failure.events[1]).a + 1
+            : trace.details(found.event).find(TraceDetail::from_position).value_or(0);
+    for (Seq seq = 1; seq < found.event; ++seq) {
+        if (!trace.is(seq, TraceKind::observed) || trace.event(seq).a != due ||
+            sequence(seq) != sequence(found.event))
+            continue;
+        failure.events.push_back(seq);
+        break;
+    }
+    return failure;
+}
+
+Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violation& found) {
+    Sentence failure{words_of(Claim{ContradictionClaim{0, found.core, {}, found.sentence}}),
+                     {},
+                     {},
+                     {},
+                     std::string(name_of(raft::Check::linearizability))};
+    constexpr std::size_t most_events = 10;
+    for (const OperationId op : found.core)
+        if (const Call* call = trace.call(op);
+            call != nullptr && call->result != 0 && failure.events.size() < most_events)
+            failure.events.insert(failure.events.end(), {call->result, call->invoke});
+    if (failure.events.empty()) failure.events = {trace.last()};
+    return failure;
+}
+
+}  // namespace
+
+bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& detected) {
+    const raft::Traits traits = traits_in(trace);
+    if (traits.hides_log) return true;
+    if (const raft::Violation* grave = first_grave(detected.findings))
+        return raft::check_named(grave->property) == raft::Check::agreed_observations;
+    return traits.has_own_state &&
+           (detected.contradiction() != nullptr ||
+            (!trace.findings.empty() && trace.findings.front().verdict == "expectation"));
+}
+
+Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected) {
+    std::vector<Sentence> failures;
+    if (const raft::Violation* grave = first_grave(detected.findings))
+        failures.push_back(failure_sentence(trace, *grave));
+    if (detected.contradiction() != nullptr)
+        failures.push_back(failure_sentence(trace, *detected.contradiction()));
+    if (failures.empty() && trace.finding() != nullptr && trace.last() != 0)
+        failures.push_back(
+            {words_of(Claim{VerdictClaim{trace.last(), trace.verdict()}}), {trace.last()}});
+    if (failures.empty()) return {};
+    Explanation story = OwnStateStory(trace).leading_to(failures.front());
+    if (failures.size() > 1) story.sentences.push_back(failures.back());
+    std::stable_sort(story.sentences.begin(), story.sentences.end(),
+                     [](const auto& a, const auto& b) { return a.events[0] < b.events[0]; });
+    return story;
+}
+
+std::string observation_phrase(std::uint64_t position, std::string_view text,
+                               sim::Details details) {
+    const std::size_t space = text.find(' ');
+    std::string words = details.find(TraceDetail::progress)
+                            ? "progress up to"
+                            : fmt::format("\"{}\" at", text.substr(space + 1));
+    words += fmt::format(" position {} of '{}'", position, text.substr(0, space));
+    if (const auto subscriber = details.find(TraceDetail::subscriber))
+        words += fmt::format(", for subscriber {}", *subscriber);
+    return words;
+}
+
+}  // namespace whitewater::kv

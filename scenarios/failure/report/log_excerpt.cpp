@@ -1,0 +1,80 @@
+// Quotes the lines of a whole server's own log that are most likely to matter.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns true if the text has the word in any case, but not as a part of "13" or "3.5".
+bool mentions(std::string text, const std::string& word) {
+    for (char& c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        c = std::isalnum(byte) != 0 || c == '.' || c == '-' ? static_cast<char>(std::tolower(byte))
+                                                            : ' ';
+    }
+    return (" " + text + " ").find(" " + word + " ") != std::string::npos;
+}
+
+// Returns the positions of the observations that show the failure.
+std::vector<std::string> cited_positions(const RecordedRun& run) {
+    std::vector<std::string> positions;
+    for (const kv::Sentence& each : run.explanation.sentences)
+        if (const sim::Record& event = run.trace.records[each.events.front() - 1];
+            has_kind(event, kv::TraceKind::observed))
+            positions.push_back(std::to_string(event.a));
+    return positions;
+}
+
+}  // namespace
+
+std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
+    constexpr std::size_t longest_line = 200;
+    std::vector<const CallPart*> lines;
+    for (const CallPart& part : run.calls)
+        if (part.kind == CallPart::Kind::remark && part.node == server && part.time <= until)
+            lines.push_back(&part);
+    std::set<std::size_t> chosen;
+    std::set<std::string> forms;  // of the chosen lines, since a retry differs only in its numbers
+    const auto choose_last = [&](int count, const auto& fits) {
+        for (std::size_t i = lines.size(); count > 0 && i-- > 0;) {
+            std::string form = lines[i]->text;
+            std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
+            if (fits(*lines[i]) && forms.insert(form).second && chosen.insert(i).second) --count;
+        }
+    };
+    const auto choose_with = [&](int count, const std::vector<std::string>& words) {
+        choose_last(count, [&](const CallPart& line) {
+            return std::any_of(words.begin(), words.end(),
+                               [&](const std::string& word) { return mentions(line.text, word); });
+        });
+    };
+    sim::Seq crash = 0;
+    for (const sim::Record& event : run.trace.records)
+        if (event.kind == sim::Kind::crash && event.node == server && event.time <= until)
+            crash = event.seq;
+    choose_with(4, cited_positions(run));
+    choose_last(3, [](const CallPart&) { return true; });
+    choose_last(3, [&](const CallPart& line) { return line.after < crash; });
+    choose_with(2, {"restore", "restored", "recovered", "snapshot"});
+    choose_with(2, {"warn", "warning", "error", "failed", "fatal", "panic"});
+    std::string text;
+    for (const std::size_t i : chosen) {
+        const std::string& line = lines[i]->text;
+        text += fmt::format(
+            "{}{} {}\n", text.empty() || chosen.contains(i - 1) ? "" : "...\n",
+            full_time(lines[i]->time),
+            cut_to(printable(line.substr(0, line.find_last_not_of('\n') + 1)), longest_line));
+    }
+    return text;
+}
+
+}  // namespace whitewater::scenarios
