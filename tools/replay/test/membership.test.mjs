@@ -1,7 +1,8 @@
-// Tests of what the page says about configurations, transfers, leases, overload, and sessions.
+// Tests of what the page says about configurations, transfers, leases, overload, sessions, and
+// hidden logs.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
@@ -103,4 +104,17 @@ test('Investigate counts in the configuration of the server', async (t) => {
     assert.deepEqual(problems.errors, []);
     await close();
   }
+});
+
+test('the page claims nothing about a hidden log', async () => {
+  const [guest, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `hidden.${end}`));
+  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', guest, 'tests/tools/failure/hidden.c'], { cwd: root });
+  writeFileSync(scenario, 'nodes 2\nliveness off\nc1 put x a via n1 -> ok\ndo tidy on n1\ncrash n2\nrestart n2\nwait 1s\n');
+  execFileSync(whitewater, ['run', scenario, '--raft', guest, '--trace', trace], { stdio: 'pipe' });
+  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+  const said = captionsOf(run).map(({ text, detail }) => `${text} ${detail}`).join('\n');
+  assert.match(said, /asks for “do tidy on n1.*n2 restarts\./s);
+  assert.doesNotMatch(said, /disk has|keeps the members|It won/);
+  const segment = run.kinds.of('send').find((seq) => run.label(seq) === 'other');
+  assert.equal(run.messages.shape(segment).sort, 'heartbeat');
 });

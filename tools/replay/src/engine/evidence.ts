@@ -35,6 +35,7 @@ export interface Vote {
 
 // Returns the votes that a candidate had counted when it became leader at `seq`.
 export function votesFor(run: Run, node: number, term: number, seq: Seq): Vote[] {
+  if (run.hidesLog) return [];
   const { events } = run.trace;
   const counted = run.names.kind('vote_received');
   const entered = run.names.kind('term'); // it counted no votes of this term before this event

@@ -20,7 +20,7 @@ export class Messages {
 
   constructor(
     private readonly events: Events, private readonly names: Names, kinds: Kinds,
-    private readonly details: Details) {
+    private readonly details: Details, private readonly hidesLog: boolean) {
     for (const kind of ['deliver', 'drop'])
       kinds.of(kind).forEach((seq) => {
         const known = this.end[events.msg[seq]];
@@ -86,6 +86,7 @@ export class Messages {
     const { a, b, cause, kind, label, msg } = this.events;
     if (word.includes('snapshot')) return 'snapshot';
     if (word === 'request' || word === 'reply') return 'client';
+    if (this.hidesLog) return 'heartbeat'; // a segment gets the quietest shape
     if (word.startsWith('read_index')) return 'client'; // on a client's behalf
     if (word === 'append_entries') {
       const previous = this.details.number(send, 'prev_index');

@@ -45,13 +45,17 @@ export class Run {
   readonly clients = this.addresses(isClient);
   readonly kinds = new Kinds(this.trace.events, this.names);
   readonly details = new Details(this.trace, this.names);
+  // We can't see into such a state machine. A hidden log also hides votes and kinds of messages.
+  readonly hasOwnState = this.hasTrait('own_state');
+  readonly hidesLog = this.hasTrait('hidden_log');
   readonly fields = new Fields(this.trace.facts);
   readonly snapshots = new Snapshots(this.trace.events, this.kinds);
   readonly logs = new Logs(this.trace.events, this.names, this.kinds);
   private readonly crashedLogs = new CrashedLogs(this.trace.events, this.names, this.kinds);
   private readonly pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
   readonly operations = new Operations(this.trace, this.names, this.kinds);
-  readonly messages = new Messages(this.trace.events, this.names, this.kinds, this.details);
+  readonly messages =
+    new Messages(this.trace.events, this.names, this.kinds, this.details, this.hidesLog);
   readonly faults: Faults = new Faults(this);
   readonly links = new Links(this.faults);
   readonly causes = new Causes(this.trace.events);
@@ -61,6 +65,10 @@ export class Run {
   private cachedDisks: Disks | undefined;
 
   constructor(readonly trace: Trace) {}
+
+  private hasTrait(name: string): boolean {
+    return this.kinds.of('members').some((seq) => this.details.flag(seq, name));
+  }
 
   private addresses(isWanted: (address: number) => boolean): number[] {
     return [...Array(128).keys()].filter((at) => isWanted(at) && this.eventsAt(at).length > 0);

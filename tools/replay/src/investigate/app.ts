@@ -146,8 +146,12 @@ export class App implements Page {
 
   private renderControls(): void {
     const { run, view } = this.model;
-    for (const button of this.buttons('layer'))
-      button.ariaPressed = String(!view.hidden.includes(button.dataset.layer as Layer));
+    for (const button of this.buttons('layer')) {
+      const layer = button.dataset.layer as Layer;
+      button.ariaPressed = String(!view.hidden.includes(layer));
+      button.hidden = run.hidesLog && (layer === 'votes' || layer === 'entries');
+      button.lastChild!.nodeValue = run.hidesLog && layer === 'heartbeats' ? 'segments' : layer;
+    }
     for (const button of this.buttons('panel'))
       button.ariaPressed = String(view.panel === button.dataset.panel);
     this.axisBox.value = view.axis;

@@ -93,6 +93,7 @@ function evidence(model: Model, seq: Seq): Node[] {
   const { run, landmarks } = model;
   const { events } = run.trace;
   const kind = run.kindName(seq);
+  if (run.hidesLog) return [];
   if (run.isElection(seq)) return votes(model, seq);
   if (kind === 'result' && events.term[seq] !== 0)
     return [
@@ -173,7 +174,7 @@ function duplicates(model: Model, seq: Seq): Node[] {
 function fates(model: Model, op: number): Node[] {
   const { run, landmarks } = model;
   const operation = run.operations.of(op);
-  if (!operation) return [];
+  if (!operation || run.hasOwnState) return [];
   const found = run.logs.proposalsOf(operation.op);
   if (found.length === 0)
     return operation.verb === 'get' ? []

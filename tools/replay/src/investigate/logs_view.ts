@@ -38,7 +38,8 @@ export class LogsView {
     const { moment, run, view } = this.model;
     const outlined = this.explained();
     if (view.tab === 'explain') first ??= Math.min(...outlined.map(({ index }) => index - 2));
-    const longest = Math.max(4, ...run.servers.map((node) => run.server(node, view.seq).last));
+    const longest = run.hidesLog ? 0
+      : Math.max(4, ...run.servers.map((node) => run.server(node, view.seq).last));
     const columns = Math.max(1, Math.min(longest, Math.floor(this.width / narrowest)));
     this.columns = columns;
     this.panel.show(moment, { columns, first, outlined, isRoomy: this.width / columns >= roomy });

@@ -7,19 +7,20 @@ import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { untilText } from '../engine/words.js';
 import { entryText, safetyOf } from '../panels/entry_text.js';
-import { factList, progressTable } from '../panels/facts.js';
+import { type Fact, factList, progressTable } from '../panels/facts.js';
 import { chain, eventLink } from './event_link.js';
 import type { Model } from './model.js';
 
 const shownEntries = 40;
 const shownKeys = 60;
+const shownObservations = 10;
 
 export function nodePanel(model: Model): Node[] {
   const { run, view } = model;
   const chosen = view.node || run.servers[0];
   if (!chosen) return [h('p', { class: 'quiet' }, 'There are no servers in this run.')];
-  const parts = [state, followers, configuration, disk, log, store]
-    .flatMap((part) => part(model, chosen));
+  const parts = (run.hidesLog ? [state] : [state, followers, configuration, disk, log])
+    .concat(run.hasOwnState ? observations : store).flatMap((part) => part(model, chosen));
   return [chooser(model, chosen), ...parts];
 }
 
@@ -56,8 +57,12 @@ function state(model: Model, node: number): Node[] {
   const last = run.value(node, 'last', seq);
   const lease = run.leadership.lease(node, seq);
   const transfer = run.leadership.transfer(node, seq);
+  const role = s.isUp ? field('role', s.role.replace('_', '-')) : field('up', 'down');
+  if (run.hidesLog)
+    return [h('h3', {}, 'Status'), factList([['role', role],
+      ...['term', 'committed', 'applied'].map((name): Fact => [name, field(name)])])];
   const inMemory = factList([
-    ['role', s.isUp ? field('role', s.role.replace('_', '-')) : field('up', 'down')],
+    ['role', role],
     ['term', field('term', s.term, s.term === hard.term ? '' : 'ahead')],
     ['vote', field('vote', nameOf(s.vote), isVoteSafe ? '' : 'ahead')],
     ['leader', field('leader', nameOf(s.leader))],
@@ -129,6 +134,12 @@ function log(model: Model, node: number): Node[] {
 function expandable(text: string): Node | string {
   const short = elided(text, 99);
   return short === text ? text : h('details', {}, h('summary', {}, short), text);
+}
+
+function observations(model: Model, node: number): Node[] {
+  const seen = model.run.kinds.byNode('observed')(node).filter((seq) => seq <= model.view.seq);
+  return chain('Last observations',
+    seen.slice(-shownObservations).map((seq) => eventLink(model, seq)));
 }
 
 function store(model: Model, node: number): Node[] {

@@ -42,10 +42,14 @@ export class LogsPanel {
     h('ul', { class: 'w-legend', 'aria-hidden': 'true' }, ...Object.entries(legend).map(
       ([look, words]) => h('li', {}, h('span', { class: `w-box w-${look}` }), words))),
     this.marks);
+  private readonly parts = [...this.element.children];
+  private readonly note = h('p', { class: 'quiet' }, 'The logs are hidden.');
   private shown: (Moment & { options: LogsOptions }) | undefined;
 
   show(moment: Moment, options: LogsOptions): void {
     const { run, seq } = moment;
+    if (run.hidesLog) return this.element.replaceChildren(this.note);
+    if (this.note.parentNode) this.element.replaceChildren(...this.parts);
     const { columns } = options;
     const { shown } = this;
     if (shown?.run === run && shown.seq === seq && shown.options === options) return;

@@ -72,7 +72,7 @@ function position({ style }: HTMLElement, x: number, y: number, size: number): v
 export function describeServer(run: Moment['run'], node: number, seq: number): string {
   const s = run.server(node, seq);
   const parts = [nameOf(node), roleWords(run, node, seq), `term ${s.term}`];
-  parts.push(s.last === 1 ? '1 entry' : `${s.last} entries`);
+  if (!run.hidesLog) parts.push(s.last === 1 ? '1 entry' : `${s.last} entries`);
   if (s.last > 0)
     parts.push(s.durable >= s.last ? 'all on disk' : `${s.last - s.durable} not yet on disk`);
   parts.push(run.configurations.membership(node, seq));

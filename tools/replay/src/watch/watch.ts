@@ -11,7 +11,7 @@ import type { Outcome, Session } from '../live/session.js';
 import { Answer } from './answer.js';
 import { BugChip, bugIn } from './bug_chip.js';
 import { Gestures } from './gestures.js';
-import { legend } from './legend.js';
+import { legendItems } from './legend.js';
 import { type Moment, momentAt } from '../stage/moment.js';
 import { LogsPanel } from '../panels/logs_panel.js';
 import { Transport } from '../panels/transport.js';
@@ -62,6 +62,7 @@ export class Watch {
   private facts!: RunFacts;
   private narrator!: Narrator;
   private pending = 0; // changes that draw the picture when they are done
+  private readonly legend = h('ul', { class: 'w-symbols', 'aria-label': 'Symbols' });
   private isShowingSteps = false; // the steps, although the run stops at a violation
   private stopListening = () => {};
   private readonly stage = new StageView();
@@ -108,8 +109,8 @@ export class Watch {
       ...(host.isEmbedded ? { open: () => host.explain() } : {}),
     });
     this.answer = new Answer(() => host.addBug());
-    this.section.append(this.stage.canvas, this.sentence.element, legend(), this.gestures.element,
-      this.chips[0].element);
+    this.section.append(this.stage.canvas, this.sentence.element, this.legend,
+      this.gestures.element, this.chips[0].element);
     box.append(this.section,
       h('aside', { class: 'w-side' }, this.logs.element,
         h('div', { class: 'w-story', id: 'story', popover: 'auto' },
@@ -141,6 +142,7 @@ export class Watch {
     if (this.narrator) this.narrator.replace(this.facts.captions);
     else this.narrator = new Narrator(this.facts.captions);
     this.gestures.clients.begin(run);
+    this.legend.replaceChildren(...legendItems(run));
     if (before && !hasSameNodes(before, run)) this.layOut();
   }
 

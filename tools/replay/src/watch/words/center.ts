@@ -36,7 +36,7 @@ export function centerAt({ run, seq, time }: Moment): Center | undefined {
 
 function centerOf(run: Run, seq: number, stretch: Stretch | undefined): Center | undefined {
   if (run.faults.groups(seq).length > 0) return undefined;
-  if (!stretch) return idleCenter(run, seq);
+  if (!stretch || run.hidesLog) return idleCenter(run, seq);
   return stretch.index === 0 ? voteCenter(run, seq, stretch) : entryCenter(run, seq, stretch);
 }
 

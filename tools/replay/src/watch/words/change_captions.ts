@@ -14,6 +14,8 @@ const phrases: [kind: string, Priority, Phrase][] = [
   ['configured', 'leader', configuredWords],
   ['members', 'leader', committedWords],
   ['transferring', 'leader', transferWords],
+  ['requested', 'leader', (run, seq) => (run.label(seq) === 'operation'
+    ? [`The administrator asks for “${run.printableText(seq)}”.`, ''] : undefined)],
   ['read_confirmed', 'commit', leaseWords],
   ['overloaded', 'commit', (_run, _seq, who) => [`${who} is overloaded and refuses a request.`,
     'Too many of its entries aren’t committed yet.']],
@@ -28,6 +30,7 @@ export function changeCaptions(run: Run): Caption[] {
 
 // Says that a leader begins a phase of a change, or that a server undoes one.
 export function configuredWords(run: Run, seq: Seq, who: string): Words | undefined {
+  if (run.hidesLog) return undefined; // its leader reports a change only afterwards
   const { a, node, term } = run.trace.events;
   const [before, now] = [seq - 1, seq].map((at) => run.configurations.of(node[seq], at));
   if (a[seq] < a[before.seq] && !now.equals(before))

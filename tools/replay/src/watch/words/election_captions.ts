@@ -90,6 +90,7 @@ function candidateCaption(run: Run, seq: Seq): Caption {
   const { cause, node: nodes, peer, term: terms } = run.trace.events;
   const [node, term] = [nodes[seq], terms[seq]];
   const name = nameOf(node);
+  if (run.hidesLog) return caption(run, seq, 'vote', [`${name} asks for votes in term ${term}.`]);
   if (run.label(cause[seq]) === 'timeout_now')
     return caption(run, seq, 'leader', [`${name} asks for votes in term ${term}.`,
       `${nameOf(peer[cause[seq]])} told it to take over, so it doesn’t wait for a timeout.`]);

@@ -107,7 +107,7 @@ function restartCaption(run: Run, group: Seq[]): Caption {
   if (group.length > 1)
     return caption(run, first, 'repair', [`${who} restart.`, 'They read their logs from disk.']);
   const recovered = effectsAtOnce(run, first).find((seq) => run.kindName(seq) === 'recovered');
-  if (recovered === undefined)
+  if (recovered === undefined || run.hidesLog)
     return effectsAtOnce(run, first).some((seq) => run.kindName(seq) === 'crash')
       ? caption(run, first, 'fault', [`${who} can’t restart.`, 'It stops again at once.'])
       : caption(run, first, 'repair', [`${who} restarts.`]);

@@ -192,9 +192,9 @@ function momentWords({ after, before, nth }: Fault): string {
   const which = ordinal(nth);
   const action = before ?? after;
   const deed = action === 'send' ? `its ${which} message`
-    : action === 'rename' ? `its ${which} rename`
+    : action !== 'write' && action !== 'sync' ? `its ${which} ${action}`
     : `the ${which} ${action} ${action === 'sync' ? 'of' : 'to'} its disk`;
-  return `right ${before ? 'before' : 'after'} ${deed}`;
+  return action === 'stall' ? `during ${deed}` : `right ${before ? 'before' : 'after'} ${deed}`;
 }
 
 // Counted from now, so the first is the next.

@@ -68,6 +68,9 @@ function reasonIn(run: Run, answer: Seq, now: Seq): string {
   const { msg, peer } = run.trace.events;
   if (isReplyTo(run, answer, 'opened')) return 'The session is open';
   if (isReplyTo(run, answer, 'expired')) return 'The session has expired';
+  if (run.hasOwnState) // any server may answer, so its role is no reason
+    return `${nameOf(peer[answer])} ` +
+      (isReplyTo(run, answer, 'unknown') ? 'has no result' : 'has refused');
   const [led, leads] = [msg[answer], now].map((seq) => leadersAt(run, seq).includes(peer[answer]));
   return `${nameOf(peer[answer])} ` +
     (led !== leads ? 'has refused' : leads ? 'can’t answer yet' : 'doesn’t lead');
