@@ -36,7 +36,7 @@ class OwnStateStory {
   private:
     enum class Topic : std::uint8_t { life, fault, request, election, snapshot, stall, write };
 
-    // Of each topic, it adds the last events before the first evidence, and the first and last ones
+    // Adds, for each topic, the last events before the first evidence, and the first and last ones
     // after it. Crashes of other servers must not crowd out those of the servers in question.
     std::set<Seq> with_context(std::set<Seq> told) const {
         const Seq first = *told.begin();
@@ -122,7 +122,7 @@ class OwnStateStory {
         return text.empty() ? "" : fmt::format(" in {}", text.substr(0, text.find('\n')));
     }
 
-    // Of several stalls, it names the one that would have ended first, as `during stall` does.
+    // Names an answer, or else the stall that would have ended first, as `during stall` does.
     std::string moment_of(const Record& crash) const {
         std::map<std::uint64_t, Seq> stalls;  // by the time that was left
         for (Seq seq = crash.seq - 1; seq > 0; --seq) {

@@ -64,8 +64,9 @@ std::string stuck_threads(std::string_view stacks) {
                              });
         const bool is_idle = has_any(*first, {" in select", " in chan receive", " in sleep"}) &&
                              !(is_deep && has_any(*first, {" for "}));
+        const bool listens = has_any(*first, {" net.(*netFD).accept ", " net.(*netFD).Read "});
         for (; first != end; ++first)
-            if (!is_idle) stuck.emplace_back(*first);
+            if (!is_idle && !listens) stuck.emplace_back(*first);
     }
     if (stuck.empty()) return {};
     return "Waiting at the end (calls.txt has all threads):\n" + first_lines(stuck, most_lines);
