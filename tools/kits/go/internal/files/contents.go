@@ -24,7 +24,8 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 		offset = node.size
 	}
 	change := ww.FileChange{Kind: ww.Write, File: node.number, Offset: uint64(offset), Data: data}
-	if room := d.roomFor(node, offset, len(data)); d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
+	room := d.roomFor(node, offset, len(data))
+	if d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
 		return 0, syscall.EIO
 	} else if room <= 0 && d.fails(change, ww.DiskIsFull) {
 		return 0, syscall.ENOSPC
