@@ -27,13 +27,15 @@ var activities = map[string]func(*whole.Machine){
 	"differ": func(m *whole.Machine) { m.Observe("name", 1, fmt.Append(nil, m.ID)) },
 	"skip":   func(m *whole.Machine) { watch(m).Observe(7, nil) },
 	"hurry":  func(m *whole.Machine) { watch(m).Progress(6) },
+	"every":  func(m *whole.Machine) { fmt.Println("a snapshot every", m.SnapshotEvery) },
+	"health": haltLongAfterDiskError,
 }
 
 func main() {
 	if os.Args[1] == "block" {
 		select {}
 	}
-	raft := ww.Raft{Name: "machine", Supports: ww.SupportsShutdown}
+	raft := ww.Raft{Name: "machine", Supports: ww.SupportsShutdown | ww.SupportsSnapshots}
 	whole.Main(sim.Adapter{Library: main, Raft: raft}, func(m *whole.Machine) whole.Server {
 		activities[os.Args[1]](m)
 		select {}
@@ -41,6 +43,15 @@ func main() {
 }
 
 func giveUp(*whole.Machine) { os.Exit(3) }
+
+// haltLongAfterDiskError is an adapter that learns of the error only from a health check.
+func haltLongAfterDiskError(m *whole.Machine) {
+	var err error
+	for ; err == nil; time.Sleep(m.ElectionTimeoutMax) {
+		err = os.WriteFile("log", []byte("entry"), 0o600)
+	}
+	m.Halt(fmt.Errorf("unhealthy: %v", err))
+}
 
 func exitOnSignal() {
 	signals := make(chan os.Signal, 1)
