@@ -43,6 +43,8 @@ class ApplicationGame {
         if (script_.tries("members", 4)) administer();
         if (voters().size() > 2 && script_.tries("lag", 2))
             let_fall_behind(victim);
+        else if (!operations_.empty() && script_.tries("background work", 2))
+            interrupt_background_work(victim);
         else if (script_.tries("no crash", 2))
             work(victim);
         else
@@ -111,6 +113,20 @@ class ApplicationGame {
         if (operations_.empty() || script_.draw().one_in(2)) request(script_.draw().between(1, 3));
         script_.add("await {} is down within {}", name_of(victim),
                     to_text(two_digits(script_.timeout() / 2)));
+    }
+
+    // An operation may go on in the background. The process ends late in that work, or just after
+    // it, and
+    // no write in between flushes or hides what it has left.
+    void interrupt_background_work(NodeId victim) {
+        for (std::uint32_t left = script_.draw().between(2, 4); left > 0; --left) {
+            request(script_.draw().between(1, 4));
+            script_.wait(script_.trip());
+            operate(victim, 1);
+            script_.wait_up_to(script_.timeout() / script_.draw().any_of({16, 4, 1}));
+            script_.add("{} {} just in case\nrestart all just in case\nawait converged within {}",
+                        script_.draw().any_of({"crash", "kill"}), name_of(victim), timeouts(3));
+        }
     }
 
     // If the moment doesn't come, a later round gets the crash.
