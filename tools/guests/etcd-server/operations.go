@@ -17,6 +17,7 @@ var operations = map[string]func(*operation) error{
 	"defragment": (*operation).defragment,
 	"hash":       (*operation).hash,
 	"read-past":  (*operation).readPast,
+	"reclaim":    (*operation).reclaim,
 	"transact":   (*operation).transact,
 
 	"watch":            (*operation).watchPresent,
@@ -77,6 +78,23 @@ func (o *operation) compact() error {
 	if o.tossCoin() {
 		revision = max(1, revision-o.distance())
 	}
+	return o.compactAt(revision)
+}
+
+// reclaim frees the space of a key: it deletes the key, and then the history that still has it.
+func (o *operation) reclaim() error {
+	const key = ownKeys + "to reclaim"
+	if _, err := o.do(o.ctx, put(key, "unwanted")); err != nil {
+		return err
+	}
+	response, err := o.do(o.ctx, remove(key))
+	if err != nil {
+		return err
+	}
+	return o.compactAt(response.Del().Header.Revision)
+}
+
+func (o *operation) compactAt(revision int64) error {
 	o.Logf("adapter: compacting at revision %d", revision)
 	_, err := o.admin.Compact(o.ctx, revision)
 	return err
