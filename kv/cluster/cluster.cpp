@@ -141,6 +141,7 @@ void Cluster::on_observation(const raft::Observation& said) {
     }
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
+        last_elected_ = said.node;
         unsettled_at_ = world_.now();
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);

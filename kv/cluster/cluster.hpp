@@ -208,6 +208,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::map<NodeId, Lease> leases_;
     raft::EntryId last_proposal_;
     raft::Index last_acknowledged_;
+    NodeId last_elected_;
     raft::Term last_led_;  // the highest term that had a leader
     Time unsettled_at_;    // by an election or a committed configuration
     bool has_seen_pre_vote_ = false;

@@ -20,7 +20,12 @@ std::optional<NodeId> Cluster::leader(NodeSet among) const {
     std::optional<NodeId> found;
     for (const NodeId id : among& servers_)
         if (is_leader(id) && (!found.has_value() || view(id).term > view(*found).term)) found = id;
-    return found;
+    // A whole server may report no terms. Then a leader that is cut off must not hide its
+    // successor.
+    const bool lacks_terms =
+        found && settings_.traits.hides_log && view(*found).term == raft::Term{};
+    return lacks_terms && among.contains(last_elected_) && is_leader(last_elected_) ? last_elected_
+                                                                                    : found;
 }
 
 std::uint32_t Cluster::leader_count() const {

@@ -259,6 +259,8 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
     if (cluster_.leader_count() == 0)
         return {"no_leader", by + " the cluster had not elected a leader" +
                                  (cluster_.elections() > elections_before_ ? " that stayed" : "")};
+    if (clients_.lack_first_read())
+        return {"no_service", by + " the cluster had not served a read, and nobody had written"};
     if (!clients_.lack_only_reads())
         return {"no_service", by + " the cluster had not served every client"};
     if (!clients_.are_done())

@@ -18,8 +18,26 @@ void RecoveryClients::start() {
     // With a short expiry, clients that write at the same time end each other's sessions.
     const std::uint64_t expiry = cluster_.settings().session_expiry;
     takes_turns_ = expiry > 0 && expiry < workers_.size() * 2;
+    if (cluster_.settings().traits.has_own_state) return read_first(workers_.front(), 0);
     if (takes_turns_) return write(workers_.front());
     for (Worker& worker : workers_) write(worker);
+}
+
+// After a snapshot, n1 refuses all reads until the next write. A library may leave that write to
+// its application, but an application can't leave it to its clients.
+void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
+    has_read_first_ = false;
+    kv::Task task;
+    task.op = {Key(seed_).with("first read").with(attempt).bits() | 1};
+    task.request = kv::Request::get("closing");
+    task.timeout = read_timeout_;
+    task.patience = patience_of({.attempt = attempt + 1});
+    task.done = [this, &worker, attempt](const kv::OperationResult& result) {
+        has_read_first_ = result.ending == kv::OperationResult::Ending::answered;
+        if (!has_read_first_) return read_first(worker, attempt + 1);
+        for (Worker& each : workers_) write(each);
+    };
+    cluster_.submit(worker.ordinal, std::move(task));
 }
 
 void RecoveryClients::write_again() {

@@ -26,6 +26,8 @@ class RecoveryClients {
     bool are_done() const;
     // Returns true if all clients that still try have had a write answered.
     bool lack_only_reads() const;
+    // Returns true while a guest's own state machine owes the read that precedes all writes.
+    bool lack_first_read() const { return !has_read_first_; }
     // Returns 1, or the number of clients if they have to take turns.
     std::size_t turns() const { return takes_turns_ ? workers_.size() : 1; }
 
@@ -37,6 +39,7 @@ class RecoveryClients {
         bool is_done = false;
     };
 
+    void read_first(Worker& worker, std::uint64_t attempt);
     void write(Worker& worker);
     void submit(Worker& worker, kv::Request request);
     void finish(Worker& worker);
@@ -48,6 +51,7 @@ class RecoveryClients {
     Patience patience_;
     std::vector<Worker> workers_;
     bool takes_turns_ = false;
+    bool has_read_first_ = true;
 };
 
 }  // namespace whitewater::scenarios

@@ -97,6 +97,16 @@ TEST(OwnState, IsNotBlamedForAWriteThatMeetsANewLeader) {
     EXPECT_EQ(served(steps, silent), "not_applicable.step");
 }
 
+TEST(OwnState, MustServeAReadWithoutAnEarlierWrite) {
+    const auto needs_a_write = [](ToyServer& server, const ww_event& event) {
+        if (event.request->kind == WW_GET && ToyServer::data.empty())
+            return server.harness->refuse(server.harness, event.id, 0);
+        server.execute(event);
+    };
+    EXPECT_EQ(served("c1 put x 1 -> ok\n", {needs_a_write}), "passed");
+    EXPECT_EQ(served("wait 1s\n", {needs_a_write}), "recovery.no_service");
+}
+
 TEST(OwnState, IsToldOfItsMistakes) {
     for (const std::uint32_t outcome : {0U, unsigned{WW_NO_MATCH}})
         EXPECT_EQ(served("c1 put x 1 -> ok\n",
@@ -265,6 +275,16 @@ TEST(HiddenLog, MayLeadOneTermAgainButNotBesideAnother) {
     EXPECT_EQ(served("wait 1s\n", {.status = [](const ToyServer&,
                                                 ww_status& status) { status.role = WW_LEADER; }}),
               "election_safety.two_leaders");
+}
+
+TEST(HiddenLog, WithoutTermsIsLedByTheServerThatWasElectedLast) {
+    const auto both_lead = [](const ToyServer&, ww_status& status) {
+        status.role = WW_LEADER;
+        status.term = 0;
+    };
+    EXPECT_EQ(served("liveness off\nc1 get x -> none\ncrash leader\nexpect n2 is down\n",
+                     {.status = both_lead}),
+              "passed");
 }
 
 TEST(HiddenLog, MustStillConverge) {
