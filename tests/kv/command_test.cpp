@@ -167,7 +167,7 @@ TEST(CommandCodec, RejectsUnknownKindsStatusesAndOutcomes) {
     EXPECT_FALSE(decode_command(bytes).has_value());
 
     Reply reply;
-    reply.status = static_cast<ReplyStatus>(5);
+    reply.status = static_cast<ReplyStatus>(6);
     EXPECT_FALSE(decode_reply(encoded(reply)).has_value());
     reply.status = ReplyStatus::done;
     EXPECT_TRUE(decode_reply(encoded(reply)).has_value());

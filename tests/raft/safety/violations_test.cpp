@@ -307,9 +307,9 @@ TEST(Violations, ReadAsInTheTranscript) {
     add_states(violations);
     add_promises(violations);
     add_durability(violations);
-    // exactly_once and linearizability are checked elsewhere. membership_test.cpp has four, and
-    // designs_test.cpp three.
-    EXPECT_EQ(violations.checks.size(), check_count - 9);
+    // exactly_once and linearizability are checked elsewhere. membership_test.cpp has four,
+    // designs_test.cpp three, and own_state_test.cpp one.
+    EXPECT_EQ(violations.checks.size(), check_count - 10);
     testing::expect_transcript("tests/raft/transcripts/violations.txt", violations.text);
 }
 

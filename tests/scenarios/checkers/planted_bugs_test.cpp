@@ -60,6 +60,8 @@ TEST(PlantedBugs, ViolateEachCheck) {
         violated.merge(also_violated_by(bug));
     }
     EXPECT_EQ(violated.erase("liveness"), 1U);
+    // Only a guest observes, so the bugs for that check are planted in the Python example.
+    EXPECT_TRUE(violated.insert("agreed_observations").second);
     EXPECT_EQ(violated, Names(raft::check_names().begin(), raft::check_names().end()));
 }
 
