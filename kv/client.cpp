@@ -143,8 +143,7 @@ void Client::receive(NodeId from, ByteView bytes) {
     if (reply->status == ReplyStatus::refused || reply->status == ReplyStatus::busy)
         return handle_refusal(*reply);
     // When this attempt's time is up, a read is repeated, and a write ends. A server that fails at
-    // once
-    // would otherwise get thousands of writes whose outcome stays unknown.
+    // once would otherwise get thousands of writes whose outcome stays unknown.
     if (reply->status == ReplyStatus::unknown) {
         if (must_not_repeat()) give_up_at_ = machine_.now();
         return;

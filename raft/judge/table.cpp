@@ -278,8 +278,7 @@ constexpr JudgeRow all[] = {
      "AFaultForOneKindOfMessage.ProvesNothingIfTheRaftNamesNoKinds", "step.failed"},
 
     // `c1 put x 1 -> ok` reaches a leader that is cut off. Our client would repeat it at the next
-    // one, but
-    // without sessions, it could then take effect twice.
+    // one, but without sessions, it could then take effect twice.
     {"", write_interrupted, not_applicable,
      "the leader changed during a write, which a client without sessions can't repeat; write '-> "
      "ok or timeout'",

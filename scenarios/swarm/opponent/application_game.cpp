@@ -116,8 +116,7 @@ class ApplicationGame {
     }
 
     // An operation may go on in the background. The process ends late in that work, or just after
-    // it, and
-    // no write in between flushes or hides what it has left.
+    // it, and no write in between flushes or hides what it has left.
     void interrupt_background_work(NodeId victim) {
         for (std::uint32_t left = script_.draw().between(2, 4); left > 0; --left) {
             request(script_.draw().between(1, 4));
