@@ -41,7 +41,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/judge/*.cpp)
 list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|runner/folder|linearizability/readers)/|/sim/trace/(deflate|json(_reader)?)\\.cpp$")
-list(REMOVE_ITEM sources ${originals})
+list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/tools/whitewater/report/replay_report.cpp)
 # The words for events, and the exports.
@@ -74,7 +74,7 @@ whitewater_unite(small)
 target_sources(fast PRIVATE ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp)
 target_compile_options(small PRIVATE -Oz)
 
-add_executable(whitewater exchange.cpp simulator.cpp ${reading})
+add_executable(whitewater exchange.cpp simulator.cpp without_files.cpp ${reading})
 set_source_files_properties(simulator.cpp PROPERTIES COMPILE_OPTIONS -Oz)
 set_target_properties(whitewater PROPERTIES SUFFIX .wasm)
 target_link_libraries(whitewater fast small)

@@ -48,7 +48,10 @@ export class LogsPanel {
 
   show(moment: Moment, options: LogsOptions): void {
     const { run, seq } = moment;
-    if (run.hidesLog) return this.element.replaceChildren(this.note);
+    if (run.hidesLog) {
+      this.element.replaceChildren(this.note);
+      return;
+    }
     if (this.note.parentNode) this.element.replaceChildren(...this.parts);
     const { columns } = options;
     const { shown } = this;

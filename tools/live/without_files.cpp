@@ -1,0 +1,28 @@
+// Takes the place of sim/disk/own_files.cpp. Only a guest keeps its own files, and no guest runs in
+// a page. So each page is spared the model of a file system.
+#include "sim/world_state.hpp"
+
+namespace whitewater::sim {
+
+// Returns no disk, so no machine ever has files, and the next three are never called.
+OwnDisk SimulatedMachine::own_disk() {
+    return {};
+}
+
+void World::State::change_file(Host& /*host*/, const FileChange& /*change*/) {}
+void World::State::end_file_sync(Host& /*host*/, const RunningSync& /*sync*/) {}
+void World::State::lose_power(Host& /*host*/, CrashStyle /*style*/) {}
+
+std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& /*files*/) {
+    return nullptr;
+}
+
+const FileTree* World::files_at_start(NodeId /*id*/) const {
+    return nullptr;
+}
+
+Seq World::first_posix_loss() const {
+    return 0;
+}
+
+}  // namespace whitewater::sim
