@@ -110,7 +110,7 @@ void Guest::set_clock(LocalTime now) {
 
 void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
-    if (envelope && envelope->number == 0)
+    if (envelope && envelope->number == 0 && adapter_.supports(WW_SUPPORTS_STREAMS))
         return accept(Event{WW_PEER_ENDED, {}, envelope->incarnation, packet.from});
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
     accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,

@@ -57,7 +57,7 @@ func (w *World) Spend(nanoseconds int64) int64 {
 //
 //go:noinline
 func (w *World) Callers(stack []uintptr) int {
-	return fpTracebackPCs(unsafe.Pointer(getfp()), stack)
+	return fpTracebackPCs(unsafe.Add(nil, getfp()), stack)
 }
 
 // wwHidesCollector returns true for a goroutine of a whole server. The collector runs at other
