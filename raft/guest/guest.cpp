@@ -185,6 +185,11 @@ std::uint32_t Guest::told_disk_faults() const {
 
 void Guest::deliver(const Event& event) {
     if (event.kind == WW_SHUT_DOWN) stays_member_ = true;
+    // A whole server has removed n3, but nobody knows before it has applied all else. The target
+    // still has n3, and would add it again. The administrator will ask once more.
+    if (event.kind == WW_CHANGE_MEMBERS && hides_log() &&
+        !observer_.uses_members_of(latest_status()))
+        return;
     if (event.kind == WW_CHANGE_MEMBERS) reporter_.asked_to_change_members();
     if (event.kind == WW_CHANGE_MEMBERS && adapter_.supports(WW_PLANNED_CHANGES))
         return deliver_next_step(event);

@@ -297,7 +297,7 @@ TEST(HiddenLog, MustStillConverge) {
 
 TEST(HiddenLog, ChangesItsMembersOnceALeaderHasAppliedAll) {
     const auto ask = [](ToyServer&, const ww_event& event) {
-        ToyServer::data[event.kind == WW_OPERATION ? "applied" : "committed"];
+        ToyServer::data[event.kind == WW_OPERATION ? "applied" : "committed"] += "x";
     };
     const auto tell = [](const ToyServer&, ww_status& status) {
         status.commit_index = 1 + ToyServer::data.count("committed");
@@ -309,6 +309,7 @@ TEST(HiddenLog, ChangesItsMembersOnceALeaderHasAppliedAll) {
             "remove n2\nwait 1s\nexpect members = n1 n2\ndo compact on n1\nexpect members = n1\n",
             {.other = ask, .status = tell}),
         "passed");
+    EXPECT_EQ(ToyServer::data["committed"], "x") << "it was asked again, with outdated members";
 }
 
 TEST(HiddenLog, RunsAllOfItsSwarmButNoStepThatLooksInside) {
