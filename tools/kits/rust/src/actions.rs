@@ -1,0 +1,86 @@
+//! The actions of a server, apart from saving and sending.
+
+use std::fmt::Display;
+use std::time::Duration;
+
+use crate::RequestId;
+use crate::abi::{self, Bytes};
+use crate::node::{self, act};
+
+/// Applies a committed command to Whitewater's state machine, which answers its client. Apply each
+/// one once and in order, and again after a restart. The index 0 stands for the next command.
+pub fn apply(index: u64, command: &[u8]) {
+    // SAFETY: The command outlives the call.
+    act(|h| unsafe { ((*h).apply)(h, index, Bytes::of(command)) });
+}
+
+/// Returns how slow the state machine is now. With [`LATE_APPLYING`](crate::Supports::LATE_APPLYING),
+/// let each batch of committed entries wait that long before you apply it, and go on meanwhile.
+pub fn apply_delay() -> Duration {
+    node::with(|node| node.clock.duration(node.apply_delay_us.get()))
+}
+
+/// Promises that a proposal, read, or request will never take effect, and says who might accept it.
+pub fn refuse(id: RequestId, leader: Option<u64>) {
+    // SAFETY: The harness checks the numbers.
+    act(|h| unsafe { ((*h).refuse)(h, id, leader.map_or(0, abi::server)) });
+}
+
+/// Says that a read is linearizable once `index` is applied.
+pub fn serve_read(id: RequestId, index: u64) {
+    // SAFETY: The harness checks the numbers.
+    act(|h| unsafe { ((*h).serve_read)(h, id, index) });
+}
+
+/// Returns the state for a snapshot. [`apply`] must have got exactly the commands up to `index`.
+pub fn state(index: u64) -> Vec<u8> {
+    // SAFETY: The harness keeps the bytes until its next call.
+    act(|h| unsafe { ((*h).state)(h, index).view().to_vec() })
+}
+
+/// Asks for [`Event::SnapshotTaken`](crate::Event::SnapshotTaken), for this index or a later one.
+pub fn take_snapshot(index: u64) {
+    // SAFETY: The harness checks the index.
+    act(|h| unsafe { ((*h).take_snapshot)(h, index) });
+}
+
+/// Replaces the applied state by that of another server's snapshot. Save the snapshot, too.
+pub fn restore(index: u64, state: &[u8]) {
+    // SAFETY: The state outlives the call.
+    act(|h| unsafe { ((*h).restore)(h, index, Bytes::of(state)) });
+}
+
+/// Ends the run with a finding, because the library has met a fatal error.
+pub fn fail(reason: impl Display) {
+    let reason = abi::text(&reason.to_string());
+    // SAFETY: The reason outlives the call.
+    act(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) });
+    node::with(|node| node.has_ended.set(true));
+}
+
+/// Ends the server's process, because it has left the cluster or has shut down. That is no finding.
+pub fn leave() {
+    // SAFETY: There is no other argument.
+    act(|h| unsafe { ((*h).leave)(h) });
+    node::with(|node| node.has_ended.set(true));
+}
+
+/// Returns true if somebody will read log lines and the text of messages. That is false during a
+/// search, and where no server is running. The answer must not change what the server does.
+pub fn is_recorded() -> bool {
+    node::try_with(|node| node.is_recorded).unwrap_or(false)
+}
+
+/// Adds a line to the trace. It is formatted only if the run [`is_recorded`].
+///
+/// ```
+/// let term = 3;
+/// whitewater::log(format_args!("stepping down in term {term}"));
+/// ```
+pub fn log(line: impl Display) {
+    if is_recorded() {
+        let line = abi::text(&line.to_string());
+        // SAFETY: The line outlives the call.
+        act(|h| unsafe { ((*h).log)(h, line.as_ptr()) });
+    }
+}

@@ -1,0 +1,33 @@
+//! Sends the lines of `log` and `tracing` to the trace, if the crate has the feature of that name.
+//!
+//! Both are off during a search, so they cost nearly nothing there.
+
+#[cfg(feature = "log")]
+mod log;
+#[cfg(feature = "tracing")]
+mod tracing;
+
+pub(crate) fn install() {
+    #[cfg(feature = "log")]
+    log::install();
+    #[cfg(feature = "tracing")]
+    tracing::install();
+}
+
+/// Switches logging on if the running server is recorded, and else off.
+pub(crate) fn set_levels() {
+    #[cfg(feature = "log")]
+    ::log::set_max_level(level().unwrap_or(::log::LevelFilter::Info));
+    #[cfg(feature = "tracing")]
+    tracing_core::callsite::rebuild_interest_cache();
+}
+
+/// Returns `None` for the default, which applies unless `RUST_LOG` is the name of a level.
+#[cfg(any(feature = "log", feature = "tracing"))]
+fn level<Filter: std::str::FromStr>() -> Option<Filter> {
+    if crate::is_recorded() {
+        std::env::var("RUST_LOG").ok()?.parse().ok()
+    } else {
+        "off".parse().ok()
+    }
+}

@@ -1,0 +1,152 @@
+//! Requests and replies on top of messages, which can be lost, late, or doubled.
+
+use std::collections::BTreeMap;
+use std::pin::Pin;
+use std::task::{Context, Poll, Waker};
+
+use crate::node::{self, Node};
+use crate::task::Wait;
+use crate::{Event, Message};
+
+// The last byte of an async server's message. A request and a reply have a `CallId` before it.
+const ONE_WAY: u8 = 0;
+const REQUEST: u8 = 1;
+const REPLY: u8 = 2;
+
+#[derive(Clone, Copy, Debug)]
+struct CallId {
+    /// The start of the caller, so that a later start doesn't take the reply for its own.
+    incarnation: u64,
+    number: u64,
+}
+
+impl CallId {
+    fn append(self, data: &mut Vec<u8>, mark: u8) {
+        data.reserve_exact(17);
+        data.extend(self.number.to_le_bytes());
+        data.extend(self.incarnation.to_le_bytes());
+        data.push(mark);
+    }
+
+    fn remove(data: &mut Vec<u8>) -> Option<Self> {
+        let mut pop = || {
+            let number = u64::from_le_bytes(*data.last_chunk()?);
+            data.truncate(data.len() - 8);
+            Some(number)
+        };
+        Some(Self { incarnation: pop()?, number: pop()? })
+    }
+}
+
+#[derive(Default)]
+struct OpenCall {
+    reply: Option<Vec<u8>>,
+    waker: Option<Waker>,
+}
+
+#[derive(Default)]
+pub(crate) struct Calls {
+    count: u64,
+    open: BTreeMap<u64, OpenCall>,
+    /// One bit for each request that has arrived, by caller, incarnation, and number / 64.
+    arrived: BTreeMap<[u64; 3], u64>,
+}
+
+pub(crate) fn mark_as_one_way(message: &mut Message) {
+    message.data.push(ONE_WAY);
+}
+
+/// Returns the event for the adapter, or `None` for a reply or the second copy of a request.
+pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event> {
+    let mark = data.pop()?;
+    if mark == ONE_WAY {
+        return Some(Event::Message { from, data });
+    }
+    let (id, mut calls) = (CallId::remove(&mut data)?, node.calls.borrow_mut());
+    if mark == REQUEST {
+        let bits = calls.arrived.entry([from, id.incarnation, id.number / 64]).or_default();
+        let is_new = std::mem::replace(bits, *bits | 1 << (id.number % 64)) != *bits;
+        return is_new.then_some(Event::Call { from, data, reply: Reply { to: from, id } });
+    }
+    if id.incarnation == node.start.incarnation {
+        let call = calls.open.get_mut(&id.number)?;
+        call.reply = Some(data);
+        call.waker.take()?.wake();
+    }
+    None
+}
+
+/// Sends a request to another [`AsyncServer`](crate::AsyncServer), which gets [`Event::Call`] at
+/// most once. The request leaves at once, so several calls in a row form a pipeline.
+///
+/// If a message is lost, the call never ends. Use the timeout of your real transport, because a
+/// shorter one hides what late replies do:
+///
+/// ```
+/// use std::time::Duration;
+/// use whitewater::{Message, call, task};
+///
+/// async fn ask(to: u64, request: Message) -> Option<Vec<u8>> {
+///     task::timeout(Duration::from_secs(1), call(to, request)).await.ok()
+/// }
+/// ```
+#[track_caller]
+pub fn call(to: u64, mut request: Message) -> Call {
+    let wait = Wait::here("a reply");
+    node::with(|node| {
+        if !node.is_async.get() {
+            node::misused("only an AsyncServer can use `call`; use `send`");
+        }
+        let calls = &mut *node.calls.borrow_mut();
+        calls.count += 1;
+        let id = CallId { incarnation: node.start.incarnation, number: calls.count };
+        calls.open.insert(id.number, OpenCall::default());
+        id.append(&mut request.data, REQUEST);
+        request.transmit(node, to);
+        Call { number: id.number, wait }
+    })
+}
+
+/// The future of [`call`], which yields the data of the reply.
+#[derive(Debug)]
+#[must_use = "if you want no reply, use `send`"]
+pub struct Call {
+    number: u64,
+    wait: Wait,
+}
+
+impl Future for Call {
+    type Output = Vec<u8>;
+
+    fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Vec<u8>> {
+        self.wait.poll(context, |waker| {
+            node::with(|node| {
+                let mut calls = node.calls.borrow_mut();
+                let call = calls.open.entry(self.number).or_default();
+                call.waker = call.reply.is_none().then(|| waker.clone());
+                call.reply.take().map_or(Poll::Pending, Poll::Ready)
+            })
+        })
+    }
+}
+
+impl Drop for Call {
+    fn drop(&mut self) {
+        node::try_with(|node| node.calls.borrow_mut().open.remove(&self.number));
+    }
+}
+
+/// The way back to a caller. If you drop it, the caller hears nothing.
+#[derive(Debug)]
+pub struct Reply {
+    to: u64,
+    id: CallId,
+}
+
+impl Reply {
+    /// Sends the reply.
+    pub fn send(self, mut message: Message) {
+        self.id.append(&mut message.data, REPLY);
+        node::with(|node| message.transmit(node, self.to));
+    }
+}

@@ -1,0 +1,74 @@
+//! The clock of a server, and how it relates to the microseconds of the harness.
+
+use std::cell::{Cell, OnceCell};
+use std::time::{Duration, Instant};
+
+use crate::abi;
+
+/// The harness takes no larger number.
+const NEVER: u64 = (1 << 61) - 1;
+
+pub(crate) struct Clock {
+    /// The time that the library sees when the harness's is 0, counted from 1970.
+    epoch: Duration,
+    /// The same as an `Instant`, which only a running server can make.
+    origin: OnceCell<Instant>,
+    elapsed: Cell<Duration>,
+    /// The library's nanoseconds and the harness's microseconds for one span, if time is scaled.
+    scale: Option<(u128, u128)>,
+}
+
+impl Clock {
+    /// Gives each start another epoch within a millisecond. So seeds that a library takes from the
+    /// clock differ, and servers still agree about the time of day.
+    pub fn new(from: &abi::Start, fixed_timeout: Option<Duration>) -> Self {
+        const YEAR_2000: u64 = 946_684_800;
+        let timeout_us = u128::from(from.election_timeout_min_ms) * 1000;
+        Self {
+            epoch: Duration::new(YEAR_2000, (from.seed % 1_000_000) as u32),
+            origin: OnceCell::new(),
+            elapsed: Cell::default(),
+            scale: fixed_timeout.map(|fixed| (fixed.as_nanos().max(1), timeout_us)),
+        }
+    }
+
+    /// Sets the clock. The server must be running, and the clock reads 0 before the first call.
+    pub fn set(&self, now_us: u64) {
+        self.origin();
+        self.elapsed.set(self.duration(now_us));
+    }
+
+    fn origin(&self) -> Instant {
+        *self.origin.get_or_init(Instant::now)
+    }
+
+    /// Returns the same as `Instant::now`, but faster.
+    pub fn now(&self) -> Instant {
+        self.origin() + self.elapsed.get()
+    }
+
+    pub fn since_1970(&self) -> Duration {
+        self.epoch + self.elapsed.get()
+    }
+
+    /// Converts a span of the harness.
+    pub fn duration(&self, us: u64) -> Duration {
+        match self.scale {
+            None => Duration::from_micros(us),
+            Some((inside, outside)) => {
+                Duration::from_nanos((u128::from(us) * inside).div_ceil(outside) as u64)
+            }
+        }
+    }
+
+    /// Returns the harness's time at this instant. It rounds up, so that a tick never comes too
+    /// early, and is never 0, which would mean no time.
+    pub fn reading_at(&self, instant: Instant) -> u64 {
+        let span = instant.saturating_duration_since(self.origin());
+        let us = match self.scale {
+            None => span.saturating_add(Duration::from_nanos(999)).as_micros(),
+            Some((inside, outside)) => span.as_nanos().saturating_mul(outside).div_ceil(inside),
+        };
+        us.clamp(1, NEVER.into()) as u64
+    }
+}

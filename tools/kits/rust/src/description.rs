@@ -1,0 +1,220 @@
+//! The description of the library under test.
+
+use std::time::Duration;
+
+use crate::Member;
+use crate::disk::Entry;
+
+/// The library under test. The manual's `adapters.md` explains each part.
+///
+/// ```
+/// use whitewater::{Needs, Raft, Supports, Switch};
+///
+/// let raft = Raft {
+///     supports: Supports::READS | Supports::NEVER_PRE_VOTE,
+///     needs: Needs::ORDERED_LINKS,
+///     options: vec![Switch { name: "storage", values: &["sync", "async"] }],
+///     ..Raft::new("mine", "1.0")
+/// };
+/// assert!(raft.supports.contains(Supports::READS));
+/// ```
+#[derive(Clone, Debug, Default)]
+pub struct Raft {
+    /// The name in reports.
+    pub name: String,
+    /// The version in reports.
+    pub version: String,
+    /// Its features and traits. Each feature allows more scenarios.
+    pub supports: Supports,
+    /// Its assumptions, which Whitewater respects.
+    pub needs: Needs,
+    /// The limits of [`Start`](crate::Start) that it follows.
+    pub obeys: Obeys,
+    /// Its switches, which scenarios set, and the swarm draws.
+    pub options: Vec<Switch>,
+    /// Those of its quorums that aren't simple majorities.
+    pub quorums: Vec<Quorum>,
+    /// The shortest election timeout that it accepts.
+    pub min_election_timeout: Duration,
+    /// The shortest heartbeat interval that it accepts.
+    pub min_heartbeat_interval: Duration,
+    /// The number of heartbeats that must fit into the shortest election timeout.
+    pub min_heartbeats_per_election: u32,
+    /// Its shortest election timeout, if it can't be told another. Its clock then runs faster or
+    /// slower, so that this timeout is that of the scenario.
+    pub fixed_election_timeout: Option<Duration>,
+    /// Returns entry 1 of term 1, if every disk must hold one before the first start.
+    pub first_entry: Option<fn(&[Member]) -> Entry>,
+    /// With [`Supports::OWN_STATE`], the requests that it knows. An empty set means all.
+    pub requests: Requests,
+    /// The names for [`Event::Operation`](crate::Event::Operation), such as `compact`.
+    pub operations: Vec<&'static str>,
+    /// Lets statics keep their values from one run to the next.
+    ///
+    /// By default they begin afresh, because `select!` of `futures` and tokio's channels take their
+    /// seeds from a static counter. But statics have no destructors, so each run leaks what its
+    /// lazy ones have allocated. Set this if that is much, and no static affects a run.
+    pub keeps_statics: bool,
+}
+
+impl Raft {
+    /// Describes a Raft that has only elections and replication.
+    pub fn new(name: impl Into<String>, version: impl Into<String>) -> Self {
+        Self { name: name.into(), version: version.into(), ..Self::default() }
+    }
+}
+
+/// An option of the library or its adapter. [`Start::option`](crate::Start::option) has its value.
+#[derive(Clone, Copy, Debug)]
+pub struct Switch {
+    /// The name, which consists of letters, digits, `-`, `_`, and `.`, like the values.
+    pub name: &'static str,
+    /// The values, of which the first is the default.
+    pub values: &'static [&'static str],
+}
+
+/// The sizes of the quorums for one number of voters.
+#[derive(Clone, Copy, Debug)]
+#[repr(C)]
+pub struct Quorum {
+    /// The number of voters.
+    pub voters: u32,
+    /// The votes that a candidate needs.
+    pub to_elect: u32,
+    /// The copies that an entry needs.
+    pub to_commit: u32,
+}
+
+/// Returns the number that stands for a term with [`Supports::PAIRED_TERMS`], also in entries.
+pub const fn paired_term(round: u64, candidate: u64) -> u64 {
+    round * 64 + candidate
+}
+
+macro_rules! flags {
+    ($(#[$doc:meta])* $set:ident { $($(#[$about:meta])* $flag:ident = $value:literal,)* }) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        pub struct $set(pub(crate) u64);
+
+        impl $set {
+            $($(#[$about])* pub const $flag: Self = Self($value);)*
+
+            /// Returns true if this set has all flags of the other one.
+            pub const fn contains(self, other: Self) -> bool {
+                self.0 & other.0 == other.0
+            }
+        }
+
+        impl std::ops::BitOr for $set {
+            type Output = Self;
+
+            fn bitor(self, other: Self) -> Self {
+                Self(self.0 | other.0)
+            }
+        }
+    };
+}
+
+flags! {
+    /// A set of features and traits. Combine them with `|`.
+    Supports {
+        /// It handles [`Event::Read`](crate::Event::Read). Otherwise, reads go through the log.
+        READS = 1,
+        /// It follows [`Start::pre_vote`](crate::Start::pre_vote).
+        PRE_VOTE = 2,
+        /// It follows [`Start::check_quorum`](crate::Start::check_quorum).
+        CHECK_QUORUM = 4,
+        /// It handles [`Event::ChangeMembers`](crate::Event::ChangeMembers).
+        MEMBERSHIP = 8,
+        /// It has members without a vote.
+        LEARNERS = 16,
+        /// It handles [`Event::SnapshotTaken`](crate::Event::SnapshotTaken), and sends snapshots.
+        SNAPSHOTS = 32,
+        /// It handles [`Event::TransferLeadership`](crate::Event::TransferLeadership).
+        TRANSFER = 64,
+        /// It can change several members at once.
+        JOINT_CONSENSUS = 128,
+        /// It follows [`Start::lease_reads`](crate::Start::lease_reads).
+        LEASES = 256,
+        /// A configuration takes effect when it is applied.
+        APPLIES_MEMBERS = 512,
+        /// Pre-vote can't be switched off.
+        ALWAYS_PRE_VOTE = 1024,
+        /// It has no pre-vote.
+        NEVER_PRE_VOTE = 2048,
+        /// Check-quorum can't be switched off.
+        ALWAYS_CHECK_QUORUM = 4096,
+        /// It has no check-quorum.
+        NEVER_CHECK_QUORUM = 8192,
+        /// Its tasks yield and stall. [`Async`](crate::Async) sets this.
+        THREADS = 16384,
+        /// Followers and learners serve reads, too.
+        FOLLOWER_READS = 32768,
+        /// It follows [`apply_delay`](crate::apply_delay).
+        LATE_APPLYING = 65536,
+        /// It wants [`Event::ChangeStep`](crate::Event::ChangeStep) in place of `ChangeMembers`.
+        PLANNED_CHANGES = 131072,
+        /// A restarted leader may go on leading its term.
+        RESUMES_TERM = 262144,
+        /// A term is a round and a candidate: see [`paired_term`].
+        PAIRED_TERMS = 524288,
+        /// Some voters never win an election while others run.
+        PRIORITIES = 1048576,
+        /// A server becomes a candidate only if it is a voter in its own log.
+        LEARNERS_NEVER_STAND = 2097152,
+        /// It handles [`Event::ShutDown`](crate::Event::ShutDown).
+        SHUTDOWN = 8388608,
+        /// It has its own state machine, and handles [`Event::Request`](crate::Event::Request).
+        OWN_STATE = 16777216,
+    }
+}
+
+flags! {
+    /// A set of assumptions. Combine them with `|`.
+    Needs {
+        /// Messages arrive in order and at most once, as with TCP. They can still be lost.
+        ORDERED_LINKS = 1,
+        /// Every save blocks the server.
+        BLOCKING_WRITES = 2,
+        /// A server that was removed is never added again.
+        NEW_IDS = 4,
+        /// A voter never becomes a learner.
+        NO_DEMOTION = 8,
+        /// No configuration has only one voter.
+        TWO_VOTERS = 16,
+        /// The saves of a step take effect before its other actions. This hides bugs.
+        SAVES_FIRST = 32,
+        /// A leader that has lost its vote must be told to transfer its leadership.
+        RETIREMENT = 64,
+    }
+}
+
+flags! {
+    /// A set of limits in [`Start`](crate::Start). Combine them with `|`.
+    Obeys {
+        /// [`Start::batch`](crate::Start::batch)
+        BATCH = 1,
+        /// [`Start::inflight`](crate::Start::inflight)
+        INFLIGHT = 2,
+        /// [`Start::chunk`](crate::Start::chunk)
+        CHUNK = 4,
+        /// [`Start::keep`](crate::Start::keep)
+        KEEP = 8,
+    }
+}
+
+flags! {
+    /// A set of kinds of [`Request`](crate::Request). Combine them with `|`.
+    Requests {
+        /// Each set needs this one.
+        GET = 1,
+        /// Each set needs this one, too.
+        PUT = 2,
+        /// [`Request::Delete`](crate::Request::Delete)
+        DELETE = 4,
+        /// [`Request::Append`](crate::Request::Append)
+        APPEND = 8,
+        /// [`Request::Cas`](crate::Request::Cas)
+        CAS = 16,
+    }
+}

@@ -1,0 +1,75 @@
+//! The entries and the snapshot on a disk. They change as in Whitewater's `disk_contents.cpp`, so
+//! a server reads the same before and after a restart.
+
+use std::ops::{Bound, RangeBounds};
+
+use super::{Entry, Snapshot};
+
+#[derive(Default)]
+pub struct Log {
+    pub first_index: u64,
+    pub entries: Vec<Entry>,
+    /// Its index is 0 if there is none.
+    pub snapshot: Snapshot,
+}
+
+impl Log {
+    /// Returns the index after the last entry.
+    pub fn end(&self) -> u64 {
+        self.first_index + self.entries.len() as u64
+    }
+
+    /// Returns the number of entries before this index.
+    fn position(&self, index: u64) -> usize {
+        (index.clamp(self.first_index, self.end()) - self.first_index) as usize
+    }
+
+    pub fn range(&self, indexes: impl RangeBounds<u64>) -> &[Entry] {
+        let start = match indexes.start_bound() {
+            Bound::Included(&index) => index,
+            Bound::Excluded(index) => index.saturating_add(1),
+            Bound::Unbounded => 0,
+        };
+        let end = match indexes.end_bound() {
+            Bound::Included(index) => index.saturating_add(1),
+            Bound::Excluded(&index) => index,
+            Bound::Unbounded => u64::MAX,
+        };
+        &self.entries[self.position(start)..self.position(end.max(start))]
+    }
+
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        let in_log = self.range(index..=index).first().map(|entry| entry.term);
+        in_log.or((index == self.snapshot.index).then_some(self.snapshot.term))
+    }
+
+    /// Removes what the snapshot covers. Later entries stay only if they continue it.
+    pub fn begin_after_snapshot(&mut self) {
+        let Snapshot { index, term, .. } = self.snapshot;
+        if self.first_index > index + 1 || self.term_at(index) != Some(term) {
+            self.entries.clear();
+            self.first_index = index + 1;
+        }
+        self.compact(index);
+    }
+
+    pub fn compact(&mut self, up_to: u64) {
+        self.entries.drain(..self.position(up_to + 1));
+        self.first_index = self.first_index.max(up_to + 1);
+    }
+
+    /// Replaces the log from `index` on. After a gap, the log begins again. Entries that were
+    /// compacted come back only if the snapshot doesn't cover them.
+    pub fn replace(&mut self, index: u64, entries: Vec<Entry>) {
+        if index > self.end() && !entries.is_empty() {
+            self.compact(index - 1);
+        }
+        self.entries.truncate(self.position(index));
+        let uncovered = index.max(self.snapshot.index + 1);
+        if entries.is_empty() || uncovered < index + entries.len() as u64 {
+            self.first_index = self.first_index.min(uncovered);
+        }
+        let covered = self.first_index.saturating_sub(index) as usize;
+        self.entries.extend(entries.into_iter().skip(covered));
+    }
+}

@@ -1,0 +1,165 @@
+//! The functions that the harness calls.
+
+use std::cell::RefCell;
+use std::ffi::{CString, c_char, c_void};
+use std::ptr;
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicPtr, Ordering::Relaxed};
+
+use crate::disk::Entry;
+use crate::node::Node;
+use crate::process::{self, Process};
+use crate::{Event, Member, Raft, Server, Status, abi, bridge, panics};
+
+/// Makes this crate the adapter for a [`Server`]. For an [`AsyncServer`](crate::AsyncServer), write
+/// `export!(Async<Mine>)`.
+#[macro_export]
+macro_rules! export {
+    ($server:ty) => {
+        #[unsafe(no_mangle)]
+        extern "C" fn whitewater_raft() -> *const ::std::ffi::c_void {
+            $crate::describe_to_harness::<$server>()
+        }
+    };
+}
+
+static RAFT: OnceLock<Raft> = OnceLock::new();
+
+fn raft() -> &'static Raft {
+    RAFT.get().expect("the harness has the description")
+}
+
+/// Prepares this shared object for the simulation, and returns its `ww_raft`.
+pub fn describe_to_harness<S: Server>() -> *const c_void {
+    static DESCRIPTION: AtomicPtr<c_void> = AtomicPtr::new(ptr::null_mut());
+    if DESCRIPTION.load(Relaxed).is_null() {
+        let raft = RAFT.get_or_init(S::describe);
+        DESCRIPTION.store(Box::into_raw(Box::new(written::<S>(raft))).cast(), Relaxed);
+        panics::install_hook();
+        bridge::install();
+        process::prepare(); // comes last, because each run begins with the statics of this moment
+    }
+    DESCRIPTION.load(Relaxed)
+}
+
+/// Leaks the strings, because the harness keeps them until its program ends.
+fn written<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
+    let text = |text: &str| abi::text(text).into_raw().cast_const();
+    let options = raft.options.iter().map(|option| abi::Switch {
+        name: text(option.name),
+        values: text(&option.values.join(" ")),
+    });
+    abi::Raft {
+        struct_size: abi::size::<abi::Raft<Instance<S>>>(),
+        header_version: abi::HEADER_VERSION,
+        name: text(&raft.name),
+        version: text(&raft.version),
+        supports: raft.supports.0,
+        needs: raft.needs.0,
+        min_election_timeout_ms: raft.min_election_timeout.as_millis() as u32,
+        start: Instance::start,
+        step: Instance::step,
+        status: Instance::status,
+        crash: Instance::crash,
+        bootstrap_entry: raft.first_entry.map(|_| first_entry as _),
+        obeys: raft.obeys.0,
+        min_heartbeat_interval_ms: raft.min_heartbeat_interval.as_millis() as u32,
+        options: abi::pointer(options.collect::<Vec<_>>().leak()),
+        option_count: raft.options.len() as u32,
+        quorums: abi::pointer(&raft.quorums),
+        quorum_count: raft.quorums.len() as u32,
+        stacks: Instance::stacks,
+        files_option: ptr::null(),
+        requests: raft.requests.0 as u32,
+        operations: text(&raft.operations.join(" ")),
+        min_heartbeats_per_election: raft.min_heartbeats_per_election,
+    }
+}
+
+unsafe extern "C" fn first_entry(members: *const abi::Member, count: u32) -> abi::Entry {
+    thread_local! {
+        /// The harness reads the entry after this function has returned.
+        static KEPT: RefCell<Option<Entry>> = const { RefCell::new(None) };
+    }
+    // SAFETY: The harness passes an array of this length.
+    let members = unsafe { abi::slice(members, count as usize) };
+    let members: Vec<_> = members.iter().map(Member::read).collect();
+    let entry = raft().first_entry.expect("the adapter has declared it")(&members);
+    KEPT.with_borrow_mut(|kept| kept.insert(entry).written())
+}
+
+/// One start of a server, as the harness holds it.
+struct Instance<S> {
+    process: Process,
+    node: Node,
+    /// It is missing if the start has panicked.
+    server: Option<S>,
+    // The harness reads these after a call has returned.
+    status: Status,
+    members: Vec<abi::Member>,
+    stacks: CString,
+}
+
+impl<S: Server> Instance<S> {
+    unsafe extern "C" fn start(harness: *mut abi::Harness, from: &abi::Start) -> Box<Self> {
+        let mut this = Box::new(Self {
+            process: Process::new(raft()),
+            // SAFETY: These are the arguments of the harness.
+            node: unsafe { Node::new(harness, from, raft()) },
+            server: None,
+            status: Status::default(),
+            members: Vec::new(),
+            stacks: CString::default(),
+        });
+        this.run(from.now_us, |node, server| {
+            bridge::set_levels();
+            *server = Some(S::start(&node.start));
+        });
+        this
+    }
+
+    unsafe extern "C" fn step(&mut self, event: &abi::Event) {
+        self.node.apply_delay_us.set(event.apply_delay_us);
+        self.run(event.now_us, |node, server| {
+            // SAFETY: This is the argument of the harness.
+            let event = unsafe { Event::read(event) };
+            if let Event::Saved(save) = event {
+                node.disk.borrow_mut().mark_durable(save);
+            }
+            server.as_mut().expect("it has started").step(event);
+        });
+    }
+
+    /// Does the work as this server, and then takes its status.
+    fn run(&mut self, now_us: u64, work: impl FnOnce(&Node, &mut Option<S>)) {
+        let Self { process, node, server, status, .. } = self;
+        if node.has_ended.get() {
+            return;
+        }
+        process.run(node, || {
+            node.clock.set(now_us);
+            work(node, server);
+            let latest = server.as_ref().expect("it has started").status();
+            latest.check_lengths(node);
+            *status = latest;
+        });
+    }
+
+    extern "C" fn status(&mut self, status: &mut abi::Status) {
+        *status = self.status.written(&self.node, &mut self.members);
+    }
+
+    extern "C" fn stacks(&mut self) -> *const c_char {
+        self.stacks = abi::text(&self.node.executor.describe_waits(&self.node));
+        self.stacks.as_ptr()
+    }
+
+    /// Runs the destructors only to free the memory. Each may still use the clock and the kit.
+    extern "C" fn crash(mut self: Box<Self>) {
+        let Self { process, node, server, .. } = &mut *self;
+        node.has_ended.set(true);
+        process.run(node, || *server = None);
+        process.run(node, || node.executor.drop_tasks());
+        process.run(node, process::drop_thread_locals);
+    }
+}

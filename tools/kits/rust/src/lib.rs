@@ -1,0 +1,122 @@
+//! Runs a Raft under Whitewater, a deterministic simulator.
+//!
+//! An *adapter* is a library crate that connects your Raft to the simulated network, disk, and
+//! state machine. It implements [`Server`] if the Raft runs step by step, or [`AsyncServer`] if it
+//! has tasks, and calls [`export!`] once. The manual's `rust.md` is the guide.
+//!
+//! This is a whole adapter, for a cluster of one server:
+//!
+//! ```
+//! use whitewater::disk::{self, Entry, Save};
+//! use whitewater::{Event, Raft, Role, Server, Start, Status};
+//!
+//! struct Alone;
+//!
+//! impl Server for Alone {
+//!     fn describe() -> Raft {
+//!         Raft::new("alone", "1.0")
+//!     }
+//!
+//!     fn start(start: &Start) -> Self {
+//!         Save::new().vote(disk::term() + 1, Some(start.id)).sync();
+//!         for (index, entry) in (1..).zip(disk::entries(..)) {
+//!             whitewater::apply(index, &entry.data);
+//!         }
+//!         Alone
+//!     }
+//!
+//!     fn step(&mut self, event: Event) {
+//!         if let Event::Propose { command, .. } = event {
+//!             let index = disk::last_index() + 1;
+//!             Save::new().append(index, [Entry::command(disk::term(), command.clone())]).sync();
+//!             whitewater::apply(index, &command);
+//!         }
+//!     }
+//!
+//!     fn status(&self) -> Status {
+//!         let (term, commit_index) = (disk::term(), disk::last_index());
+//!         Status { role: Role::Leader, term, commit_index, ..Status::default() }
+//!     }
+//! }
+//!
+//! whitewater::export!(Alone);
+//! ```
+//!
+//! # The rules
+//!
+//! - The functions of this crate act for the server that is running, so they need no handle. They
+//!   panic if no server is running.
+//! - Actions take effect in the order of your calls, and a crash can fall between any two.
+//! - Servers, indexes, and terms count from 1. If your log begins at index 0, add 1 to each index.
+//!
+//! # What is simulated
+//!
+//! - [`Instant`](std::time::Instant) and [`SystemTime`](std::time::SystemTime) read the server's
+//!   simulated clock.
+//! - The operating system's random numbers come from the seed. So do those of `rand`, and the order
+//!   of a `HashMap`.
+//! - Each start of a server has its own thread-local variables. Statics are shared by the servers,
+//!   but begin afresh whenever none is running: see [`Raft::keeps_statics`].
+//! - Each panic is a finding, even if the library catches it.
+//! - Starting a thread, letting it sleep, or opening a socket ends the run, and names the caller.
+
+#[cfg(not(all(
+    target_os = "linux",
+    target_env = "gnu",
+    any(target_arch = "x86_64", target_arch = "aarch64")
+)))]
+compile_error!("Whitewater needs Linux with glibc, on x86-64 or AArch64");
+
+mod abi;
+mod actions;
+mod async_server;
+mod bridge;
+mod calls;
+mod clock;
+mod description;
+pub mod disk;
+mod event;
+mod export;
+mod message;
+mod node;
+mod own_state;
+mod panics;
+mod process;
+mod random;
+mod start;
+mod status;
+pub mod sync;
+pub mod task;
+
+pub use actions::{
+    apply, apply_delay, fail, is_recorded, leave, log, refuse, restore, serve_read, state,
+    take_snapshot,
+};
+pub use async_server::{Async, AsyncServer};
+pub use calls::{Call, Reply, call};
+pub use description::{Needs, Obeys, Quorum, Raft, Requests, Supports, Switch, paired_term};
+pub use event::{Change, Event, RequestId};
+#[doc(hidden)]
+pub use export::describe_to_harness;
+pub use message::{Message, MessageKind, send};
+pub use own_state::{Observation, Outcome, Request, answer, observe};
+pub use random::{random, random_between};
+pub use start::Start;
+pub use status::{Member, Role, Status, Suffrage, report};
+
+/// One start of one server of a Raft that runs step by step.
+///
+/// A crash drops the value. Its destructor runs, but can neither save nor send.
+pub trait Server: Sized + 'static {
+    /// Describes the library. Whitewater fits its search to that.
+    fn describe() -> Raft;
+
+    /// Creates the server from what has survived on its [`disk`].
+    fn start(start: &Start) -> Self;
+
+    /// Passes an event to the library, and does all that the library wants done.
+    fn step(&mut self, event: Event);
+
+    /// Returns the library's state. Whitewater asks after the start and after each step.
+    fn status(&self) -> Status;
+}

@@ -1,0 +1,112 @@
+//! Messages between servers.
+
+use crate::disk::SaveId;
+use crate::node::{self, Node};
+use crate::{abi, calls};
+
+/// Tells the checks what a message promises.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(missing_docs, reason = "most are Raft's own words")]
+pub enum MessageKind {
+    /// You don't know its kind, so it might be a vote or an acknowledgement.
+    #[default]
+    Other,
+    RequestVote,
+    RequestVoteReply,
+    PreVote,
+    PreVoteReply,
+    /// It has entries, or is a heartbeat.
+    AppendEntries,
+    AppendEntriesReply,
+    InstallSnapshot,
+    InstallSnapshotReply,
+    TimeoutNow,
+    /// It promises nothing, such as a forwarded request.
+    Plain,
+    /// A follower asks for the entries after its own entry `index`.
+    Fetch,
+}
+
+/// Data for another server. Only `data` arrives. The checks, reports, and faults use the rest.
+///
+/// ```
+/// use whitewater::{Message, MessageKind};
+///
+/// fn grant_vote(candidate: u64, term: u64, data: Vec<u8>) {
+///     let reply = Message::new(MessageKind::RequestVoteReply, term, data);
+///     whitewater::send(candidate, Message { accepted: Some(true), ..reply });
+/// }
+/// ```
+#[derive(Clone, Debug, Default)]
+pub struct Message {
+    /// Its part in the algorithm.
+    pub kind: MessageKind,
+    /// The bytes that the other server gets.
+    pub data: Vec<u8>,
+    /// The sender's term.
+    pub term: u64,
+    /// Whether a reply grants the vote, or accepts the entries.
+    pub accepted: Option<bool>,
+    /// The last entry that it carries, a candidate's last entry, or the match index that a reply
+    /// accepts. It is 0 if there is none.
+    pub index: u64,
+    /// The term of the entry at `index`.
+    pub last_term: u64,
+    /// The entry before the new ones, or the conflict that a rejection names.
+    pub prev_index: u64,
+    /// The term of the entry at `prev_index`.
+    pub prev_term: u64,
+    /// The commit index that it carries.
+    pub commit_index: u64,
+    /// A save that must be durable before the message leaves.
+    pub after_save: Option<SaveId>,
+    /// The message in your library's words. Nobody reads it unless [`is_recorded`](crate::is_recorded).
+    pub text: Option<String>,
+    /// The bytes of a snapshot that a chunk holds. In a reply, it goes from the offset of the chunk
+    /// to the end of what the follower has.
+    pub chunk: std::ops::Range<u64>,
+    /// The size of the snapshot that a chunk belongs to.
+    pub snapshot_size: u64,
+}
+
+impl Message {
+    /// Returns a message that has only these fields.
+    pub fn new(kind: MessageKind, term: u64, data: impl Into<Vec<u8>>) -> Self {
+        Self { kind, term, data: data.into(), ..Self::default() }
+    }
+
+    pub(crate) fn transmit(&self, node: &Node, to: u64) {
+        let text = self.text.as_deref().map(abi::text);
+        let message = abi::Message {
+            struct_size: abi::size::<abi::Message>(),
+            to: abi::server(to),
+            kind: self.kind as u32,
+            accepted: self.accepted.map_or(0, |is_accepted| if is_accepted { 1 } else { 2 }),
+            data: abi::Bytes::of(&self.data),
+            term: self.term,
+            index: self.index,
+            after_save: self.after_save.map_or(0, |save| save.0),
+            text: text.as_ref().map_or(std::ptr::null(), |text| text.as_ptr()),
+            last_term: self.last_term,
+            prev_index: self.prev_index,
+            prev_term: self.prev_term,
+            commit_index: self.commit_index,
+            chunk_offset: self.chunk.start,
+            chunk_end: self.chunk.end,
+            snapshot_size: self.snapshot_size,
+        };
+        // SAFETY: The data and the text outlive the call.
+        node.act(|h| unsafe { ((*h).send)(h, &message) });
+    }
+}
+
+/// Sends a message to another server. It may be lost or late. It may also arrive twice or out of
+/// order, unless the Raft needs [ordered links](crate::Needs::ORDERED_LINKS).
+pub fn send(to: u64, mut message: Message) {
+    node::with(|node| {
+        if node.is_async.get() {
+            calls::mark_as_one_way(&mut message);
+        }
+        message.transmit(node, to);
+    });
+}

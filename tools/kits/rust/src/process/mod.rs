@@ -1,0 +1,77 @@
+//! Lets each start of a server look like a process of its own, within one shared object.
+//!
+//! A library gets random numbers from `rand::thread_rng`, a `HashMap`, or `select!`. Each keeps a
+//! generator in a thread-local variable, and seeds it once: from the operating system, or from a
+//! static counter. None can be seeded again. So a run repeats only with three things:
+//!
+//! - [`system`] answers the calls to the operating system.
+//! - [`thread_locals`] gives each start new thread-local variables.
+//! - [`statics`] gives each run new statics.
+//!
+//! Real processes or threads would do the same, but a switch between two takes longer than most
+//! steps of a Raft. A `cdylib` holds its own copy of every crate, `std` too, so all this affects
+//! only the adapter.
+
+mod object;
+mod statics;
+mod system;
+mod thread_locals;
+
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+
+pub(crate) use statics::with_lasting_statics;
+pub(crate) use thread_locals::drop_thread_locals;
+
+use crate::Raft;
+use crate::node::Node;
+use thread_locals::ThreadLocals;
+
+/// The number of processes that exist.
+static COUNT: AtomicUsize = AtomicUsize::new(0);
+
+/// Takes over this shared object. Each run will begin with the statics of this moment.
+pub(crate) fn prepare() {
+    // The first call takes one of glibc's 1,024 keys for threads, so it must not recur in each run.
+    // It also makes glibc allocate this thread's variables.
+    drop(std::thread::current());
+    let object = object::Object::find_own();
+    system::intercept_calls(&object);
+    thread_locals::find(&object);
+    statics::remember(&object);
+}
+
+pub(crate) struct Process(ThreadLocals);
+
+impl Process {
+    pub fn new(raft: &Raft) -> Self {
+        if COUNT.load(Relaxed) == 0 && !raft.keeps_statics {
+            // SAFETY: No server exists, so nothing borrows a static that has changed.
+            unsafe { statics::reset() };
+        }
+        behind_barrier(|| COUNT.fetch_add(1, Relaxed));
+        Self(ThreadLocals::new())
+    }
+
+    /// Does the work as this process and this node. Only the harness's calls may use it.
+    pub fn run(&mut self, node: &Node, work: impl FnOnce()) {
+        // SAFETY: Only the harness is below us on the stack, and it borrows none of our variables.
+        // `Node::run` doesn't unwind, so the second exchange always happens.
+        unsafe {
+            self.0.exchange();
+            behind_barrier(|| node.run(work));
+            self.0.exchange();
+        }
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        COUNT.fetch_sub(1, Relaxed);
+    }
+}
+
+/// Calls the function in a way that the optimizer can't follow. Otherwise, it might move the use of
+/// a variable past the copy that replaces it.
+fn behind_barrier<T, F: FnOnce() -> T>(work: F) -> T {
+    std::hint::black_box::<fn(F) -> T>(|work| work())(work)
+}

@@ -1,0 +1,53 @@
+//! Gives each run the statics that the adapter had when it was loaded.
+
+use std::mem::MaybeUninit;
+use std::ptr;
+use std::sync::{Mutex, OnceLock};
+
+use super::behind_barrier;
+use super::object::Object;
+
+/// A copy of the statics at one address.
+struct Image {
+    address: usize,
+    bytes: Box<[MaybeUninit<u8>]>,
+}
+
+/// The copies are on the heap, so that they don't hold themselves.
+static IMAGES: OnceLock<Box<Mutex<Vec<Image>>>> = OnceLock::new();
+
+pub fn remember(object: &Object) {
+    let images = object
+        .statics()
+        .map(|range| Image { address: range.start, bytes: Box::new_uninit_slice(range.len()) });
+    IMAGES.get_or_init(|| Box::new(Mutex::new(images.collect())));
+    // SAFETY: This only reads the statics.
+    for_each_image(|statics, image, size| unsafe { ptr::copy(statics, image, size) });
+}
+
+/// # Safety
+///
+/// Nothing may borrow a static that has changed since [`remember`].
+pub unsafe fn reset() {
+    // SAFETY: The image holds a valid value for each static. What they own now is leaked.
+    for_each_image(|statics, image, size| unsafe { ptr::copy(image, statics, size) });
+}
+
+/// Does work whose changes of statics last for all later runs, such as filling a cache. The work
+/// must not call the library or its adapter, and must not unwind.
+pub(crate) fn with_lasting_statics<T>(work: impl FnOnce() -> T) -> T {
+    // SAFETY: Both sets of values are valid, and the callers get theirs back before they go on.
+    let exchange = |statics, image, size| unsafe { ptr::swap_nonoverlapping(statics, image, size) };
+    for_each_image(exchange);
+    let result = behind_barrier(work);
+    for_each_image(exchange);
+    result
+}
+
+fn for_each_image(copy: impl Fn(*mut MaybeUninit<u8>, *mut MaybeUninit<u8>, usize)) {
+    let images = IMAGES.get().expect("the object is prepared");
+    // During a panic, an exchange hides and shows std's count of panics, which poisons the lock.
+    for image in images.lock().unwrap_or_else(|error| error.into_inner()).iter_mut() {
+        behind_barrier(|| copy(image.address as _, image.bytes.as_mut_ptr(), image.bytes.len()));
+    }
+}

@@ -1,0 +1,123 @@
+//! Answers a server's calls of the C library: for time, random numbers, threads, and sockets.
+
+use std::ffi::{CStr, c_char, c_int, c_long, c_uint, c_void};
+use std::ptr;
+use std::sync::OnceLock;
+
+use super::object::Object;
+use super::thread_locals::{self, Destructor};
+use crate::node::{self, Node};
+use crate::panics;
+
+const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
+const EPERM: c_int = 1;
+
+type Lookup = unsafe extern "C" fn(*mut c_void, *const c_char) -> *const c_void;
+
+/// The real `dlsym`, which finds the other real functions.
+static LOOKUP: OnceLock<Lookup> = OnceLock::new();
+
+pub fn intercept_calls(object: &Object) {
+    unsafe extern "C" {
+        fn dlsym(handle: *mut c_void, name: *const c_char) -> *const c_void;
+    }
+    LOOKUP.get_or_init(|| std::hint::black_box(dlsym));
+    // SAFETY: Each replacement has the signature and the contract of its namesake.
+    unsafe { object.replace_imports(replacement) };
+}
+
+/// Defines `replacement`, and a function for each entry. That calls the real one if no server is
+/// running, or if the body returns `None`.
+macro_rules! intercept {
+    ($(fn $name:ident($node:pat, $($argument:ident: $type:ty),*) -> $result:ty $body:block)*) => {
+        $(unsafe extern "C" fn $name($($argument: $type),*) -> $result {
+            node::try_with(|$node| $body).flatten().unwrap_or_else(|| {
+                let lookup = LOOKUP.get().expect("it is set first");
+                // SAFETY: The real function has this signature, and gets the caller's arguments.
+                unsafe {
+                    let name = concat!(stringify!($name), "\0").as_ptr().cast();
+                    type Real = unsafe extern "C" fn($($type),*) -> $result;
+                    let real = lookup(ptr::null_mut(), name);
+                    std::mem::transmute::<*const c_void, Real>(real)($($argument),*)
+                }
+            })
+        })*
+
+        fn replacement(name: &CStr) -> Option<*const c_void> {
+            match name.to_str().ok()? {
+                $(stringify!($name) => Some($name as *const c_void),)*
+                _ => None,
+            }
+        }
+    };
+}
+
+intercept! {
+    fn clock_gettime(node, clock: c_int, time: *mut [i64; 2]) -> c_int {
+        let now = node.clock.since_1970();
+        // SAFETY: The caller passes room for seconds and nanoseconds.
+        unsafe { time.write([now.as_secs() as i64, now.subsec_nanos().into()]) };
+        Some(0)
+    }
+
+    fn getrandom(node, room: *mut u8, size: usize, flags: c_uint) -> isize {
+        for offset in 0..size {
+            // SAFETY: The caller passes room for this many bytes.
+            unsafe { room.add(offset).write(node.random.next() as u8) };
+        }
+        Some(size as isize)
+    }
+
+    // The crate getrandom comes here before its version 0.3. On Linux, a variadic function gets
+    // its integers like any other.
+    fn syscall(_, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
+        -> isize {
+        // SAFETY: The system call has the arguments of the function.
+        (number == SYS_GETRANDOM).then(|| unsafe { getrandom(a as _, b, 0) })
+    }
+
+    // Its later versions look the function up.
+    fn dlsym(_, handle: *mut c_void, name: *const c_char) -> *const c_void {
+        // SAFETY: The caller passes a string.
+        replacement(unsafe { CStr::from_ptr(name) })
+    }
+
+    fn __cxa_thread_atexit_impl(_, end: Destructor, variable: *mut c_void, object: usize) -> c_int {
+        // SAFETY: For its variables, the end of a server is the end of the thread.
+        unsafe { thread_locals::add_destructor(end, variable) };
+        Some(0)
+    }
+
+    // rand 0.8 would add a handler in each run, but a server never forks.
+    fn __register_atfork(_, before: usize, parent: usize, child: usize, object: usize) -> c_int {
+        Some(0)
+    }
+
+    fn pthread_create(node, thread: usize, attributes: usize, code: usize, data: usize) -> c_int {
+        forbid(node, "starts a thread", "do its work in `step`, or in `whitewater::task::spawn`");
+        Some(EPERM)
+    }
+
+    fn nanosleep(node, duration: usize, rest: usize) -> c_int {
+        forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
+        Some(0)
+    }
+
+    fn clock_nanosleep(_, clock: c_int, flags: c_int, duration: usize, rest: usize) -> c_int {
+        // SAFETY: For a running server, that reads no argument.
+        Some(unsafe { nanosleep(duration, rest) })
+    }
+
+    fn socket(node, domain: c_int, kind: c_int, protocol: c_int) -> c_int {
+        forbid(node, "opens a socket", "use `whitewater::send` or `call`");
+        Some(-1)
+    }
+}
+
+fn forbid(node: &Node, deed: &str, advice: &str) {
+    if !node.has_ended.get() {
+        let callers = panics::callers();
+        let caller = callers.first().map_or("the server", String::as_str);
+        node.give_up(&format!("{caller} {deed}, which the simulation doesn't control; {advice}"));
+    }
+}

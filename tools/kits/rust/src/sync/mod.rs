@@ -1,0 +1,82 @@
+//! Channels and a lock for the [tasks](crate::task) of one server.
+//!
+//! They have the names and the behavior of tokio's. Unlike those, they let the scenario interrupt a
+//! task that wouldn't have to wait, and a report can say where a task is stuck.
+
+mod line;
+pub mod mpsc;
+mod mutex;
+pub mod oneshot;
+pub mod watch;
+
+use std::fmt;
+use std::sync::{Arc, PoisonError};
+use std::task::{Poll, Waker};
+
+pub use mutex::{Mutex, MutexGuard};
+
+/// The error of a receiver whose senders are gone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RecvError;
+
+/// The error of a sender whose receivers are gone. It returns the value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct SendError<T>(pub T);
+
+impl fmt::Display for RecvError {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("the channel has no sender")
+    }
+}
+
+impl<T> fmt::Display for SendError<T> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("the channel has no receiver")
+    }
+}
+
+impl<T> fmt::Debug for SendError<T> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("SendError")
+    }
+}
+
+impl std::error::Error for RecvError {}
+impl<T> std::error::Error for SendError<T> {}
+
+/// State with several owners. There is only one thread, but libraries demand `Send` and `Sync`.
+pub(crate) struct Shared<T>(Arc<std::sync::Mutex<T>>);
+
+impl<T> Shared<T> {
+    pub fn new(value: T) -> Self {
+        Self(Arc::new(value.into()))
+    }
+
+    /// Ignores poison, because only destructors run after a panic.
+    pub fn lock(&self) -> std::sync::MutexGuard<'_, T> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl<T> Clone for Shared<T> {
+    fn clone(&self) -> Self {
+        Self(self.0.clone())
+    }
+}
+
+/// The tasks that wait for a change. All of them wake, and look again.
+#[derive(Default)]
+struct Waiters(Vec<Waker>);
+
+impl Waiters {
+    fn wait<T>(&mut self, waker: &Waker) -> Poll<T> {
+        if !self.0.iter().any(|other| other.will_wake(waker)) {
+            self.0.push(waker.clone());
+        }
+        Poll::Pending
+    }
+
+    fn wake(&mut self) {
+        self.0.drain(..).for_each(Waker::wake);
+    }
+}

@@ -1,0 +1,93 @@
+//! Decides where tasks yield and stall.
+//!
+//! A task can be interrupted only where it awaits something. So each future of this crate that is
+//! ready may end the task's turn: all further ones are then pending until the task has returned to
+//! the executor. tokio's budget does the same, so libraries expect it.
+
+use std::cell::Cell;
+
+use crate::abi;
+use crate::random::Random;
+
+// Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
+// each of these batches of turns and ready futures with a stall.
+const BUSY_STEPS: u32 = 2000;
+const BUSY_STALL_US: u64 = 2000;
+
+/// What happens when a task is chosen next.
+#[derive(Clone, Copy)]
+pub enum Resumption {
+    MayStall,
+    Stalls { us: u64 },
+    HasStalled,
+}
+
+pub(crate) struct Interruptions {
+    yield_ppm: u64,
+    stall_ppm: u64,
+    longest_stall_us: u64,
+    random: Random,
+    are_allowed: Cell<bool>,
+    steps_in_event: Cell<u32>,
+    /// It is set if the running task has to end its turn.
+    pending: Cell<Option<Resumption>>,
+}
+
+impl Interruptions {
+    pub fn new(from: &abi::Start, seed: u64) -> Self {
+        Self {
+            yield_ppm: from.yield_ppm.into(),
+            stall_ppm: from.stall_ppm.into(),
+            longest_stall_us: from.longest_stall_us,
+            random: Random::new(seed),
+            are_allowed: Cell::new(false),
+            steps_in_event: Cell::new(0),
+            pending: Cell::new(None),
+        }
+    }
+
+    /// Lets the scenario's rates apply from now on.
+    pub fn allow(&self) {
+        self.are_allowed.set(true);
+    }
+
+    pub fn begin_event(&self) {
+        self.steps_in_event.set(0);
+    }
+
+    pub fn is_turn_over(&self) -> bool {
+        self.pending.get().is_some()
+    }
+
+    pub fn after_ready_future(&self) {
+        let stall = self.draw_stall().map(|us| Resumption::Stalls { us });
+        self.pending.set(stall.or(self.happens(self.yield_ppm).then_some(Resumption::MayStall)));
+    }
+
+    pub fn end_turn(&self) -> Resumption {
+        self.pending.take().unwrap_or(Resumption::MayStall)
+    }
+
+    /// Returns the microseconds for which a chosen task stalls before its turn.
+    pub fn stall_before(&self, resumption: Resumption) -> Option<u64> {
+        match resumption {
+            Resumption::MayStall => self.draw_stall(),
+            Resumption::Stalls { us } => Some(us),
+            Resumption::HasStalled => None,
+        }
+    }
+
+    fn draw_stall(&self) -> Option<u64> {
+        self.steps_in_event.set((self.steps_in_event.get() + 1) % BUSY_STEPS);
+        if self.steps_in_event.get() == 0 {
+            return Some(BUSY_STALL_US);
+        }
+        // Short stalls are the most frequent, but long ones let a message arrive in between.
+        let draw = || (self.random.below(self.longest_stall_us) >> self.random.below(8)) + 1;
+        self.happens(self.stall_ppm).then(draw)
+    }
+
+    fn happens(&self, ppm: u64) -> bool {
+        ppm > 0 && self.are_allowed.get() && self.random.below(1_000_000) < ppm
+    }
+}
