@@ -71,10 +71,16 @@ impl Core {
                 Ok(Some(Event::Request { id, request })) => self.propose(id, request),
                 Ok(other) => unreachable!("{other:?} needs a feature that this service lacks"),
             }
-            let status = translation::status(&self.node);
-            self.publisher.send(status).expect("the service keeps its receiver");
+            let applied_index = self.publisher.borrow().applied_index;
+            self.publish(applied_index);
             self.do_outputs().await;
+            self.publish(self.node.commit);
         }
+    }
+
+    fn publish(&self, applied_index: u64) {
+        let status = Status { applied_index, ..translation::status(&self.node) };
+        self.publisher.send(status).expect("the service keeps its receiver");
     }
 
     /// Begins all saves at once, so that the disk's log is always that of the published status.

@@ -34,7 +34,15 @@ pub fn message(term: u64, rpc: &Rpc) -> Message {
         Rpc::VoteReply { granted } => Message { accepted: Some(granted), ..new(RequestVoteReply) },
         Rpc::Append { prev_index, prev_term, commit, ref entries } => {
             let index = prev_index + entries.len() as u64;
-            Message { index, prev_index, prev_term, commit_index: commit, ..new(AppendEntries) }
+            let last_term = entries.last().map_or(prev_term, |entry| entry.0);
+            Message {
+                index,
+                last_term,
+                prev_index,
+                prev_term,
+                commit_index: commit,
+                ..new(AppendEntries)
+            }
         }
         Rpc::AppendReply { success, index } => {
             Message { accepted: Some(success), index, ..new(AppendEntriesReply) }
