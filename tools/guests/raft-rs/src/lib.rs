@@ -1,0 +1,142 @@
+//! Connects raft-rs, the crate `raft`, to Whitewater.
+//!
+//! The library leaves the disk, the network, and the state machine to its user, and allows several
+//! ways to drive them. `options.rs` lists those. This file passes the events to the library, and
+//! `ready.rs` does the work that it returns.
+
+#![forbid(unsafe_code)]
+
+mod apply;
+mod logging;
+mod members;
+mod operations;
+mod options;
+mod ready;
+mod requests;
+mod status;
+mod store;
+mod ticks;
+mod transport;
+mod version;
+
+use std::collections::VecDeque;
+use std::time::Instant;
+
+use raft::{RawNode, Ready, StateRole};
+use whitewater::{Event, Member, Needs, Obeys, Raft, Server, Start, Status, Supports};
+
+use options::Settings;
+use store::Store;
+
+struct Adapter {
+    node: RawNode<Store>,
+    settings: Settings,
+    now: Instant,
+    ticks: ticks::Ticks,
+    deadlines: transport::Deadlines,
+    /// The Ready that the synchronous loop is saving. The library must get no input meanwhile.
+    unfinished: Option<Ready>,
+    /// The events that wait for the end of that Ready.
+    mailbox: VecDeque<Event>,
+    writes: VecDeque<ready::Write>,
+    batches: VecDeque<apply::Batch>,
+    applied: u64,
+    members: Vec<Member>,
+    group_commit_end: Option<Instant>,
+}
+
+impl Server for Adapter {
+    fn describe() -> Raft {
+        Raft {
+            supports: Supports::READS
+                | Supports::FOLLOWER_READS
+                | Supports::PRE_VOTE
+                | Supports::CHECK_QUORUM
+                | Supports::SNAPSHOTS
+                | Supports::TRANSFER
+                | Supports::MEMBERSHIP
+                | Supports::LEARNERS
+                | Supports::JOINT_CONSENSUS
+                | Supports::APPLIES_MEMBERS
+                | Supports::PLANNED_CHANGES
+                | Supports::LATE_APPLYING
+                | Supports::PRIORITIES,
+            needs: Needs::NEW_IDS | Needs::RETIREMENT,
+            obeys: Obeys::INFLIGHT | Obeys::KEEP,
+            options: [options::OPTIONS, version::OPTIONS].concat(),
+            operations: operations::names(),
+            ..Raft::new("raft-rs", option_env!("WHITEWATER_LIBRARY_VERSION").unwrap_or("unknown"))
+        }
+    }
+
+    fn start(start: &Start) -> Self {
+        let store = Store::load(start);
+        let config = options::config(start, store.snapshot_index);
+        let mut adapter = Self {
+            members: members::listed(&store.members),
+            node: RawNode::new(&config, store, &logging::logger()).expect("the settings are valid"),
+            settings: Settings::new(start),
+            now: Instant::now(),
+            ticks: ticks::Ticks::new(start),
+            deadlines: transport::Deadlines::default(),
+            unfinished: None,
+            mailbox: VecDeque::new(),
+            writes: VecDeque::new(),
+            batches: VecDeque::new(),
+            applied: config.applied,
+            group_commit_end: None,
+        };
+        adapter.work();
+        adapter.set_alarm();
+        adapter
+    }
+
+    fn step(&mut self, event: Event) {
+        self.now = Instant::now();
+        match event {
+            Event::Saved(_) => self.finish_writes(),
+            Event::Tick => {}
+            _ => self.mailbox.push_back(event),
+        }
+        if self.unfinished.is_some() {
+            return;
+        }
+        self.count_idle_ticks();
+        while let Some(event) = self.mailbox.pop_front() {
+            self.handle(event);
+        }
+        self.tick_if_due();
+        self.finish_fetches();
+        self.work();
+        self.set_alarm();
+    }
+
+    fn status(&self) -> Status {
+        status::of(self)
+    }
+}
+
+impl Adapter {
+    fn handle(&mut self, event: Event) {
+        match event {
+            Event::Message { from, data } => self.receive(from, data),
+            Event::Propose { id, command } => self.propose(id, command),
+            Event::Read { id } => self.read(id),
+            Event::ChangeStep { changes, .. } => self.propose_changes(&changes),
+            Event::TransferLeadership { to } => self.node.transfer_leader(to),
+            Event::SnapshotTaken { index, state } => self.node.mut_store().compact(index, state),
+            Event::Operation { name, random } => self.operate(&name, random),
+            _ => unreachable!("the adapter hasn't asked for {event:?}"),
+        }
+    }
+
+    fn leads(&self) -> bool {
+        self.node.raft.state == StateRole::Leader
+    }
+
+    fn leader(&self) -> Option<u64> {
+        Some(self.node.raft.leader_id).filter(|&id| id != raft::INVALID_ID)
+    }
+}
+
+whitewater::export!(Adapter);

@@ -1,0 +1,88 @@
+//! Proposes the changes of members that Whitewater has planned, and applies the committed ones.
+
+use protobuf::Message as _;
+use raft::prelude::*;
+use whitewater::{Change, Member, Server};
+
+use crate::Adapter;
+
+impl Adapter {
+    /// Relies on the library to ignore a change while another one is in progress. Whitewater
+    /// repeats one that is dropped.
+    pub fn propose_changes(&mut self, planned: &[Change]) {
+        // It may have stepped down while the event was in the mailbox. It would then forward the
+        // change, which could arrive after other changes, and remove the last voter.
+        if !self.leads() {
+            return;
+        }
+        let changes: Vec<_> = planned.iter().map(single).collect();
+        let _ = match changes[..] {
+            [ConfChangeSingle { change_type, node_id, .. }] if self.settings.prefers_v1 => {
+                let change = ConfChange { change_type, node_id, ..Default::default() };
+                self.node.propose_conf_change(Vec::new(), change)
+            }
+            _ => {
+                let (transition, changes) = (self.settings.transition, changes.into());
+                let change = ConfChangeV2 { transition, changes, ..Default::default() };
+                self.node.propose_conf_change(Vec::new(), change)
+            }
+        };
+    }
+
+    /// Proposes the empty change, unless the library has done so. If a transfer of the leadership
+    /// makes the library drop it, a later Ready brings the next attempt.
+    pub fn leave_joint_configuration(&mut self) {
+        let is_joint = !self.node.store().members.voters_outgoing.is_empty();
+        if is_joint && self.leads() && !self.node.raft.has_pending_conf() {
+            let _ = self.node.propose_conf_change(Vec::new(), ConfChangeV2::default());
+        }
+    }
+
+    pub fn apply_change(&mut self, entry: &Entry) {
+        whitewater::report(&self.status()); // the old members have committed the entry
+        let outcome = if entry.entry_type == EntryType::EntryConfChange {
+            ConfChange::parse_from_bytes(&entry.data).map(|v1| self.node.apply_conf_change(&v1))
+        } else {
+            ConfChangeV2::parse_from_bytes(&entry.data).map(|v2| self.node.apply_conf_change(&v2))
+        };
+        match outcome.expect("the library has encoded it") {
+            Ok(members) => {
+                self.members = listed(&members);
+                self.node.mut_store().change_members(members, entry.index);
+            }
+            Err(error) => whitewater::fail(error),
+        }
+        if self.settings.steps_down && self.leads() && !self.node.raft.promotable() {
+            let term = self.node.raft.term;
+            self.node.raft.become_follower(term, raft::INVALID_ID);
+        }
+    }
+}
+
+fn single(change: &Change) -> ConfChangeSingle {
+    let (change_type, node_id) = match *change {
+        Change::AddVoter(id) | Change::Promote(id) => (ConfChangeType::AddNode, id),
+        Change::AddLearner(id) | Change::Demote(id) => (ConfChangeType::AddLearnerNode, id),
+        Change::Remove(id) => (ConfChangeType::RemoveNode, id),
+    };
+    ConfChangeSingle { change_type, node_id, ..Default::default() }
+}
+
+/// Returns the first configuration, which needs no entry.
+pub fn initial(members: &[Member]) -> ConfState {
+    let ids = |votes| members.iter().filter(move |m| m.is_voter() == votes).map(|m| m.id);
+    ConfState::from((ids(true), ids(false)))
+}
+
+/// Returns the members for a status.
+pub fn listed(state: &ConfState) -> Vec<Member> {
+    let ConfState { voters, voters_outgoing, learners, .. } = state;
+    let mut ids = [&voters[..], voters_outgoing, learners].concat();
+    ids.sort_unstable();
+    ids.dedup();
+    let member = |id| match voters_outgoing[..] {
+        [] => Member::new(id, voters.contains(&id)),
+        _ => Member::joint(id, voters_outgoing.contains(&id), voters.contains(&id)),
+    };
+    ids.into_iter().map(member).collect()
+}

@@ -1,0 +1,63 @@
+//! The calls that an application makes now and then. The swarm draws them, and a scenario can say
+//! `do request-snapshot on n2`.
+
+use crate::Adapter;
+
+/// It gets a random number for its choices.
+type Operation = fn(&mut Adapter, u64);
+
+const OPERATIONS: &[(&str, Operation)] = &[
+    // The library refuses if this server leads, has no leader, or waits for a snapshot already.
+    ("request-snapshot", |adapter, _| _ = adapter.node.request_snapshot()),
+    ("request-leadership", |adapter, _| adapter.node.transfer_leader(adapter.node.raft.id)),
+    ("campaign", |adapter, _| adapter.campaign()),
+    ("ping", |adapter, _| adapter.node.ping()),
+    ("resize-inflight", Adapter::resize_inflight),
+    ("group-commit", Adapter::begin_group_commit),
+];
+
+pub fn names() -> Vec<&'static str> {
+    OPERATIONS.iter().map(|operation| operation.0).collect()
+}
+
+impl Adapter {
+    pub fn operate(&mut self, name: &str, random: u64) {
+        let (_, operation) = OPERATIONS.iter().find(|it| it.0 == name).expect("it is declared");
+        operation(self, random);
+    }
+
+    /// The library leaves it to its caller to make sure that the server is a voter.
+    fn campaign(&mut self) {
+        if self.node.raft.promotable() {
+            self.node.campaign().expect("the library refuses no campaign");
+        }
+    }
+
+    /// Narrows or restores the windows of all followers, and frees the memory of the idle ones.
+    fn resize_inflight(&mut self, random: u64) {
+        let raft = &mut self.node.raft;
+        let size = [1, 2, 4, usize::MAX][random as usize % 4].min(raft.max_inflight);
+        for member in &self.members {
+            raft.adjust_max_inflight_msgs(member.id, size);
+        }
+        raft.maybe_free_inflight_buffers();
+    }
+
+    /// Splits the members into two random groups, both of which must have an entry to commit it.
+    fn begin_group_commit(&mut self, random: u64) {
+        let groups = self.members.iter().map(|member| (member.id, 1 + (random >> member.id & 1)));
+        self.node.raft.enable_group_commit(true);
+        self.node.raft.assign_commit_groups(&groups.collect::<Vec<_>>());
+        self.group_commit_end = Some(self.now + self.settings.election_timeout);
+    }
+
+    /// Returns to plain majorities after an election timeout, because a whole group may be down.
+    pub fn end_group_commit(&mut self) {
+        if self.group_commit_end.take_if(|end| *end <= self.now).is_some() {
+            let is_consistent = self.node.raft.check_group_commit_consistent();
+            whitewater::log(format_args!("group commit ends, consistent: {is_consistent:?}"));
+            self.node.raft.enable_group_commit(false);
+            self.node.raft.clear_commit_group();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! The switches of the library, and the choices that it leaves to its user.
+
+use std::time::Duration;
+
+use raft::eraftpb::ConfChangeTransition;
+use raft::{Config, NO_LIMIT};
+use whitewater::{Start, Switch};
+
+use crate::{ticks, version};
+
+/// `ReadOnlyOption::LeaseBased` is missing, because the library calls it unsafe if a clock pauses.
+pub const OPTIONS: &[Switch] = &[
+    // See `Loop`.
+    Switch { name: "ready", values: &["sync", "sync-each", "async"] },
+    // Whether the store reads committed entries in the background (`on_entries_fetched`).
+    Switch { name: "async-fetch", values: &["off", "on"] },
+    // Whether a follower passes commands on to its leader.
+    Switch { name: "forwarding", values: &["off", "on"] },
+    // Whether the transport notices losses, and reports unreachable servers and failed snapshots.
+    Switch { name: "loss-reports", values: &["on", "off"] },
+    // `ConfChangeV2` with one of its three transitions, or `ConfChange` where that is possible.
+    Switch { name: "changes", values: &["auto", "joint-implicit", "joint-explicit", "v1"] },
+    // Whether the application calls `become_follower` on a leader that has lost its vote.
+    Switch { name: "step-down", values: &["on", "off"] },
+    // With mixed, n1 has the priority 0, n2 has 1, n3 has -1, n4 has 0 again, and so on.
+    Switch { name: "priorities", values: &["equal", "mixed"] },
+    // The others are fields of `Config`.
+    Switch { name: "batch-append", values: &["off", "on"] },
+    Switch { name: "skip-bcast-commit", values: &["off", "on"] },
+    Switch { name: "message-bytes", values: &["1048576", "0", "200"] },
+    Switch { name: "uncommitted-bytes", values: &["unlimited", "64", "512"] },
+    Switch { name: "applying-bytes", values: &["unlimited", "0", "100"] },
+];
+
+/// The way in which the application handles a Ready.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Loop {
+    /// It waits for the save. The library then gets all events that have arrived meanwhile.
+    Sync,
+    /// It waits for the save, and takes a Ready after each single event.
+    SyncEach,
+    /// It goes on during the save, with `advance_append_async` and `on_persist_ready`.
+    Async,
+}
+
+/// The settings on which the adapter itself acts.
+pub struct Settings {
+    pub incarnation: u64,
+    pub election_timeout: Duration,
+    pub ready: Loop,
+    pub forwards: bool,
+    pub reports_losses: bool,
+    pub steps_down: bool,
+    pub prefers_v1: bool,
+    pub transition: ConfChangeTransition,
+    pub newer: version::Switches,
+}
+
+impl Settings {
+    pub fn new(start: &Start) -> Self {
+        Self {
+            incarnation: start.incarnation,
+            election_timeout: start.election_timeout_min,
+            ready: match start.option("ready") {
+                "sync" => Loop::Sync,
+                "sync-each" => Loop::SyncEach,
+                _ => Loop::Async,
+            },
+            forwards: start.option("forwarding") == "on",
+            reports_losses: start.option("loss-reports") == "on",
+            steps_down: start.option("step-down") == "on",
+            prefers_v1: start.option("changes") == "v1",
+            transition: match start.option("changes") {
+                "joint-implicit" => ConfChangeTransition::Implicit,
+                "joint-explicit" => ConfChangeTransition::Explicit,
+                _ => ConfChangeTransition::Auto,
+            },
+            newer: version::Switches::new(start),
+        }
+    }
+}
+
+pub fn config(start: &Start, applied: u64) -> Config {
+    let limit = |option| start.option(option).parse().unwrap_or(NO_LIMIT);
+    let ticks = |span: Duration| span.as_nanos().div_ceil(ticks::length(start).as_nanos()) as usize;
+    let election_tick = ticks(start.election_timeout_min).max(ticks::PER_HEARTBEAT + 1);
+    Config {
+        applied,
+        election_tick,
+        max_election_tick: ticks(start.election_timeout_max).max(election_tick + 1),
+        heartbeat_tick: ticks::PER_HEARTBEAT,
+        pre_vote: start.pre_vote,
+        check_quorum: start.check_quorum,
+        priority: if start.option("priorities") == "mixed" { start.id as i64 % 3 - 1 } else { 0 },
+        batch_append: start.option("batch-append") == "on",
+        skip_bcast_commit: start.option("skip-bcast-commit") == "on",
+        max_inflight_msgs: start.inflight as usize,
+        // The library refuses a larger limit for a message than for all uncommitted entries.
+        max_size_per_msg: limit("message-bytes").min(limit("uncommitted-bytes")),
+        max_uncommitted_size: limit("uncommitted-bytes"),
+        max_committed_size_per_ready: limit("applying-bytes"),
+        ..version::config(start)
+    }
+}

@@ -1,0 +1,103 @@
+//! The loop that the library's documentation asks for: send, save, apply, advance.
+
+use raft::Ready;
+use raft::eraftpb::{Message, Snapshot};
+use whitewater::disk::SaveId;
+
+use crate::options::Loop;
+use crate::{Adapter, members};
+
+/// The parts of a Ready that wait for its save, and for those of all earlier ones.
+pub struct Write {
+    save: SaveId,
+    number: u64,
+    snapshot: Option<Snapshot>,
+    messages: Vec<Message>,
+}
+
+impl Adapter {
+    /// Goes on until the library, the disk, and the state machine all have to wait.
+    pub fn work(&mut self) {
+        while self.unfinished.is_none() {
+            if self.node.has_ready() {
+                self.begin_ready();
+                self.finish_writes();
+            } else if self.has_due_batch() {
+                self.apply_due_batches();
+                self.advance_apply();
+            } else {
+                return;
+            }
+        }
+    }
+
+    fn begin_ready(&mut self) {
+        let mut ready = self.node.ready();
+        if ready.ss().is_some() && self.leads() {
+            self.settings.newer.set_on_leader(&mut self.node.raft);
+        }
+        self.send(ready.take_messages());
+        self.serve_reads(ready.take_read_states());
+        let save = match self.node.mut_store().prepare(&ready) {
+            None => SaveId::default(),
+            Some(save) if self.settings.ready == Loop::SyncEach => {
+                save.sync();
+                SaveId::default()
+            }
+            Some(save) => save.begin(),
+        };
+        let snapshot = (!ready.snapshot().is_empty()).then(|| ready.snapshot().clone());
+        if snapshot.is_some() {
+            // The library has the snapshot's members already, so an older change must not follow.
+            self.batches.clear();
+            self.members = members::listed(&self.node.store().members);
+        }
+        let messages = ready.take_persisted_messages();
+        self.writes.push_back(Write { save, number: ready.number(), snapshot, messages });
+        self.apply_soon(ready.take_committed_entries());
+        if self.settings.ready == Loop::Async {
+            self.node.advance_append_async(ready);
+        } else {
+            self.apply_due_batches();
+            self.unfinished = Some(ready);
+        }
+    }
+
+    /// Ends each Ready whose save is durable.
+    pub fn finish_writes(&mut self) {
+        while self.writes.front().is_some_and(|write| write.save.is_durable()) {
+            let write = self.writes.pop_front().expect("it has a front");
+            if let Some(snapshot) = write.snapshot {
+                self.applied = snapshot.get_metadata().index;
+                whitewater::restore(self.applied, &snapshot.data);
+            }
+            self.send(write.messages);
+            match self.unfinished.take() {
+                Some(ready) => self.advance(ready),
+                None => self.node.on_persist_ready(write.number),
+            }
+            self.advance_apply();
+        }
+    }
+
+    fn advance(&mut self, ready: Ready) {
+        let mut light = if self.batches.is_empty() {
+            self.node.advance(ready)
+        } else {
+            self.node.advance_append(ready)
+        };
+        if let Some(index) = light.commit_index() {
+            self.node.mut_store().commit = index;
+        }
+        self.send(light.take_messages());
+        self.apply_soon(light.take_committed_entries());
+        self.apply_due_batches();
+    }
+
+    fn advance_apply(&mut self) {
+        if self.applied > self.node.raft.raft_log.applied() {
+            self.node.advance_apply_to(self.applied);
+        }
+        self.leave_joint_configuration();
+    }
+}

@@ -1,0 +1,39 @@
+//! Passes the clients' commands and reads to the library.
+
+use raft::ReadState;
+use whitewater::RequestId;
+
+use crate::{Adapter, version};
+
+impl Adapter {
+    pub fn propose(&mut self, id: RequestId, command: Vec<u8>) {
+        let may_ask = self.leads() || self.settings.forwards || version::CAN_DISABLE_FORWARDING;
+        if !may_ask || self.node.propose(Vec::new(), command).is_err() {
+            whitewater::refuse(id, self.leader());
+        }
+    }
+
+    /// Refuses the reads that the library would drop without a word.
+    pub fn read(&mut self, id: RequestId) {
+        if self.leader().is_none() || self.leads() && !self.node.raft.commit_to_current_term() {
+            whitewater::refuse(id, self.leader());
+        } else {
+            self.node.read_index(self.context(id));
+        }
+    }
+
+    /// Ignores the leader's answers to reads from before a crash.
+    pub fn serve_reads(&self, reads: Vec<ReadState>) {
+        for ReadState { index, request_ctx } in reads {
+            let id = u64::from_le_bytes(*request_ctx.first_chunk().expect("it is a context"));
+            if request_ctx == self.context(id) {
+                whitewater::serve_read(id, index);
+            }
+        }
+    }
+
+    /// Returns bytes that no other read in the cluster has.
+    fn context(&self, id: RequestId) -> Vec<u8> {
+        [id, self.settings.incarnation, self.node.raft.id].map(u64::to_le_bytes).concat()
+    }
+}

@@ -1,0 +1,212 @@
+//! The library's `Storage`, on Whitewater's disk.
+
+use std::cell::RefCell;
+use std::time::{Duration, Instant};
+
+use protobuf::{Message as _, ProtobufEnum};
+use raft::prelude::*;
+use raft::{GetEntriesContext, StorageError};
+use whitewater::Start;
+use whitewater::disk::{self, EntryKind, Save};
+
+use crate::{Adapter, members};
+
+/// The key for the commit index. A restarted server finds its members by applying entries.
+const COMMIT: &str = "commit";
+/// The key for the term of the entry before the log.
+const COMPACTED_TERM: &str = "compacted-term";
+
+const FETCH_TIME: Duration = Duration::from_micros(500);
+
+pub struct Store {
+    /// The commit index for the next save.
+    pub commit: u64,
+    pub snapshot_index: u64,
+    /// The members as applied.
+    pub members: ConfState,
+    /// The index of their entry, or 0 if they are from a snapshot.
+    pub members_index: u64,
+    keep: u64,
+    fetches_later: bool,
+    /// The reads that go on in the background, each with its end.
+    fetches: RefCell<Vec<(Instant, GetEntriesContext)>>,
+}
+
+impl Store {
+    pub fn load(start: &Start) -> Self {
+        let snapshot = disk::snapshot();
+        Self {
+            commit: number(COMMIT),
+            snapshot_index: snapshot.as_ref().map_or(0, |snapshot| snapshot.index),
+            members: snapshot.as_ref().map_or_else(|| members::initial(&start.members), members_in),
+            members_index: 0,
+            keep: start.keep,
+            fetches_later: start.option("async-fetch") == "on",
+            fetches: RefCell::default(),
+        }
+    }
+
+    /// Returns the save for a Ready. A new commit index alone waits for the next save.
+    pub fn prepare(&mut self, ready: &Ready) -> Option<Save> {
+        self.commit = ready.hs().map_or(self.commit, |state| state.commit);
+        if !ready.must_sync() {
+            return None;
+        }
+        let mut save = self.new_save();
+        if let Some(state) = ready.hs() {
+            save = save.vote(state.term, Some(state.vote));
+        }
+        let entries = ready.entries().iter().map(saved_entry);
+        if !ready.snapshot().is_empty() {
+            let metadata @ &SnapshotMetadata { index, term, .. } = ready.snapshot().get_metadata();
+            (self.members, self.members_index) = (metadata.get_conf_state().clone(), 0);
+            let snapshot = self.next_snapshot(index, term, ready.snapshot().data.to_vec());
+            // The library has dropped its whole log, even if that continues the snapshot.
+            save = save.snapshot(snapshot).append(index + 1, entries);
+            save = save.key(COMPACTED_TERM, term.to_le_bytes());
+        } else if let Some(first) = ready.entries().first() {
+            save = save.append(first.index, entries);
+        }
+        Some(save)
+    }
+
+    /// Notes an applied change, and saves the commit index, so that a restart applies it again.
+    pub fn change_members(&mut self, members: ConfState, index: u64) {
+        (self.members, self.members_index) = (members, index);
+        self.new_save().begin();
+    }
+
+    /// Saves the state at `index` as a snapshot, unless there is a later snapshot or change.
+    pub fn compact(&mut self, index: u64, state: Vec<u8>) {
+        if index <= self.snapshot_index || index < self.members_index {
+            return;
+        }
+        let term = |index| disk::term_at(index).expect("the log has the entry");
+        let snapshot = self.next_snapshot(index, term(index), state);
+        let mut save = self.new_save().snapshot_beside_log(snapshot);
+        let last = index.saturating_sub(self.keep);
+        if last >= disk::first_index() {
+            save = save.compact(last).key(COMPACTED_TERM, term(last).to_le_bytes());
+        }
+        save.begin();
+    }
+
+    pub fn end_of_fetch(&self) -> Option<Instant> {
+        self.fetches.borrow().first().map(|fetch| fetch.0)
+    }
+
+    fn new_save(&self) -> Save {
+        Save::new().key(COMMIT, self.commit.to_le_bytes())
+    }
+
+    fn next_snapshot(&mut self, index: u64, term: u64, state: Vec<u8>) -> disk::Snapshot {
+        self.snapshot_index = index;
+        let metadata = self.members.write_to_bytes().expect("it has no required field");
+        disk::Snapshot { index, term, state, metadata }
+    }
+}
+
+impl Storage for Store {
+    fn initial_state(&self) -> raft::Result<RaftState> {
+        let (term, vote) = (disk::term(), disk::voted_for().unwrap_or(raft::INVALID_ID));
+        let state = HardState { term, vote, commit: self.commit, ..Default::default() };
+        Ok(RaftState::new(state, self.members.clone()))
+    }
+
+    fn entries(
+        &self,
+        low: u64,
+        high: u64,
+        max_size: impl Into<Option<u64>>,
+        context: GetEntriesContext,
+    ) -> raft::Result<Vec<Entry>> {
+        if low < disk::first_index() {
+            return Err(StorageError::Compacted.into());
+        }
+        assert!(high <= disk::last_index() + 1, "the library reads beyond the log");
+        if self.fetches_later && low <= self.commit && context.can_async() {
+            self.fetches.borrow_mut().push((Instant::now() + FETCH_TIME, context));
+            return Err(StorageError::LogTemporarilyUnavailable.into());
+        }
+        let max_size = max_size.into();
+        // An index and a term take four bytes, so no more entries than this can fit.
+        let high = high.min(low + 1 + max_size.unwrap_or(raft::NO_LIMIT) / 4);
+        let mut entries = disk::with_entries(low..high, |saved| {
+            saved.iter().zip(low..).map(|(entry, index)| loaded_entry(entry, index)).collect()
+        });
+        raft::util::limit_size(&mut entries, max_size);
+        Ok(entries)
+    }
+
+    fn term(&self, index: u64) -> raft::Result<u64> {
+        match disk::term_at(index) {
+            Some(term) => Ok(term),
+            None if index + 1 == disk::first_index() => Ok(number(COMPACTED_TERM)),
+            None if index < disk::first_index() => Err(StorageError::Compacted.into()),
+            None => Err(StorageError::Unavailable.into()),
+        }
+    }
+
+    fn first_index(&self) -> raft::Result<u64> {
+        Ok(disk::first_index())
+    }
+
+    fn last_index(&self) -> raft::Result<u64> {
+        Ok(disk::last_index())
+    }
+
+    /// A new member would refuse a snapshot that doesn't name it. So after a change of members,
+    /// the library has to wait for the next one.
+    fn snapshot(&self, request_index: u64, _to: u64) -> raft::Result<Snapshot> {
+        let needed = request_index.max(self.members_index);
+        let Some(saved) = disk::snapshot().filter(|saved| saved.index >= needed) else {
+            whitewater::take_snapshot(needed);
+            return Err(StorageError::SnapshotTemporarilyUnavailable.into());
+        };
+        let mut snapshot = Snapshot::default();
+        let metadata = snapshot.mut_metadata();
+        (metadata.index, metadata.term) = (saved.index, saved.term);
+        metadata.set_conf_state(members_in(&saved));
+        snapshot.data = saved.state.into();
+        Ok(snapshot)
+    }
+}
+
+impl Adapter {
+    /// Tells the library of the background reads that have ended, and lets it have the entries.
+    pub fn finish_fetches(&mut self) {
+        while self.node.store().end_of_fetch().is_some_and(|end| end <= self.now) {
+            let (_, context) = self.node.mut_store().fetches.get_mut().remove(0);
+            self.node.mut_store().fetches_later = false;
+            self.node.on_entries_fetched(context);
+            self.node.mut_store().fetches_later = true;
+        }
+    }
+}
+
+pub fn kind_of(entry: &Entry) -> EntryKind {
+    match entry.entry_type {
+        EntryType::EntryNormal if entry.data.is_empty() => EntryKind::Noop,
+        EntryType::EntryNormal => EntryKind::Command,
+        _ => EntryKind::Configuration,
+    }
+}
+
+fn saved_entry(entry: &Entry) -> disk::Entry {
+    let tag = entry.entry_type as u32;
+    disk::Entry { term: entry.term, kind: kind_of(entry), tag, data: entry.data.to_vec() }
+}
+
+fn loaded_entry(saved: &disk::Entry, index: u64) -> Entry {
+    let entry_type = EntryType::from_i32(saved.tag as i32).expect("the tag is a type");
+    let data = saved.data.clone().into();
+    Entry { entry_type, index, term: saved.term, data, ..Default::default() }
+}
+
+fn members_in(snapshot: &disk::Snapshot) -> ConfState {
+    ConfState::parse_from_bytes(&snapshot.metadata).expect("the store has encoded it")
+}
+
+fn number(key: &str) -> u64 {
+    disk::key(key).map_or(0, |bytes| u64::from_le_bytes(bytes.try_into().expect("it has 8 bytes")))
+}

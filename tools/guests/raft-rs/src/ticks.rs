@@ -1,0 +1,70 @@
+//! The library's clock.
+//!
+//! Most ticks only count. As events of their own, they would be most of a run. So the server sets
+//! its alarm to the first tick that can do more, and makes up for the others at its next event.
+
+use std::time::{Duration, Instant};
+
+use whitewater::Start;
+
+use crate::Adapter;
+
+pub const PER_HEARTBEAT: usize = 5;
+
+pub fn length(start: &Start) -> Duration {
+    start.heartbeat_interval / PER_HEARTBEAT as u32
+}
+
+pub struct Ticks {
+    length: Duration,
+    next: Instant,
+    alarm: Instant,
+}
+
+impl Ticks {
+    pub fn new(start: &Start) -> Self {
+        let next = Instant::now() + length(start);
+        Self { length: length(start), next, alarm: next }
+    }
+}
+
+impl Adapter {
+    /// Delivers the ticks before the alarm that have passed without an event.
+    pub fn count_idle_ticks(&mut self) {
+        while self.ticks.next <= self.now && self.ticks.next < self.ticks.alarm {
+            self.ticks.next += self.ticks.length;
+            self.node.tick();
+        }
+    }
+
+    /// Delivers the tick of the alarm. A server that was paused beyond it misses the later ones.
+    pub fn tick_if_due(&mut self) {
+        if self.ticks.next <= self.now {
+            self.ticks.next = self.now + self.ticks.length;
+            self.node.tick();
+            self.report_deliveries();
+            self.end_group_commit();
+        }
+    }
+
+    /// Finds the library's next timeout.
+    pub fn set_alarm(&mut self) {
+        let raft = &self.node.raft;
+        let left = if self.leads() {
+            let until_quorum_check = raft.election_timeout() - raft.election_elapsed;
+            until_quorum_check.min(raft.heartbeat_timeout() - raft.heartbeat_elapsed())
+        } else if raft.promotable() {
+            raft.randomized_election_timeout().saturating_sub(raft.election_elapsed)
+        } else {
+            raft.election_timeout()
+        };
+        self.ticks.alarm = self.ticks.next + self.ticks.length * left.saturating_sub(1) as u32;
+    }
+
+    /// Returns `None` while the loop waits for the disk.
+    pub fn next_wake_up(&self) -> Option<Instant> {
+        let others = [self.batches.front().map(|it| it.due), self.node.store().end_of_fetch()];
+        let earliest = || others.into_iter().flatten().fold(self.ticks.alarm, Instant::min);
+        self.unfinished.is_none().then(earliest)
+    }
+}

@@ -1,0 +1,49 @@
+//! The differences between 0.7.0 and a later checkout, which gets the feature `unreleased`.
+
+use raft::{Config, Raft};
+use whitewater::{Start, Switch};
+
+use crate::Store;
+
+/// Whether the library has `disable_proposal_forwarding`.
+pub const CAN_DISABLE_FORWARDING: bool = cfg!(feature = "unreleased");
+
+pub const OPTIONS: &[Switch] = &[
+    // The number of committed entries that a leader may apply before its own disk has them.
+    #[cfg(feature = "unreleased")]
+    Switch { name: "apply-unpersisted", values: &["0", "2", "1024"] },
+];
+
+/// Stops the build without the feature if the library is newer, so that the builder tries it next.
+/// This function got a third parameter together with the first new switch.
+#[cfg(not(feature = "unreleased"))]
+const _: fn(Store, slog::Logger) -> raft::RaftLog<Store> = raft::RaftLog::new;
+
+pub fn config(start: &Start) -> Config {
+    Config {
+        #[cfg(feature = "unreleased")]
+        disable_proposal_forwarding: start.option("forwarding") == "off",
+        ..Config::new(start.id)
+    }
+}
+
+/// The switches that the library resets whenever it becomes a follower, also at its start.
+pub struct Switches {
+    #[cfg(feature = "unreleased")]
+    apply_unpersisted: u64,
+}
+
+#[cfg_attr(not(feature = "unreleased"), expect(unused_variables))]
+impl Switches {
+    pub fn new(start: &Start) -> Self {
+        Self {
+            #[cfg(feature = "unreleased")]
+            apply_unpersisted: start.option("apply-unpersisted").parse().expect("it is a number"),
+        }
+    }
+
+    pub fn set_on_leader(&self, raft: &mut Raft<Store>) {
+        #[cfg(feature = "unreleased")]
+        raft.set_max_apply_unpersisted_log_limit(self.apply_unpersisted);
+    }
+}
