@@ -1,0 +1,144 @@
+//! Keeps openraft's log and vote on the simulated disk.
+
+use std::io;
+use std::ops::Bound::Unbounded;
+use std::ops::RangeBounds;
+use std::rc::Rc;
+
+use openraft::storage::{IOFlushed, RaftLogStorage};
+use openraft::{LogState, RaftLogReader};
+use whitewater::disk::{self, EntryKind, Save};
+use whitewater::task;
+
+use crate::encoding::{Wire, decode, encode};
+use crate::options::Options;
+use crate::status::Observer;
+use crate::types::{
+    Command, Entry, LogId, Payload, Types, Vote, index_of, log_id, term_of, term_of_vote,
+};
+
+#[derive(Clone)]
+pub struct LogStore {
+    pub options: Options,
+    pub observer: Rc<Observer>,
+}
+
+impl LogStore {
+    /// Begins a write that need not be durable when its call returns.
+    async fn write(&self, save: Save) -> io::Result<()> {
+        self.finish(save.begin()).await
+    }
+
+    async fn finish(&self, save: disk::SaveId) -> io::Result<()> {
+        if !self.options.flushes_late {
+            save.await;
+        }
+        Ok(())
+    }
+}
+
+impl RaftLogReader<Types> for LogStore {
+    async fn try_get_log_entries<R: RangeBounds<u64>>(
+        &mut self,
+        range: R,
+    ) -> io::Result<Vec<Entry>> {
+        if self.options.reads_slowly && self.observer.is_running() {
+            task::yield_now().await;
+        }
+        let [start, end] = [range.start_bound(), range.end_bound()].map(|at| at.map(|i| i + 1));
+        let first =
+            disk::last_index() + 1 - disk::with_entries((start, Unbounded), <[_]>::len) as u64;
+        Ok(disk::with_entries((start, end), |entries| {
+            entries.iter().zip(first..).map(|(entry, index)| loaded(entry, index)).collect()
+        }))
+    }
+
+    async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
+        Ok(saved_vote())
+    }
+}
+
+impl RaftLogStorage<Types> for LogStore {
+    type LogReader = Self;
+
+    async fn get_log_state(&mut self) -> io::Result<LogState<Types>> {
+        let (last_purged_log_id, index) = (value_of("purged"), disk::last_index());
+        let last = disk::entry(index).map(|entry| log_id(entry.term, index));
+        Ok(LogState { last_purged_log_id, last_log_id: last.or(last_purged_log_id) })
+    }
+
+    async fn get_log_reader(&mut self) -> Self {
+        self.clone()
+    }
+
+    async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
+        self.observer.saves_vote(*vote);
+        let save = Save::new().vote(term_of_vote(vote), Some(vote.leader_id.candidate));
+        save.key("vote", encode(vote)).begin().await;
+        Ok(())
+    }
+
+    async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
+        self.observer.commits(committed);
+        if !self.options.saves_commit {
+            return Ok(());
+        }
+        self.write(Save::new().key("committed", encode(&committed))).await
+    }
+
+    async fn read_committed(&mut self) -> io::Result<Option<LogId>> {
+        Ok(value_of("committed").flatten())
+    }
+
+    async fn append<I: IntoIterator<Item = Entry>>(
+        &mut self,
+        entries: I,
+        callback: IOFlushed<Types>,
+    ) -> io::Result<()> {
+        let mut entries = entries.into_iter().peekable();
+        let first = index_of(entries.peek().map(|entry| entry.log_id));
+        let entries: Vec<_> = entries.map(stored).collect();
+        let has_members = entries.iter().any(|entry| entry.kind == EntryKind::Configuration);
+        let save = Save::new().append(first, entries);
+        let save = if has_members { self.observer.saves_members(save) } else { save.begin() };
+        task::spawn(async move {
+            save.await;
+            callback.io_completed(Ok(()));
+        });
+        self.finish(save).await
+    }
+
+    async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
+        self.finish(self.observer.saves_members(Save::new().truncate(index_of(last) + 1))).await
+    }
+
+    async fn purge(&mut self, last: LogId) -> io::Result<()> {
+        self.write(Save::new().compact(index_of(last)).key("purged", encode(&last))).await
+    }
+}
+
+pub fn saved_vote() -> Option<Vote> {
+    value_of("vote")
+}
+
+fn value_of<T: Wire>(key: &str) -> Option<T> {
+    disk::key(key).map(|bytes| decode(&bytes))
+}
+
+fn stored(entry: Entry) -> disk::Entry {
+    let term = term_of(entry.log_id);
+    match entry.payload {
+        Payload::Blank => disk::Entry::noop(term),
+        Payload::Normal(command) => disk::Entry::command(term, command.0),
+        Payload::Membership(members) => disk::Entry::configuration(term, encode(&members)),
+    }
+}
+
+fn loaded(entry: &disk::Entry, index: u64) -> Entry {
+    let payload = match entry.kind {
+        EntryKind::Noop => Payload::Blank,
+        EntryKind::Configuration => Payload::Membership(decode(&entry.data)),
+        _ => Payload::Normal(Command(entry.data.clone())),
+    };
+    Entry { log_id: log_id(entry.term, index), payload }
+}

@@ -1,0 +1,123 @@
+//! Sends openraft's requests to other servers.
+
+use std::rc::Rc;
+
+use futures_util::{Stream, StreamExt};
+use openraft::base::{BoxFuture, BoxStream};
+use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
+use openraft::network::{RPCOption, stream_append_sequential};
+use openraft::raft::{
+    AppendEntriesRequest, AppendResult, SnapshotResponse, TransferLeaderRequest,
+    TransferLeaderResponse, VoteRequest, VoteResponse,
+};
+use openraft::type_config::TypeConfigExt;
+use openraft::{RaftNetworkFactory, RaftNetworkV2};
+use whitewater::task;
+
+use crate::encoding::{Wire, decode};
+use crate::messages::{Place, Request};
+use crate::options::Options;
+use crate::status::Observer;
+use crate::types::{Address, Snapshot, Types, Vote};
+
+type Answer<T> = Result<T, RPCError<Types>>;
+
+#[derive(Clone)]
+pub struct Network {
+    pub options: Options,
+    pub observer: Rc<Observer>,
+}
+
+impl RaftNetworkFactory<Types> for Network {
+    type Network = Client;
+
+    async fn new_client(&mut self, to: u64, _: &Address) -> Client {
+        Client { network: self.clone(), to, pipeline: self.options.pipeline }
+    }
+
+    async fn new_heartbeat_client(&mut self, to: u64, _: &Address) -> Client {
+        Client { network: self.clone(), to, pipeline: None }
+    }
+}
+
+pub struct Client {
+    network: Network,
+    to: u64,
+    pipeline: Option<usize>,
+}
+
+impl Client {
+    async fn ask<T: Wire>(&self, request: Request, rpc: RPCOption) -> Answer<T> {
+        let Network { options, observer } = &self.network;
+        observer.sends(&request);
+        let timeout = rpc.soft_ttl().max(options.shortest_timeout);
+        match task::timeout(timeout, whitewater::call(self.to, request.message())).await {
+            Ok(reply) => Ok(decode(&reply)),
+            Err(error) if options.reports_unreachable => Err(Unreachable::new(&error).into()),
+            Err(error) => Err(NetworkError::new(&error).into()),
+        }
+    }
+}
+
+impl RaftNetworkV2<Types> for Client {
+    type SnapshotData = Vec<u8>;
+
+    async fn append_entries(
+        &mut self,
+        request: AppendEntriesRequest<Types>,
+        rpc: RPCOption,
+    ) -> Answer<AppendResult<Types>> {
+        self.ask(Request::Append(request, None), rpc).await
+    }
+
+    fn stream_append<'s, S: Stream<Item = AppendEntriesRequest<Types>> + Unpin + 'static>(
+        &'s mut self,
+        requests: S,
+        rpc: RPCOption,
+    ) -> BoxFuture<'s, Answer<BoxStream<'s, Answer<AppendResult<Types>>>>> {
+        let Some(inflight) = self.pipeline else {
+            return stream_append_sequential(self, requests, rpc);
+        };
+        let (client, stream) = (&*self, whitewater::random());
+        let calls = requests.enumerate().map(move |(number, request)| {
+            let place = Place { stream, number: number as u64 };
+            client.ask(Request::Append(request, Some(place)), rpc.clone())
+        });
+        Box::pin(std::future::ready(Ok(calls.buffered(inflight).boxed_local())))
+    }
+
+    async fn vote(
+        &mut self,
+        request: VoteRequest<Types>,
+        rpc: RPCOption,
+    ) -> Answer<VoteResponse<Types>> {
+        self.ask(Request::Vote(request), rpc).await
+    }
+
+    async fn pre_vote(
+        &mut self,
+        request: VoteRequest<Types>,
+        rpc: RPCOption,
+    ) -> Answer<VoteResponse<Types>> {
+        self.ask(Request::PreVote(request), rpc).await
+    }
+
+    async fn full_snapshot(
+        &mut self,
+        vote: Vote,
+        snapshot: Snapshot,
+        cancel: impl Future<Output = ReplicationClosed> + 'static,
+        rpc: RPCOption,
+    ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+        let reply = Types::cancellable_by(self.ask(Request::Snapshot(vote, snapshot), rpc), cancel);
+        Ok(SnapshotResponse::new(reply.await.ok_or_else(|| ReplicationClosed::new("canceled"))??))
+    }
+
+    async fn transfer_leader(
+        &mut self,
+        request: TransferLeaderRequest<Types>,
+        rpc: RPCOption,
+    ) -> Answer<TransferLeaderResponse<Types>> {
+        self.ask(Request::Transfer(request), rpc).await
+    }
+}

@@ -1,0 +1,107 @@
+//! Passes the requests of other servers to openraft, and sends its replies.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
+use std::pin::pin;
+use std::rc::Rc;
+
+use futures_util::{StreamExt, stream};
+use openraft::raft::{AppendEntriesRequest, AppendError, AppendResult};
+use whitewater::sync::mpsc;
+use whitewater::{Message, MessageKind as Kind, Reply, task};
+
+use crate::Server;
+use crate::messages::{self, Place, Request};
+use crate::options::Options;
+use crate::types::{Types, Vote};
+
+/// No message says that a stream has ended, so a server closes its oldest one beyond this number.
+const MOST_STREAMS: usize = 8;
+
+type Append = (AppendEntriesRequest<Types>, Reply);
+
+/// The receiving end of a pipeline, which restores the order of its requests, as TCP does.
+///
+/// openraft relies on that. If entry 6 overtook entry 5, the leader would hear first that the
+/// follower has entry 5, and then that it lacks it.
+pub struct Stream {
+    id: u64,
+    next: u64,
+    early: BTreeMap<u64, Append>,
+    ordered: mpsc::Sender<Append>,
+}
+
+impl Server {
+    /// Returns `None` if the library has stopped, so that the caller hears nothing.
+    pub async fn serve(&self, request: Request, reply: Reply) -> Option<()> {
+        let raft = &self.raft;
+        let message = match request {
+            Request::Vote(rpc) => {
+                messages::vote_reply(Kind::RequestVoteReply, &raft.vote(rpc).await.ok()?)
+            }
+            Request::PreVote(rpc) => {
+                messages::vote_reply(Kind::PreVoteReply, &raft.pre_vote(rpc).await.ok()?)
+            }
+            Request::Append(rpc, Some(place)) => return self.add_to_stream(place, (rpc, reply)),
+            Request::Append(rpc, None) => {
+                append_reply(&self.options, rpc.vote, raft.append_entries(rpc).await.ok()?)
+            }
+            Request::Snapshot(vote, snapshot) => {
+                let last = snapshot.meta.last_log_id;
+                let response = raft.install_full_snapshot(vote, snapshot).await.ok()?;
+                messages::snapshot_reply(&vote, last, &response.vote)
+            }
+            Request::Transfer(rpc) => {
+                messages::plain(&raft.handle_transfer_leader(rpc).await.ok()?)
+            }
+            Request::Read => messages::plain(&self.barrier_for_follower().await),
+        };
+        reply.send(message);
+        Some(())
+    }
+
+    fn add_to_stream(&self, place: Place, append: Append) -> Option<()> {
+        let mut streams = self.streams.borrow_mut();
+        let position = streams.iter().position(|stream| stream.id == place.stream);
+        if position.is_none() {
+            streams.push_front(self.open_stream(place.stream));
+            streams.truncate(MOST_STREAMS);
+        }
+        let stream = &mut streams[position.unwrap_or(0)];
+        stream.early.insert(place.number, append);
+        while let Some(append) = stream.early.remove(&stream.next) {
+            stream.ordered.try_send(append).ok()?; // the library ends a stream at a rejection
+            stream.next += 1;
+        }
+        Some(())
+    }
+
+    fn open_stream(&self, id: u64) -> Stream {
+        let (ordered, appends) = mpsc::channel::<Append>(usize::MAX);
+        let callers = Rc::new(RefCell::new(VecDeque::new()));
+        let requests =
+            stream::unfold((appends, callers.clone()), async |(mut appends, callers)| {
+                let (request, reply) = appends.recv().await?;
+                callers.borrow_mut().push_back((request.vote, reply));
+                Some((request, (appends, callers)))
+            });
+        let (results, options) = (self.raft.stream_append(requests), self.options);
+        task::spawn_named("replies of a stream", async move {
+            let mut results = pin!(results);
+            while let Some(Ok(result)) = results.next().await {
+                let (leader, reply) = callers.borrow_mut().pop_front().expect("it had a request");
+                reply.send(append_reply(&options, leader, result));
+            }
+        });
+        Stream { id, next: 0, early: BTreeMap::new(), ordered }
+    }
+}
+
+fn append_reply(options: &Options, leader: Vote, mut result: AppendResult<Types>) -> Message {
+    if let Err(AppendError::Conflict { hint, .. }) = &mut result
+        && !options.sends_hints
+    {
+        *hint = None;
+    }
+    messages::append_reply(&leader, &result)
+}

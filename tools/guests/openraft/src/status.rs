@@ -1,0 +1,167 @@
+//! Works out the status of a server from openraft's metrics, and from what it saves and sends.
+//!
+//! The metrics alone don't fit the server's actions. The library publishes them once per round of
+//! its main loop, so n1 may win an election, save that, and send entries while they still show a
+//! candidate. They can also be ahead: while n2 installs a snapshot, it accepts further entries and
+//! terms, but queues their saves. So the status follows the calls that the library has made, and
+//! takes from the metrics what belongs to the same vote or the same log.
+
+use std::cell::{Cell, OnceCell, RefCell};
+use std::time::{Duration, Instant};
+
+use openraft::ServerState;
+use openraft::async_runtime::WatchReceiver;
+use openraft::metrics::RaftDataMetrics;
+use whitewater::disk::{self, Save, SaveId};
+use whitewater::sync::watch;
+use whitewater::{Role, Status};
+
+use crate::messages::Request;
+use crate::runtime::Kit;
+use crate::types::{
+    LogId, Metrics, Raft, StoredMembership, Types, Vote, index_of, term_of, term_of_vote,
+};
+use crate::{log_store, members};
+
+pub struct Observer {
+    id: u64,
+    lease: Option<Duration>,
+    metrics: OnceCell<Kit<watch::Receiver<Metrics>>>,
+    data: OnceCell<Kit<watch::Receiver<RaftDataMetrics<Types>>>>,
+    /// The vote that the library has saved last.
+    vote: Cell<Vote>,
+    /// The vote is from this start, so the server stands or leads if it names the server itself.
+    has_voted: Cell<bool>,
+    /// The vote of the last leadership that it has begun to transfer, which ends the lease.
+    transferred: Cell<Option<Vote>>,
+    commit_index: Cell<u64>,
+    applied_index: Cell<u64>,
+    saved_members: RefCell<StoredMembership>,
+}
+
+impl Observer {
+    pub fn new(id: u64, lease: Option<Duration>) -> Self {
+        Self {
+            id,
+            lease,
+            metrics: OnceCell::new(),
+            data: OnceCell::new(),
+            vote: log_store::saved_vote().unwrap_or(Vote::new(0, id)).into(),
+            has_voted: false.into(),
+            transferred: None.into(),
+            commit_index: 0.into(),
+            applied_index: 0.into(),
+            saved_members: members::saved().into(),
+        }
+    }
+
+    pub fn watch(&self, raft: &Raft) {
+        self.metrics.get_or_init(|| raft.metrics());
+        self.data.get_or_init(|| raft.data_metrics());
+    }
+
+    /// Returns false while the library recovers its state from the disk.
+    pub fn is_running(&self) -> bool {
+        self.metrics.get().is_some()
+    }
+
+    /// Reports first, because one turn of a task may commit as a leader and then step down.
+    pub fn saves_vote(&self, vote: Vote) {
+        whitewater::report(&self.status());
+        self.vote.set(vote);
+        self.has_voted.set(true);
+    }
+
+    /// Begins a save that may change the members. Earlier commits have counted the old ones.
+    pub fn saves_members(&self, save: Save) -> SaveId {
+        whitewater::report(&self.status());
+        let save = save.begin();
+        self.saved_members.replace(members::saved());
+        save
+    }
+
+    pub fn commits(&self, last: Option<LogId>) {
+        self.commit_index.set(self.commit_index.get().max(index_of(last)));
+    }
+
+    pub fn applies(&self, last: Option<LogId>) {
+        self.commits(last);
+        self.applied_index.set(index_of(last));
+    }
+
+    pub fn sends(&self, request: &Request) {
+        match request {
+            Request::Append(rpc, _) => self.commits(rpc.leader_commit),
+            Request::Transfer(rpc) if *rpc.from_leader() == self.vote.get() => {
+                self.transferred.set(Some(self.vote.get()));
+            }
+            _ => {}
+        }
+    }
+
+    pub fn applied_index(&self) -> u64 {
+        self.applied_index.get()
+    }
+
+    pub fn status(&self) -> Status {
+        let metrics = &*self.metrics.get().expect("it is running").borrow_watched();
+        let committed = metrics.local_committed;
+        if index_of(committed) > self.commit_index.get() && is_saved(committed) {
+            self.commits(committed);
+        }
+        let (vote, saved_members) = (self.vote.get(), self.saved_members.borrow());
+        let members =
+            if self.describes_log() { &*metrics.membership_config } else { &*saved_members };
+        let mut status = Status {
+            term: term_of_vote(&vote),
+            commit_index: self.commit_index.get(),
+            applied_index: self.applied_index.get(),
+            members: members::listed(members.membership()),
+            members_index: index_of(*members.log_id()),
+            ..Status::default()
+        };
+        let is_voter = status.members.iter().any(|each| each.id == self.id && each.is_voter());
+        let following = if is_voter { Role::Follower } else { Role::Learner };
+        status.role = self.own_role(metrics).unwrap_or(following);
+        status.leader = Some(vote.leader_id.candidate)
+            .filter(|&id| vote.committed && (id != self.id || status.role == Role::Leader));
+        if status.role == Role::Leader {
+            let is_same_round = metrics.current_term == vote.leader_id.round;
+            let progress = metrics.replication.as_ref().filter(|_| is_same_round);
+            let matched = |id| index_of(progress.and_then(|all| *all.get(&id)?));
+            status.match_index = status.members.iter().map(|each| matched(each.id)).collect();
+            status.lease_end = self.lease_end(metrics);
+        }
+        status
+    }
+
+    /// Returns `None` unless the server stands or leads.
+    fn own_role(&self, metrics: &Metrics) -> Option<Role> {
+        let vote = self.vote.get();
+        // A removed leader steps down without a save.
+        let has_given_up = metrics.vote == vote
+            && matches!(metrics.state, ServerState::Follower | ServerState::Learner);
+        let is_own = self.has_voted.get() && vote.leader_id.candidate == self.id && !has_given_up;
+        is_own.then_some(if vote.committed { Role::Leader } else { Role::Candidate })
+    }
+
+    /// Returns true if the metrics are neither behind the log on the disk, nor ahead of it.
+    fn describes_log(&self) -> bool {
+        let last = self.data.get().expect("it is running").borrow_watched().last_log;
+        index_of(last) == disk::last_index()
+            && is_saved(last)
+            && index_of(last) >= index_of(*self.saved_members.borrow().log_id())
+    }
+
+    /// Returns `None` before the leader's first commit, because its reads wait for that.
+    fn lease_end(&self, metrics: &Metrics) -> Option<Instant> {
+        let (lease, vote) = (self.lease?, self.vote.get());
+        let serves_reads = term_of(metrics.local_committed) == term_of_vote(&vote)
+            && self.transferred.get() != Some(vote);
+        Some(metrics.last_quorum_acked.filter(|_| serves_reads)?.into_inner() + lease)
+    }
+}
+
+fn is_saved(id: Option<LogId>) -> bool {
+    disk::term_at(index_of(id)) == Some(term_of(id))
+}
