@@ -83,6 +83,7 @@ mod own_state;
 mod panics;
 mod process;
 mod random;
+mod search;
 mod start;
 mod status;
 pub mod sync;
@@ -101,6 +102,7 @@ pub use export::describe_to_harness;
 pub use message::{Message, MessageKind, send};
 pub use own_state::{Observation, Outcome, Request, answer, observe};
 pub use random::{random, random_between};
+pub use search::{Search, search};
 pub use start::Start;
 pub use status::{Member, Role, Status, Suffrage, report};
 

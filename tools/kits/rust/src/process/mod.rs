@@ -12,6 +12,8 @@
 //! steps of a Raft. A `cdylib` holds its own copy of every crate, `std` too, so all this affects
 //! only the adapter.
 
+#[cfg(whitewater_coverage)]
+mod coverage;
 mod object;
 mod statics;
 mod system;

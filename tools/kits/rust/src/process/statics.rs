@@ -17,8 +17,10 @@ struct Image {
 static IMAGES: OnceLock<Box<Mutex<Vec<Image>>>> = OnceLock::new();
 
 pub fn remember(object: &Object) {
-    let images = object
-        .statics()
+    let ranges = object.statics();
+    #[cfg(whitewater_coverage)]
+    let ranges = ranges.flat_map(super::coverage::without_counters);
+    let images = ranges
         .map(|range| Image { address: range.start, bytes: Box::new_uninit_slice(range.len()) });
     IMAGES.get_or_init(|| Box::new(Mutex::new(images.collect())));
     // SAFETY: This only reads the statics.

@@ -1,0 +1,206 @@
+//! Builds an adapter and runs Whitewater on it, from `cargo test`.
+
+use std::error::Error;
+use std::ffi::c_int;
+use std::fs::{self, File};
+use std::ops::RangeInclusive;
+use std::os::fd::AsRawFd;
+use std::path::{Path, PathBuf};
+use std::process::{self, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::{env, io};
+
+type Result<T> = std::result::Result<T, Box<dyn Error>>;
+
+/// Searches for bugs with the adapter that this package's library exports. Call it from a test.
+///
+/// It is short for `Search::new().run()`: see [`Search`].
+#[track_caller]
+pub fn search() {
+    Search::new().run();
+}
+
+/// A search for bugs, which a test runs.
+///
+/// If the package's folder or one above it has a `whitewater.toml`, the search is `whitewater test`
+/// with this adapter. So it has the file's scenarios, seeds, and known failures. Otherwise, the
+/// swarm draws 100 scenarios.
+///
+/// The program is `whitewater` on the `PATH`, unless the variable `WHITEWATER` names another.
+///
+/// ```no_run
+/// whitewater::Search::new().scenarios(["@election"]).seeds(1..=500).args(["--set=nodes=5"]).run();
+/// ```
+#[derive(Clone, Debug, Default)]
+#[must_use = "a search does nothing until you call `run`"]
+pub struct Search {
+    seeds: Option<RangeInclusive<u64>>,
+    scenarios: Vec<String>,
+    example: Option<String>,
+    features: Vec<String>,
+    args: Vec<String>,
+}
+
+impl Search {
+    /// Returns the search that [`search`] runs.
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Searches these seeds instead.
+    pub fn seeds(self, seeds: RangeInclusive<u64>) -> Self {
+        Self { seeds: Some(seeds), ..self }
+    }
+
+    /// Runs only these scenarios: files, folders, or names such as `@all`.
+    pub fn scenarios(mut self, scenarios: impl IntoIterator<Item: Into<String>>) -> Self {
+        self.scenarios.extend(scenarios.into_iter().map(Into::into));
+        self
+    }
+
+    /// Takes the adapter from this example of the package, so the kit can be a dev-dependency. Its
+    /// `[[example]]` in `Cargo.toml` needs `crate-type = ["cdylib"]`.
+    pub fn example(self, name: impl Into<String>) -> Self {
+        Self { example: Some(name.into()), ..self }
+    }
+
+    /// Builds the adapter with these features. Those of `cargo test --features` don't reach it.
+    pub fn features(mut self, features: impl IntoIterator<Item: Into<String>>) -> Self {
+        self.features.extend(features.into_iter().map(Into::into));
+        self
+    }
+
+    /// Passes more arguments to the program, such as `--profile=nightly`. With one that only
+    /// `whitewater explore` has, the search ignores `whitewater.toml`, and prints that.
+    pub fn args(mut self, args: impl IntoIterator<Item: Into<String>>) -> Self {
+        self.args.extend(args.into_iter().map(Into::into));
+        self
+    }
+
+    /// Builds the adapter with optimization, in `target/whitewater`, and searches.
+    ///
+    /// # Panics
+    ///
+    /// Panics with the report of each shrunk failure. Then the adapter and the results stay on
+    /// disk, for the commands in that report. Also panics if it can't build or search.
+    #[track_caller]
+    pub fn run(self) {
+        if let Err(failure) = self.try_run() {
+            panic!("{failure}");
+        }
+    }
+
+    fn try_run(&self) -> Result<()> {
+        static COUNT: AtomicU32 = AtomicU32::new(0);
+        let mut command = self.command()?;
+        let test = env::current_exe()?; // such as target/debug/deps/mine-5f0c21ab
+        let target = test.ancestors().nth(3).ok_or(NEEDS_CARGO)?.join("whitewater");
+        let folder = target.join(format!("{}-{}", process::id(), COUNT.fetch_add(1, Relaxed)));
+        let (adapter, results) = (folder.join("adapter.so"), folder.join("results"));
+        _ = fs::remove_dir_all(&folder); // an earlier process may have had our ID
+        fs::create_dir_all(&folder)?;
+        {
+            // Cargo writes the same file for a test with other features, maybe in another process.
+            let _lock = lock(&target)?;
+            fs::copy(self.build(&target)?, &adapter)?;
+        }
+        let output = command.arg("--raft").arg(adapter).arg("--out").arg(&results).output()?;
+        let printed = text(&output.stderr) + &text(&output.stdout);
+        if !output.status.success() {
+            let (reports, status) = (reports_in(&results), output.status);
+            return Err(format!("{reports}{printed}whitewater ended with {status}").into());
+        }
+        print!("{printed}"); // it names each check that was skipped
+        Ok(fs::remove_dir_all(folder)?)
+    }
+
+    fn command(&self) -> Result<Command> {
+        let (uses_project, is_swarm) = (self.uses_project()?, self.scenarios.is_empty());
+        let mut command = program();
+        command.arg(if uses_project { "test" } else { "explore" });
+        command.args((is_swarm && !uses_project).then_some("--swarm"));
+        let usual_seeds = (!uses_project || !is_swarm).then_some(1..=100);
+        if let Some(seeds) = self.seeds.clone().or(usual_seeds) {
+            command.arg(format!("--seeds={}..{}", seeds.start(), seeds.end()));
+        }
+        command.args(&self.args).args(&self.scenarios);
+        Ok(command)
+    }
+
+    fn uses_project(&self) -> Result<bool> {
+        let help = program().args(["test", "--help"]).output();
+        let help =
+            help.map_err(|e| format!("can't start {:?}: {e}\n{INSTALL}", program().get_program()))?;
+        if !env::current_dir()?.ancestors().any(|folder| folder.join("whitewater.toml").exists()) {
+            return Ok(false);
+        }
+        // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
+        let is_listed = |name| text(&help.stdout).split_whitespace().any(|word| word == name);
+        let mut names = self.args.iter().filter_map(|arg| arg.split('=').next());
+        let Some(name) = names.find(|&name| name.starts_with("--") && !is_listed(name)) else {
+            return Ok(true);
+        };
+        println!("This search ignores whitewater.toml, because `whitewater test` has no {name}.");
+        Ok(false)
+    }
+
+    /// Returns the shared object that cargo has built.
+    fn build(&self, target: &Path) -> Result<PathBuf> {
+        let variable = |name| env::var_os(name).ok_or(NEEDS_CARGO);
+        let profile = include_str!("../profile.env").lines().filter_map(|l| l.split_once('='));
+        let output = Command::new(variable("CARGO")?)
+            .current_dir(variable("CARGO_MANIFEST_DIR")?)
+            .envs(profile.filter(|(name, _)| env::var_os(name).is_none()))
+            .env("CARGO_TARGET_DIR", target)
+            .args(["rustc", "--release", "--crate-type=cdylib", "--package"])
+            .arg(variable("CARGO_PKG_NAME")?)
+            .arg(self.example.as_ref().map_or("--lib".into(), |name| format!("--example={name}")))
+            .args(["--features", &self.features.join(",")])
+            .arg("--message-format=json-render-diagnostics")
+            .stderr(Stdio::inherit()) // the first build can take minutes
+            .output()?;
+        // Procedural macros are shared objects, too, but cargo builds the adapter last.
+        match text(&output.stdout).rsplit('"').find(|string| string.ends_with(".so")) {
+            Some(file) if output.status.success() => Ok(file.into()),
+            _ => Err("cargo can't build the adapter; its errors are above".into()),
+        }
+    }
+}
+
+const NEEDS_CARGO: &str = "a search builds its adapter, so run it with `cargo test`";
+const INSTALL: &str = "This crate doesn't include the program. Install Whitewater's package, or \
+    run tools/demo in a clone of its repository, which builds build/release/tools/whitewater. Put \
+    the program on the PATH, or set WHITEWATER to its path.";
+
+fn program() -> Command {
+    let chosen = env::var_os("WHITEWATER").filter(|path| !path.is_empty());
+    Command::new(chosen.unwrap_or("whitewater".into()))
+}
+
+fn text(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into()
+}
+
+/// Locks the folder until the result is dropped. `File::lock` would need Rust 1.89.
+fn lock(folder: &Path) -> io::Result<File> {
+    const LOCK_EX: c_int = 2;
+    unsafe extern "C" {
+        safe fn flock(file: c_int, operation: c_int) -> c_int;
+    }
+    let file = File::open(folder)?;
+    if flock(file.as_raw_fd(), LOCK_EX) == 0 { Ok(file) } else { Err(io::Error::last_os_error()) }
+}
+
+/// Returns the report of each failure, without the one part that is for a browser.
+fn reports_in(results: &Path) -> String {
+    let failures = fs::read_dir(results.join("failures")).into_iter().flatten().flatten();
+    let reports = failures.filter_map(|failure| {
+        let file = failure.path().join("REPORT.md");
+        let mut report = fs::read_to_string(&file).ok()?;
+        if let Some((before, rest)) = report.split_once("```mermaid\n") {
+            report = format!("{before}(The file has a diagram here.){}", rest.split_once("```")?.1);
+        }
+        Some(format!("{}\n{report}\n", file.display()))
+    });
+    reports.collect()
+}
