@@ -5,17 +5,18 @@ use std::time::Duration;
 
 use crate::RequestId;
 use crate::abi::{self, Bytes};
-use crate::node::{self, act};
+use crate::node::{self, act, act_on};
 
 /// Applies a committed command to Whitewater's state machine, which answers its client. Apply each
 /// one once and in order, and again after a restart. The index 0 stands for the next command.
 pub fn apply(index: u64, command: &[u8]) {
     // SAFETY: The command outlives the call.
-    act(|h| unsafe { ((*h).apply)(h, index, Bytes::of(command)) });
+    act_on(command, |h| unsafe { ((*h).apply)(h, index, Bytes::of(command)) });
 }
 
-/// Returns how slow the state machine is now. With [`LATE_APPLYING`](crate::Supports::LATE_APPLYING),
-/// let each batch of committed entries wait that long before you apply it, and go on meanwhile.
+/// Returns how slow the state machine is now. With
+/// [`LATE_APPLYING`](crate::Supports::LATE_APPLYING), let each batch of committed entries wait that
+/// long before you apply it, and go on meanwhile.
 pub fn apply_delay() -> Duration {
     node::with(|node| node.clock.duration(node.apply_delay_us.get()))
 }
@@ -47,7 +48,7 @@ pub fn take_snapshot(index: u64) {
 /// Replaces the applied state by that of another server's snapshot. Save the snapshot, too.
 pub fn restore(index: u64, state: &[u8]) {
     // SAFETY: The state outlives the call.
-    act(|h| unsafe { ((*h).restore)(h, index, Bytes::of(state)) });
+    act_on(state, |h| unsafe { ((*h).restore)(h, index, Bytes::of(state)) });
 }
 
 /// Ends the run with a finding, because the library has met a fatal error.
@@ -81,6 +82,6 @@ pub fn log(line: impl Display) {
     if is_recorded() {
         let line = abi::text(&line.to_string());
         // SAFETY: The line outlives the call.
-        act(|h| unsafe { ((*h).log)(h, line.as_ptr()) });
+        act_on(line.as_bytes(), |h| unsafe { ((*h).log)(h, line.as_ptr()) });
     }
 }

@@ -124,7 +124,8 @@ impl<S: AsyncServer> Async<S> {
     /// Reports each change between two turns, because one event can hold many steps of the
     /// algorithm, and the checks need their order.
     fn run_until_idle(&mut self, node: &Node) {
-        node.executor.begin_event(node.clock.now());
+        let now = node.clock.now();
+        node.executor.begin_event(now);
         let mut has_changed = false;
         while !node.has_ended.get() {
             let Some(task) = self.spawn_handler(node).or_else(|| node.executor.choose(node)) else {
@@ -133,7 +134,7 @@ impl<S: AsyncServer> Async<S> {
             if has_changed {
                 crate::report(&self.status);
             }
-            node.executor.poll(task);
+            node.executor.poll(task, now);
             has_changed = self.update_status();
         }
     }
@@ -154,7 +155,8 @@ impl<S: AsyncServer> Async<S> {
             self.highest_term = self.highest_term.max(self.status.term);
         }
         // n1 leads term 4, and hears of term 5. Its task saves that term, and publishes its new
-        // state only when the save is durable. But for the checks, n1 is in term 5 from the save on.
+        // state only when the save is durable. But for the checks, n1 is in term 5 from the save
+        // on.
         if self.highest_term < disk::term() {
             let status = &mut self.status;
             (status.term, status.leader, status.lease_end) = (disk::term(), None, None);

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::pin::Pin;
-use std::task::{Context, Poll, Waker};
+use std::task::{Context, Poll};
 
 use crate::node::{self, Node};
+use crate::sync::oneshot;
 use crate::task::Wait;
 use crate::{Event, Message};
 
@@ -39,15 +40,9 @@ impl CallId {
 }
 
 #[derive(Default)]
-struct OpenCall {
-    reply: Option<Vec<u8>>,
-    waker: Option<Waker>,
-}
-
-#[derive(Default)]
 pub(crate) struct Calls {
     count: u64,
-    open: BTreeMap<u64, OpenCall>,
+    open: BTreeMap<u64, oneshot::Sender<Vec<u8>>>,
     /// One bit for each request that has arrived, by caller, incarnation, and number / 64.
     arrived: BTreeMap<[u64; 3], u64>,
 }
@@ -69,15 +64,13 @@ pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event
         return is_new.then_some(Event::Call { from, data, reply: Reply { to: from, id } });
     }
     if id.incarnation == node.start.incarnation {
-        let call = calls.open.get_mut(&id.number)?;
-        call.reply = Some(data);
-        call.waker.take()?.wake();
+        calls.open.remove(&id.number)?.send(data).ok()?;
     }
     None
 }
 
-/// Sends a request to another [`AsyncServer`](crate::AsyncServer), which gets [`Event::Call`] at
-/// most once. The request leaves at once, so several calls in a row form a pipeline.
+/// Sends a request to another [`AsyncServer`](crate::AsyncServer). Each start of that server gets
+/// [`Event::Call`] at most once. The request leaves at once, so calls in a row form a pipeline.
 ///
 /// If a message is lost, the call never ends. Use the timeout of your real transport, because a
 /// shorter one hides what late replies do:
@@ -92,18 +85,16 @@ pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event
 /// ```
 #[track_caller]
 pub fn call(to: u64, mut request: Message) -> Call {
-    let wait = Wait::here("a reply");
+    let (sender, reply) = oneshot::channel_for(Wait::here("a reply"));
     node::with(|node| {
-        if !node.is_async.get() {
-            node::misused("only an AsyncServer can use `call`; use `send`");
-        }
+        node.require_async("use `call`; use `send`");
         let calls = &mut *node.calls.borrow_mut();
         calls.count += 1;
         let id = CallId { incarnation: node.start.incarnation, number: calls.count };
-        calls.open.insert(id.number, OpenCall::default());
+        calls.open.insert(id.number, sender);
         id.append(&mut request.data, REQUEST);
         request.transmit(node, to);
-        Call { number: id.number, wait }
+        Call { number: id.number, reply }
     })
 }
 
@@ -112,21 +103,14 @@ pub fn call(to: u64, mut request: Message) -> Call {
 #[must_use = "if you want no reply, use `send`"]
 pub struct Call {
     number: u64,
-    wait: Wait,
+    reply: oneshot::Receiver<Vec<u8>>,
 }
 
 impl Future for Call {
     type Output = Vec<u8>;
 
-    fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Vec<u8>> {
-        self.wait.poll(context, |waker| {
-            node::with(|node| {
-                let mut calls = node.calls.borrow_mut();
-                let call = calls.open.entry(self.number).or_default();
-                call.waker = call.reply.is_none().then(|| waker.clone());
-                call.reply.take().map_or(Poll::Pending, Poll::Ready)
-            })
-        })
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Vec<u8>> {
+        Pin::new(&mut self.reply).poll(context).map(|reply| reply.expect("a call ends only once"))
     }
 }
 

@@ -3,8 +3,7 @@
 use std::cell::RefCell;
 use std::ffi::{CString, c_char, c_void};
 use std::ptr;
-use std::sync::OnceLock;
-use std::sync::atomic::{AtomicPtr, Ordering::Relaxed};
+use std::sync::{LazyLock, Once, OnceLock};
 
 use crate::disk::Entry;
 use crate::node::Node;
@@ -13,9 +12,15 @@ use crate::{Event, Member, Raft, Server, Status, abi, bridge, panics};
 
 /// Makes this crate the adapter for a [`Server`]. For an [`AsyncServer`](crate::AsyncServer), write
 /// `export!(Async<Mine>)`.
+///
+/// It also chooses the system's allocator, so another `#[global_allocator]` doesn't compile. That
+/// one would keep its free lists in statics and thread-local variables, which the kit replaces.
 #[macro_export]
 macro_rules! export {
     ($server:ty) => {
+        #[global_allocator]
+        static WHITEWATER_NEEDS_THE_SYSTEM_ALLOCATOR: ::std::alloc::System = ::std::alloc::System;
+
         #[unsafe(no_mangle)]
         extern "C" fn whitewater_raft() -> *const ::std::ffi::c_void {
             $crate::describe_to_harness::<$server>()
@@ -23,7 +28,8 @@ macro_rules! export {
     };
 }
 
-static RAFT: OnceLock<Raft> = OnceLock::new();
+/// The description is on the heap, so that it stays when the statics begin afresh.
+static RAFT: LazyLock<Box<OnceLock<Raft>>> = LazyLock::new(Box::default);
 
 fn raft() -> &'static Raft {
     RAFT.get().expect("the harness has the description")
@@ -31,15 +37,11 @@ fn raft() -> &'static Raft {
 
 /// Prepares this shared object for the simulation, and returns its `ww_raft`.
 pub fn describe_to_harness<S: Server>() -> *const c_void {
-    static DESCRIPTION: AtomicPtr<c_void> = AtomicPtr::new(ptr::null_mut());
-    if DESCRIPTION.load(Relaxed).is_null() {
-        let raft = RAFT.get_or_init(S::describe);
-        DESCRIPTION.store(Box::into_raw(Box::new(written::<S>(raft))).cast(), Relaxed);
-        panics::install_hook();
-        bridge::install();
-        process::prepare(); // comes last, because each run begins with the statics of this moment
-    }
-    DESCRIPTION.load(Relaxed)
+    let raft = RAFT.get_or_init(|| {
+        process::prepare();
+        S::describe()
+    });
+    Box::into_raw(Box::new(written::<S>(raft))).cast()
 }
 
 /// Leaks the strings, because the harness keeps them until its program ends.
@@ -112,6 +114,11 @@ impl<S: Server> Instance<S> {
             stacks: CString::default(),
         });
         this.run(from.now_us, |node, server| {
+            static ONCE_FOR_THESE_STATICS: Once = Once::new();
+            ONCE_FOR_THESE_STATICS.call_once(|| {
+                panics::install_hook();
+                bridge::install();
+            });
             bridge::set_levels();
             *server = Some(S::start(&node.start));
         });

@@ -59,6 +59,7 @@
 //!   but begin afresh whenever none is running: see [`Raft::keeps_statics`].
 //! - Each panic is a finding, even if the library catches it.
 //! - Starting a thread, letting it sleep, or opening a socket ends the run, and names the caller.
+//!   So does blocking the thread, as with a `std::sync::Mutex` that another task holds.
 
 #[cfg(not(all(
     target_os = "linux",
@@ -110,7 +111,8 @@ pub use status::{Member, Role, Status, Suffrage, report};
 ///
 /// A crash drops the value. Its destructor runs, but can neither save nor send.
 pub trait Server: Sized + 'static {
-    /// Describes the library. Whitewater fits its search to that.
+    /// Describes the library. Whitewater fits its search to that. It shouldn't set up anything,
+    /// because statics begin afresh afterwards.
     fn describe() -> Raft;
 
     /// Creates the server from what has survived on its [`disk`].

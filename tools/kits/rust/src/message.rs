@@ -60,7 +60,8 @@ pub struct Message {
     pub commit_index: u64,
     /// A save that must be durable before the message leaves.
     pub after_save: Option<SaveId>,
-    /// The message in your library's words. Nobody reads it unless [`is_recorded`](crate::is_recorded).
+    /// The message in your library's words. Nobody reads it unless
+    /// [`is_recorded`](crate::is_recorded).
     pub text: Option<String>,
     /// The bytes of a snapshot that a chunk holds. In a reply, it goes from the offset of the chunk
     /// to the end of what the follower has.
@@ -95,8 +96,9 @@ impl Message {
             chunk_end: self.chunk.end,
             snapshot_size: self.snapshot_size,
         };
+        let size = self.data.len() + self.text.as_ref().map_or(0, String::len);
         // SAFETY: The data and the text outlive the call.
-        node.act(|h| unsafe { ((*h).send)(h, &message) });
+        node.act_on(0, size, |h| unsafe { ((*h).send)(h, &message) });
     }
 }
 

@@ -1,7 +1,7 @@
 //! The requests, answers, and observations of a server that has its own state machine.
 
 use crate::abi::{self, Bytes};
-use crate::node::act;
+use crate::node::act_on;
 use crate::{RequestId, Requests};
 
 /// An operation of a client. It reaches one start of one server, once, so you need no sessions.
@@ -65,7 +65,7 @@ pub fn answer(id: RequestId, outcome: Outcome) {
     let struct_size = abi::size::<abi::Answer>();
     let answer = abi::Answer { struct_size, outcome, id, value: Bytes::of(&value), index };
     // SAFETY: The value outlives the call.
-    act(|h| unsafe { ((*h).answer)(h, &answer) });
+    act_on(&value, |h| unsafe { ((*h).answer)(h, &answer) });
 }
 
 /// Bytes that must be the same for all servers and all their starts.
@@ -97,7 +97,7 @@ pub struct Observation<'a> {
 /// Reports an observation. Any adapter may.
 pub fn observe(observation: Observation<'_>) {
     let sequence = abi::text(observation.sequence);
-    let observation = abi::Observation {
+    let written = abi::Observation {
         struct_size: abi::size::<abi::Observation>(),
         sequence: sequence.as_ptr(),
         position: observation.position,
@@ -107,5 +107,5 @@ pub fn observe(observation: Observation<'_>) {
         is_progress: observation.is_progress.into(),
     };
     // SAFETY: The name and the data outlive the call.
-    act(|h| unsafe { ((*h).observe)(h, &observation) });
+    act_on(observation.data, |h| unsafe { ((*h).observe)(h, &written) });
 }

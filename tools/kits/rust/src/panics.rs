@@ -10,14 +10,14 @@ use crate::{abi, process};
 pub(crate) fn install_hook() {
     let usual = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {
-        // With `panic = "abort"`, the process ends now, and the harness reads standard error.
-        if node::try_with(|node| report(node, panic)).is_none() || cfg!(panic = "abort") {
+        if node::try_with(|node| report(node, panic)).is_none() {
             usual(panic);
         }
     }));
 }
 
 fn report(node: &Node, panic: &PanicHookInfo<'_>) {
+    node.last_words.get_or_init(|| format!("thread 'server' {panic}"));
     if node.has_ended.get() {
         return;
     }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::node;
 
 /// The generator SplitMix64, by Steele, Lea, and Flood.
+#[derive(Default)]
 pub(crate) struct Random(Cell<u64>);
 
 impl Random {

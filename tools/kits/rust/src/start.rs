@@ -6,7 +6,8 @@ use std::time::Duration;
 use crate::clock::Clock;
 use crate::{Member, Switch, abi, node};
 
-/// The settings of one start of a server. What has survived a crash is on the [`disk`](crate::disk).
+/// The settings of one start of a server. What has survived a crash is on the
+/// [`disk`](crate::disk).
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Start {

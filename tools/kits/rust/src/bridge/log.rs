@@ -5,7 +5,7 @@ use log::{Log, Metadata, Record};
 struct Logger;
 
 pub fn install() {
-    // This fails only if `describe` has installed a logger of its own, which then stays.
+    // This fails only if the adapter has a logger of its own, which then stays.
     let _ = log::set_logger(&Logger);
 }
 

@@ -1,4 +1,5 @@
-//! A subscriber that writes events to the trace. It ignores spans, because the trace has the server.
+//! A subscriber that writes events to the trace. It ignores spans, because the trace has the
+//! server.
 
 use std::fmt::{Debug, Write};
 
@@ -8,7 +9,7 @@ use tracing_core::{Dispatch, Event, Field, LevelFilter, Metadata, Subscriber, di
 struct Lines;
 
 pub fn install() {
-    // This fails only if `describe` has installed a subscriber of its own, which then stays.
+    // This fails only if the adapter has a subscriber of its own, which then stays.
     let _ = dispatcher::set_global_default(Dispatch::new(Lines));
 }
 

@@ -68,7 +68,8 @@ pub struct Snapshot {
     pub index: u64,
     /// The term of that entry.
     pub term: u64,
-    /// The bytes that Whitewater gave some server for that index, or those of your own state machine.
+    /// The bytes that Whitewater gave some server for that index, or those of your own state
+    /// machine.
     pub state: Vec<u8>,
     /// Bytes for the adapter, such as the members.
     pub metadata: Vec<u8>,

@@ -73,3 +73,25 @@ impl Log {
         self.entries.extend(entries.into_iter().skip(covered));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the indexes that are left of the entries 3 to 5, which are of term 1.
+    fn after_snapshot(index: u64, term: u64) -> std::ops::Range<u64> {
+        let snapshot = Snapshot { index, term, ..Snapshot::default() };
+        let mut log = Log { first_index: 3, entries: vec![Entry::noop(1); 3], snapshot };
+        log.begin_after_snapshot();
+        log.first_index..log.end()
+    }
+
+    #[test]
+    fn only_entries_that_continue_a_snapshot_stay() {
+        assert_eq!(after_snapshot(1, 1), 2..2);
+        assert_eq!(after_snapshot(2, 1), 3..6);
+        assert_eq!(after_snapshot(4, 1), 5..6);
+        assert_eq!(after_snapshot(4, 2), 5..5);
+        assert_eq!(after_snapshot(9, 1), 10..10);
+    }
+}

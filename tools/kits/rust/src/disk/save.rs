@@ -83,27 +83,27 @@ impl Save {
 
     /// Writes, and returns once that is durable. The server does nothing else meanwhile.
     pub fn sync(self) {
-        self.write(SaveId::default());
+        self.write(|_| SaveId::default());
     }
 
     /// Writes, and lets the server go on. [`Event::Saved`](crate::Event::Saved) tells a `Server`
     /// when that is durable, and an `AsyncServer` awaits the result.
     pub fn begin(self) -> SaveId {
-        let id = node::with(|node| {
-            let disk = &mut *node.disk.borrow_mut();
+        self.write(|disk| {
             if disk.blocks {
                 return SaveId::default();
             }
             disk.last_begun.0 += 1;
             disk.last_begun
-        });
-        self.write(id);
-        id
+        })
     }
 
-    fn write(self, id: SaveId) {
+    fn write(self, choose_id: fn(&mut Disk) -> SaveId) -> SaveId {
         node::with(|node| {
-            let disk = &mut *node.disk.borrow_mut();
+            let Ok(mut disk) = node.disk.try_borrow_mut() else {
+                node::misused("the closure of `disk::with_entries` saves; use `disk::entries`");
+            };
+            let id = choose_id(&mut disk);
             (disk.term, disk.voted_for) = self.vote.unwrap_or((disk.term, disk.voted_for));
             let entries: Vec<_> = self.entries.iter().map(Entry::written).collect();
             let keys = self.keys.iter().map(|(name, value)| abi::Key {
@@ -126,9 +126,18 @@ impl Save {
                 compact_index: self.compact_index,
             };
             // SAFETY: The arrays and their bytes outlive the call.
-            node.act(|h| unsafe { ((*h).save)(h, &save) });
-            self.show_to_reads(disk);
-        });
+            node.act_on(entries.len() + keys.len(), self.size(), |h| unsafe {
+                ((*h).save)(h, &save)
+            });
+            self.show_to_reads(&mut disk);
+            id
+        })
+    }
+
+    fn size(&self) -> usize {
+        let entries = self.entries.iter().map(|entry| entry.data.len());
+        let keys = self.keys.iter().map(|(name, value)| name.len() + value.len());
+        entries.chain(keys).chain([self.snapshot.state.len(), self.snapshot.metadata.len()]).sum()
     }
 
     fn show_to_reads(self, disk: &mut Disk) {

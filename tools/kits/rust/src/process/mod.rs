@@ -32,6 +32,9 @@ use thread_locals::ThreadLocals;
 static COUNT: AtomicUsize = AtomicUsize::new(0);
 
 /// Takes over this shared object. Each run will begin with the statics of this moment.
+///
+/// No static may own memory yet that a run can free. If the kit's panic hook were installed, a
+/// library that replaces it would free it in the first run, and again in the second.
 pub(crate) fn prepare() {
     // The first call takes one of glibc's 1,024 keys for threads, so it must not recur in each run.
     // It also makes glibc allocate this thread's variables.

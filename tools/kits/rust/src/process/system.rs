@@ -10,6 +10,9 @@ use crate::node::{self, Node};
 use crate::panics;
 
 const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
+const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
+const FUTEX_WAIT: usize = 0;
+const FUTEX_WAIT_BITSET: usize = 9;
 const EPERM: c_int = 1;
 
 type Lookup = unsafe extern "C" fn(*mut c_void, *const c_char) -> *const c_void;
@@ -72,6 +75,11 @@ intercept! {
     // its integers like any other.
     fn syscall(_, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
         -> isize {
+        if number == SYS_FUTEX && matches!(b & 0x7f, FUTEX_WAIT | FUTEX_WAIT_BITSET) {
+            // Nothing can end this wait, and a lock tries again after an error. The panic can't
+            // leave this function, so it aborts the process.
+            panic!("{} blocks the only thread", caller());
+        }
         // SAFETY: The system call has the arguments of the function.
         (number == SYS_GETRANDOM).then(|| unsafe { getrandom(a as _, b, 0) })
     }
@@ -93,19 +101,28 @@ intercept! {
         Some(0)
     }
 
+    // A destructor panics during a panic, or the profile has `panic = "abort"`. The hook's report
+    // is lost with the process, so the harness looks at standard error.
+    fn abort(node,) -> () {
+        eprintln!("{}", node.last_words.get()?);
+        None
+    }
+
     fn pthread_create(node, thread: usize, attributes: usize, code: usize, data: usize) -> c_int {
         forbid(node, "starts a thread", "do its work in `step`, or in `whitewater::task::spawn`");
         Some(EPERM)
     }
 
-    fn nanosleep(node, duration: usize, rest: usize) -> c_int {
-        forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
-        Some(0)
+    fn nanosleep(_, duration: usize, rest: usize) -> c_int {
+        // SAFETY: For a running server, that reads no argument.
+        unsafe { clock_nanosleep(0, 0, duration, rest) };
+        Some(-1)
     }
 
-    fn clock_nanosleep(_, clock: c_int, flags: c_int, duration: usize, rest: usize) -> c_int {
-        // SAFETY: For a running server, that reads no argument.
-        Some(unsafe { nanosleep(duration, rest) })
+    // The error makes std panic, which ends a loop that would poll and sleep forever.
+    fn clock_nanosleep(node, clock: c_int, flags: c_int, duration: usize, rest: usize) -> c_int {
+        forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
+        Some(EPERM)
     }
 
     fn socket(node, domain: c_int, kind: c_int, protocol: c_int) -> c_int {
@@ -114,10 +131,19 @@ intercept! {
     }
 }
 
+/// Ends the run, and sets `errno` for the call that must now fail.
 fn forbid(node: &Node, deed: &str, advice: &str) {
+    unsafe extern "C" {
+        fn __errno_location() -> *mut c_int;
+    }
     if !node.has_ended.get() {
-        let callers = panics::callers();
-        let caller = callers.first().map_or("the server", String::as_str);
+        let caller = caller();
         node.give_up(&format!("{caller} {deed}, which the simulation doesn't control; {advice}"));
     }
+    // SAFETY: This is the address of the thread's `errno`.
+    unsafe { *__errno_location() = EPERM };
+}
+
+fn caller() -> String {
+    panics::callers().into_iter().next().unwrap_or_else(|| "the server".into())
 }

@@ -45,6 +45,7 @@ impl std::error::Error for RecvError {}
 impl<T> std::error::Error for SendError<T> {}
 
 /// State with several owners. There is only one thread, but libraries demand `Send` and `Sync`.
+#[derive(Debug, Default)]
 pub(crate) struct Shared<T>(Arc<std::sync::Mutex<T>>);
 
 impl<T> Shared<T> {

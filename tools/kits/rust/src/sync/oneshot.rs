@@ -6,6 +6,7 @@ use std::task::{Context, Poll, Waker};
 use super::{RecvError, Shared};
 use crate::task::Wait;
 
+#[derive(Debug)]
 struct State<T> {
     value: Option<T>,
     waker: Option<Waker>,
@@ -31,6 +32,7 @@ pub(crate) fn channel_for<T>(wait: Wait) -> (Sender<T>, Receiver<T>) {
 }
 
 /// The end that sends.
+#[derive(Debug)]
 pub struct Sender<T>(Shared<State<T>>);
 
 impl<T> Sender<T> {
@@ -54,6 +56,7 @@ impl<T> Drop for Sender<T> {
 }
 
 /// The end that you await.
+#[derive(Debug)]
 pub struct Receiver<T> {
     state: Shared<State<T>>,
     wait: Wait,

@@ -55,6 +55,7 @@ impl Task {
     }
 }
 
+#[derive(Default)]
 pub(crate) struct Executor {
     /// A slot is empty if it is free, or while its task runs.
     pub(super) slots: RefCell<Vec<Option<Box<Task>>>>,
@@ -66,7 +67,6 @@ pub(crate) struct Executor {
     pub(super) timer_count: Cell<u64>,
     /// The waits of the running task.
     pub(super) waits: RefCell<Vec<Wait>>,
-    now: Cell<Option<Instant>>,
     order: Random,
     pub interruptions: Interruptions,
 }
@@ -74,18 +74,7 @@ pub(crate) struct Executor {
 impl Executor {
     pub fn new(from: &abi::Start) -> Self {
         let order = Random::new(!from.seed);
-        Self {
-            slots: RefCell::default(),
-            free: RefCell::default(),
-            ready: Shared::new(Vec::new()),
-            stalled: RefCell::default(),
-            timers: RefCell::default(),
-            timer_count: Cell::new(0),
-            waits: RefCell::default(),
-            now: Cell::new(None),
-            interruptions: Interruptions::new(from, order.next()),
-            order,
-        }
+        Self { interruptions: Interruptions::new(from, order.next()), order, ..Self::default() }
     }
 
     pub fn spawn(&self, origin: Origin, work: Work) {
@@ -115,7 +104,6 @@ impl Executor {
 
     /// Wakes the tasks whose timers or stalls have ended.
     pub fn begin_event(&self, now: Instant) {
-        self.now.set(Some(now));
         self.interruptions.begin_event();
         let pop_due = || {
             let mut timers = self.timers.borrow_mut();
@@ -155,7 +143,7 @@ impl Executor {
         }
     }
 
-    pub fn poll(&self, slot: usize) {
+    pub fn poll(&self, slot: usize, now: Instant) {
         let mut task = self.slots.borrow_mut()[slot].take().expect("the slot has a task");
         task.alarm.is_muted.store(false, Relaxed);
         self.waits.borrow_mut().clear();
@@ -163,7 +151,7 @@ impl Executor {
         task.resumption = self.interruptions.end_turn();
         if result.is_pending() {
             std::mem::swap(&mut task.waits, &mut self.waits.borrow_mut());
-            task.last_turn = self.now.get();
+            task.last_turn = Some(now);
             self.slots.borrow_mut()[slot] = Some(task);
             return;
         }

@@ -22,6 +22,7 @@ pub enum Resumption {
     HasStalled,
 }
 
+#[derive(Default)]
 pub(crate) struct Interruptions {
     yield_ppm: u64,
     stall_ppm: u64,
@@ -40,9 +41,7 @@ impl Interruptions {
             stall_ppm: from.stall_ppm.into(),
             longest_stall_us: from.longest_stall_us,
             random: Random::new(seed),
-            are_allowed: Cell::new(false),
-            steps_in_event: Cell::new(0),
-            pending: Cell::new(None),
+            ..Self::default()
         }
     }
 
@@ -61,7 +60,8 @@ impl Interruptions {
 
     pub fn after_ready_future(&self) {
         let stall = self.draw_stall().map(|us| Resumption::Stalls { us });
-        self.pending.set(stall.or(self.happens(self.yield_ppm).then_some(Resumption::MayStall)));
+        let yields = self.count_step() >= BUSY_STEPS || self.happens(self.yield_ppm);
+        self.pending.set(stall.or(yields.then_some(Resumption::MayStall)));
     }
 
     pub fn end_turn(&self) -> Resumption {
@@ -71,17 +71,24 @@ impl Interruptions {
     /// Returns the microseconds for which a chosen task stalls before its turn.
     pub fn stall_before(&self, resumption: Resumption) -> Option<u64> {
         match resumption {
+            // Only here is the stall certain. A task that spawns its successor and ends after a
+            // ready future would never pay for it.
+            Resumption::MayStall if self.count_step() >= BUSY_STEPS => {
+                self.steps_in_event.set(0);
+                Some(BUSY_STALL_US)
+            }
             Resumption::MayStall => self.draw_stall(),
             Resumption::Stalls { us } => Some(us),
             Resumption::HasStalled => None,
         }
     }
 
+    /// Returns the number of steps before this one.
+    fn count_step(&self) -> u32 {
+        self.steps_in_event.replace(self.steps_in_event.get() + 1)
+    }
+
     fn draw_stall(&self) -> Option<u64> {
-        self.steps_in_event.set((self.steps_in_event.get() + 1) % BUSY_STEPS);
-        if self.steps_in_event.get() == 0 {
-            return Some(BUSY_STALL_US);
-        }
         // Short stalls are the most frequent, but long ones let a message arrive in between.
         let draw = || (self.random.below(self.longest_stall_us) >> self.random.below(8)) + 1;
         self.happens(self.stall_ppm).then(draw)

@@ -57,9 +57,7 @@ pub fn spawn_named<F: Future + 'static>(
 fn spawn_as<F: Future + 'static>(origin: Origin, future: F) -> JoinHandle<F::Output> {
     let (sender, receiver) = oneshot::channel_for(Wait::here("a task"));
     node::with(|node| {
-        if !node.is_async.get() {
-            node::misused("only an AsyncServer can spawn a task");
-        }
+        node.require_async("spawn a task");
         node.executor.spawn(origin, Box::pin(async move { drop(sender.send(future.await)) }));
     });
     JoinHandle(receiver)

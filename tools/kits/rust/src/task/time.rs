@@ -37,6 +37,7 @@ impl Future for Sleep {
         let Self { deadline, timer, wait } = &mut *self;
         wait.poll(context, |waker| {
             node::with(|node| {
+                node.require_async("await a timer; use `Status::next_tick`");
                 if *deadline <= node.clock.now() {
                     return Poll::Ready(());
                 }
