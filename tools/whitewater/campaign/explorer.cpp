@@ -12,7 +12,7 @@
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/guest/pipe.hpp"
+#include "tools/whitewater/guest/guest.hpp"
 #include "tools/whitewater/libraries/coverage.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/progress.hpp"
@@ -132,16 +132,18 @@ struct Explorer {
 
     std::string counters() const { return std::filesystem::absolute(folder.counters_folder()); }
 
-    // A program saves its counters after each run, because the next one may kill it. It learns
-    // the folder before its first run, so that it can also save them when it panics.
+    // An adapter saves its counters after each run, because the next one may kill it. A program
+    // learns the folder before its first run, so that it can also save them when it panics.
     Task task() const {
         if (!options.has_coverage) return runs.task();
         std::error_code reported_at_the_end;
         std::filesystem::create_directory(counters(), reported_at_the_end);
-        return [run = runs.task(), path = counters()](const Assignment& assignment) {
-            if (activity().program == Activity::Program::none) save_coverage(path);
+        return [run = runs.task(), path = counters(),
+                guest = options.guest](const Assignment& assignment) {
+            if (guest->is_program() && activity().program == Activity::Program::none)
+                guest->save_coverage(path);
             Bytes answer = run(assignment);
-            save_coverage(path);
+            guest->save_coverage(path);
             return answer;
         };
     }

@@ -4,6 +4,7 @@
 #include <dlfcn.h>
 #include <fmt/format.h>
 
+#include <cstring>
 #include <filesystem>
 #include <sstream>
 #include <utility>
@@ -144,6 +145,15 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest(*raft.value(), hash_of_files_in(command, directory), {.command = whole}, terms));
+}
+
+void Guest::save_coverage(const std::string& folder) const {
+    if (is_program()) return tools::save_coverage(folder);
+    void* object = dlopen(built_->file.c_str(), RTLD_NOW | RTLD_NOLOAD);
+    const auto save =
+        reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));
+    if (const int error = save == nullptr ? 0 : save(folder.c_str()))
+        print_err("cannot save the coverage: {}\n", std::strerror(error));
 }
 
 std::vector<scenarios::Exemption> Guest::keep_runnable(

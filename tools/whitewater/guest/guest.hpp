@@ -56,6 +56,8 @@ class Guest {
         return built_ ? built_->file.extension() != ".so" : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
+    // Lets the adapter of this process save its counters in the folder. REQUIRES: built().
+    void save_coverage(const std::string& folder) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.

@@ -79,6 +79,8 @@ std::uint64_t hash_of_tree(const fs::path& folder) {
     std::error_code unreadable;  // the builder will say so
     for (fs::recursive_directory_iterator entry(folder, unreadable), end; entry != end;
          entry.increment(unreadable)) {
+        // Cargo leaves gigabytes there if somebody builds an adapter by hand.
+        if (entry->path().filename() == "target") entry.disable_recursion_pending();
         if (!entry->is_regular_file(unreadable)) continue;
         const std::uint64_t name = hash_text(entry->path().lexically_relative(folder).string());
         if (const Result<Bytes> file = read_file(entry->path()))
