@@ -57,8 +57,9 @@ void print_new_project(const init::NewProject& project) {
 
 int init_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("language", po::value<std::string>()->value_name("NAME"),
-                          "write the skeleton in this language, such as go, c, c++, or python");
+    options.add_options()(
+        "language", po::value<std::string>()->value_name("NAME"),
+        "write the skeleton in this language, such as go, rust, c, c++, or python");
     Parsed parsed;
     const Help help{.usage = "usage: whitewater init [OPTION]...",
                     .about =
@@ -74,9 +75,13 @@ int init_command(const Words& words) {
     if (const auto obstacle = obstacle_to("whitewater.toml")) return report_errors({*obstacle});
     const Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"));
     if (!project) return report_errors(project.errors());
-    for (const auto& file : project.value().files)
-        if (const auto obstacle = obstacle_to(file.first)) return report_errors({*obstacle});
+    for (const init::TextPairs& paths : {project.value().files, project.value().links})
+        for (const auto& file : paths)
+            if (const auto obstacle = obstacle_to(file.first)) return report_errors({*obstacle});
     if (!write_new_files(project.value().files)) return output_failed;
+    std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
+    for (const auto& [name, folder] : project.value().links)
+        fs::create_directory_symlink(folder, name, left_to_build);
     print_new_project(project.value());
     return 0;
 }

@@ -39,6 +39,7 @@ Result<std::vector<Language>> read_languages() {
                                  .endings = row.value("endings", Words{}),
                                  .folder = row.value("folder", ""),
                                  .files = pairs_in(row, "files"),
+                                 .links = pairs_in(row, "links"),
                                  .opening = row.value("opening", ""),
                                  .changes = pairs_in(row, "changes"),
                                  .built = row.value("built", ""),
@@ -54,7 +55,7 @@ Result<std::vector<Language>> read_languages() {
 // A Raft of five files in C may come with a hundred files of GoogleTest.
 bool holds_foreign_code(const std::string& folder) {
     for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
-                              "third_party", "third-party", "vendor"})
+                              "target", "third_party", "third-party", "vendor"})
         if (folder == known) return true;
     return folder.starts_with('.');
 }

@@ -19,6 +19,7 @@ struct Language {
     Words endings;        // of the names of its sources
     std::string folder;   // in the project, for the skeleton
     TextPairs files;      // each file there, and its source in guests/; empty without a skeleton
+    TextPairs links;      // each link there, which git must ignore, and its folder in guests/
     std::string opening;  // goes before each file
     TextPairs changes;    // old and new text, in which {module} is the project's Go module
     std::string built;    // the file in that folder that git must ignore

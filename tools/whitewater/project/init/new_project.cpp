@@ -149,8 +149,12 @@ Result<NewProject> project_with_skeleton(const Language& language) {
                          "'go mod init' first");
         project.files.emplace_back(folder / name, language.opening + text.value());
     }
-    if (!language.built.empty())
-        project.files.emplace_back(folder / ".gitignore", "/" + language.built + "\n");
+    std::string ignored = language.built.empty() ? "" : "/" + language.built + "\n";
+    for (const auto& [name, source] : language.links) {
+        project.links.emplace_back(folder / name, installed_folder("guests") / source);
+        ignored += "/" + name + "\n";
+    }
+    if (!ignored.empty()) project.files.emplace_back(folder / ".gitignore", ignored);
     return with_settings(project, language.name, {{"{seeds}", "100"}});
 }
 

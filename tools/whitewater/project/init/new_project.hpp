@@ -13,6 +13,7 @@ struct NewProject {
     std::string about;  // what `test` will test
     Words next_steps;
     std::string guide;  // a page of the manual
+    TextPairs links{};  // the path of each, and the folder that it leads to
 };
 
 // Returns the files for a checkout of a library that we ship, or else those with a skeleton. With a
