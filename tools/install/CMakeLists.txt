@@ -51,12 +51,14 @@ install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios
 set(guests share/whitewater/guests)
 install_folder(data tools/guests [[\.(c|h|go|mod|sum|json|py|md|scenario)$|Makefile$]] ${guests})
 install_folder(data tools/guests [[^skeletons/.*\.(cpp|in)$]] ${guests})
+install_folder(data tools/guests [[\.(rs|toml|lock)$]] ${guests})
 install_folder(data tools/github . share/whitewater/github)
-# The kit for Go lies among the adapters, so that a copy of their folder can be built anywhere.
+# The kits lie among the adapters, so that a copy of their folder can be built anywhere.
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
+install_folder(data tools/kits [[^rust/.*\.(rs|toml|lock|env|awk|md)$]] ${guests})
 set(executable "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
   WORLD_READ WORLD_EXECUTE")
-install_folder(data tools/kits ^go/whitewater-go$ ${guests} "${executable}")
+install_folder(data tools/kits [[^[a-z]+/whitewater-[a-z]+$]] ${guests} "${executable}")
 install_folder(data tools/guests /builder$ ${guests} "${executable}")
 set(link ${CMAKE_CURRENT_BINARY_DIR}/whitewater-go)
 file(CREATE_LINK ../${guests}/go/whitewater-go ${link} SYMBOLIC)

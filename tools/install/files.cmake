@@ -11,6 +11,7 @@ function(install_files folder pattern destination)
     string(REPLACE "\n" ";" paths "${paths}")
   else()
     file(GLOB_RECURSE paths RELATIVE "${root}/${folder}" "${root}/${folder}/*")
+    list(FILTER paths EXCLUDE REGEX "/target/")  # cargo's builds
   endif()
   list(FILTER paths INCLUDE REGEX "${pattern}")
   foreach(path ${paths})
