@@ -12,6 +12,7 @@ include(programs.cmake)
 
 set(tests ${CMAKE_CURRENT_SOURCE_DIR})
 set(whitewater $<TARGET_FILE:whitewater>)
+set(with_rust ${PROJECT_SOURCE_DIR}/tools/dev/with-rust)
 
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
@@ -25,9 +26,9 @@ whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)
 whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
 whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
 whitewater_script(manual/commands manual TIER ci
-  COMMAND ${tests}/source/manual/commands ${whitewater})
+  COMMAND ${with_rust} ${tests}/source/manual/commands ${whitewater})
 whitewater_script(manual/clean_clone manual TIER all
-  COMMAND ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
+  COMMAND ${with_rust} ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
 whitewater_script(manual/planted manual COMMAND ${tests}/source/manual/planted)
 whitewater_script(manual/site manual TIER ci
   COMMAND sh -c "tools/site/build && tests/source/manual/links build/site"
@@ -89,6 +90,17 @@ foreach(part example build determinism explanations go_test leaks races transpor
 endforeach()
 whitewater_script(go/lab kits TIER ci
   COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
+
+# The kit for Rust
+foreach(part builder coverage cargo_test init)
+  whitewater_script(rust/${part} kits TIER ci
+    COMMAND ${with_rust} ${tests}/tools/rust/check ${whitewater} ${part})
+endforeach()
+whitewater_script(rust/kit kits TIER ci COMMAND ${with_rust} ${tests}/tools/rust/kit ${whitewater})
+foreach(name raft_rs openraft)
+  whitewater_script(libraries/${name} guests TIER ci COMMAND ${with_rust}
+    ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
+endforeach()
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files tools COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
