@@ -34,7 +34,7 @@ thread_local! {
 }
 
 pub fn begin(start: &Start) {
-    START.with(|cell| cell.set(start.clone())).expect("each start has new variables");
+    START.with(|cell| cell.set(start.clone()).expect("each start has new variables"));
 }
 
 pub fn start() -> Start {
