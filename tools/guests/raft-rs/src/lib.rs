@@ -23,7 +23,7 @@ use std::collections::VecDeque;
 use std::time::Instant;
 
 use raft::{RawNode, Ready, StateRole};
-use whitewater::{Event, Member, Needs, Obeys, Raft, Server, Start, Status, Supports};
+use whitewater::{Event, Member, Needs, Obeys, Raft, RequestId, Server, Start, Status, Supports};
 
 use options::Settings;
 use store::Store;
@@ -42,6 +42,8 @@ struct Adapter {
     batches: VecDeque<apply::Batch>,
     applied: u64,
     members: Vec<Member>,
+    /// The latest read, unless it is answered.
+    open_read: Option<RequestId>,
     group_commit_end: Option<Instant>,
 }
 
@@ -84,6 +86,7 @@ impl Server for Adapter {
             writes: VecDeque::new(),
             batches: VecDeque::new(),
             applied: config.applied,
+            open_read: None,
             group_commit_end: None,
         };
         adapter.work();
@@ -101,6 +104,7 @@ impl Server for Adapter {
         if self.unfinished.is_some() {
             return;
         }
+        self.use_priority();
         self.count_idle_ticks();
         while let Some(event) = self.mailbox.pop_front() {
             self.handle(event);
@@ -127,6 +131,14 @@ impl Adapter {
             Event::SnapshotTaken { index, state } => self.node.mut_store().compact(index, state),
             Event::Operation { name, random } => self.operate(&name, random),
             _ => unreachable!("the adapter hasn't asked for {event:?}"),
+        }
+    }
+
+    /// Waits for the first term, because `Storage::initial_state` says that a group shouldn't begin
+    /// in term 0, and ours does. The operation `set-priority` doesn't wait.
+    fn use_priority(&mut self) {
+        if let Some(priority) = self.settings.priority.filter(|_| self.node.raft.term > 0) {
+            self.node.set_priority(priority);
         }
     }
 

@@ -1,17 +1,18 @@
 //! The calls that an application makes now and then. The swarm draws them, and a scenario can say
 //! `do request-snapshot on n2`.
 
-use crate::Adapter;
+use crate::{Adapter, options};
 
 /// It gets a random number for its choices.
 type Operation = fn(&mut Adapter, u64);
 
 const OPERATIONS: &[(&str, Operation)] = &[
-    // The library refuses if this server leads, has no leader, or waits for a snapshot already.
-    ("request-snapshot", |adapter, _| _ = adapter.node.request_snapshot()),
+    ("request-snapshot", |adapter, _| adapter.request_snapshot()),
     ("request-leadership", |adapter, _| adapter.node.transfer_leader(adapter.node.raft.id)),
     ("campaign", |adapter, _| adapter.campaign()),
     ("ping", |adapter, _| adapter.node.ping()),
+    ("retry-read", |adapter, _| adapter.retry_read()),
+    ("set-priority", Adapter::change_priority),
     ("resize-inflight", Adapter::resize_inflight),
     ("group-commit", Adapter::begin_group_commit),
 ];
@@ -26,10 +27,25 @@ impl Adapter {
         operation(self, random);
     }
 
+    /// The library refuses if this server leads, has no leader, or waits for a snapshot already.
+    fn request_snapshot(&mut self) {
+        if self.settings.requests_snapshots {
+            let _ = self.node.request_snapshot();
+        }
+    }
+
     /// The library leaves it to its caller to make sure that the server is a voter.
     fn campaign(&mut self) {
         if self.node.raft.promotable() {
             self.node.campaign().expect("the library refuses no campaign");
+        }
+    }
+
+    /// Does nothing if the options say that all priorities are equal.
+    fn change_priority(&mut self, random: u64) {
+        if let Some(priority) = &mut self.settings.priority {
+            *priority = options::priority(random);
+            self.node.set_priority(*priority);
         }
     }
 

@@ -18,6 +18,8 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "forwarding", values: &["off", "on"] },
     // Whether the transport notices losses, and reports unreachable servers and failed snapshots.
     Switch { name: "loss-reports", values: &["on", "off"] },
+    // Whether the operation `request-snapshot` reaches the library.
+    Switch { name: "snapshot-requests", values: &["off", "on"] },
     // `ConfChangeV2` with one of its three transitions, or `ConfChange` where that is possible.
     Switch { name: "changes", values: &["auto", "joint-implicit", "joint-explicit", "v1"] },
     // Whether the application calls `become_follower` on a leader that has lost its vote.
@@ -48,8 +50,11 @@ pub struct Settings {
     pub incarnation: u64,
     pub election_timeout: Duration,
     pub ready: Loop,
+    /// It is `None` if all priorities are equal.
+    pub priority: Option<i64>,
     pub forwards: bool,
     pub reports_losses: bool,
+    pub requests_snapshots: bool,
     pub steps_down: bool,
     pub prefers_v1: bool,
     pub transition: ConfChangeTransition,
@@ -66,8 +71,10 @@ impl Settings {
                 "sync-each" => Loop::SyncEach,
                 _ => Loop::Async,
             },
+            priority: (start.option("priorities") == "mixed").then(|| priority(start.id)),
             forwards: start.option("forwarding") == "on",
             reports_losses: start.option("loss-reports") == "on",
+            requests_snapshots: start.option("snapshot-requests") == "on",
             steps_down: start.option("step-down") == "on",
             prefers_v1: start.option("changes") == "v1",
             transition: match start.option("changes") {
@@ -78,6 +85,11 @@ impl Settings {
             newer: version::Switches::new(start),
         }
     }
+}
+
+/// Maps a number to -1, 0, or 1.
+pub fn priority(number: u64) -> i64 {
+    (number % 3) as i64 - 1
 }
 
 pub fn config(start: &Start, applied: u64) -> Config {
@@ -91,7 +103,6 @@ pub fn config(start: &Start, applied: u64) -> Config {
         heartbeat_tick: ticks::PER_HEARTBEAT,
         pre_vote: start.pre_vote,
         check_quorum: start.check_quorum,
-        priority: if start.option("priorities") == "mixed" { start.id as i64 % 3 - 1 } else { 0 },
         batch_append: start.option("batch-append") == "on",
         skip_bcast_commit: start.option("skip-bcast-commit") == "on",
         max_inflight_msgs: start.inflight as usize,

@@ -18,15 +18,24 @@ impl Adapter {
         if self.leader().is_none() || self.leads() && !self.node.raft.commit_to_current_term() {
             whitewater::refuse(id, self.leader());
         } else {
+            self.open_read = Some(id);
+            self.node.read_index(self.context(id));
+        }
+    }
+
+    /// Asks again with the same context. For a leader, that looks like a duplicated message.
+    pub fn retry_read(&mut self) {
+        if let Some(id) = self.open_read {
             self.node.read_index(self.context(id));
         }
     }
 
     /// Ignores the leader's answers to reads from before a crash.
-    pub fn serve_reads(&self, reads: Vec<ReadState>) {
+    pub fn serve_reads(&mut self, reads: Vec<ReadState>) {
         for ReadState { index, request_ctx } in reads {
             let id = u64::from_le_bytes(*request_ctx.first_chunk().expect("it is a context"));
             if request_ctx == self.context(id) {
+                self.open_read.take_if(|open| *open == id);
                 whitewater::serve_read(id, index);
             }
         }
