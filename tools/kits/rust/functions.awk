@@ -13,7 +13,8 @@ BEGIN { FS = "[:,]"; OFS = "\t" }
 }
 
 /^DA:/ && start {
-    while (number < $2 && (getline text < path) > 0) read_line(++number, text)
+    while (number < $2 && (getline text < path) > 0) read_line(++number)
+    if (text !~ /[A-Za-z0-9]/) next # LLVM also counts comments, blank lines, and braces
     lines++
     if ($3 > 0) executed++
 }
@@ -25,7 +26,7 @@ function end_function() {
     lines = executed = 0
 }
 
-function read_line(number, text) {
+function read_line(number) {
     sub(/\/\/.*/, "", text)
     if (text ~ /^}/) owner = ""
     if (text ~ /^(pub[^ ]* )?(unsafe )?(impl|trait)[ <]/) owner = type_in(text) "::"

@@ -14,6 +14,7 @@ impl<T: Into<u64>> Tally<T> {
 }
 
 pub fn first_term() -> u64 {
+    // A comment is no statement.
     1
 }
 
