@@ -61,6 +61,7 @@ impl AsyncServer for Server {
                 | Supports::TRANSFER
                 | Supports::LATE_APPLYING
                 | Supports::SHUTDOWN
+                | Supports::LEARNERS_NEVER_STAND
                 | Supports::PAIRED_TERMS,
             obeys: Obeys::BATCH | Obeys::INFLIGHT | Obeys::KEEP,
             options: options::SWITCHES.to_vec(),
@@ -85,7 +86,7 @@ impl AsyncServer for Server {
             start.id,
             options::config(start).validate().expect("the settings are valid").into(),
             Network { options, observer: observer.clone() },
-            LogStore { options, observer: observer.clone() },
+            LogStore::new(options, observer.clone()),
             Machine::new(observer.clone()),
         );
         let raft = raft.await.unwrap_or_else(|error| panic!("{error}"));

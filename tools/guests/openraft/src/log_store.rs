@@ -19,16 +19,18 @@ use crate::types::{
 
 #[derive(Clone)]
 pub struct LogStore {
-    pub options: Options,
-    pub observer: Rc<Observer>,
+    options: Options,
+    observer: Rc<Observer>,
+    /// The write that the next entries will join.
+    deferred: Save,
 }
 
 impl LogStore {
-    /// Begins a write that need not be durable when its call returns.
-    async fn write(&self, save: Save) -> io::Result<()> {
-        self.finish(save.begin()).await
+    pub fn new(options: Options, observer: Rc<Observer>) -> Self {
+        Self { options, observer, deferred: Save::new() }
     }
 
+    /// Ends a call whose write need not be durable yet.
     async fn finish(&self, save: disk::SaveId) -> io::Result<()> {
         if !self.options.flushes_late {
             save.await;
@@ -80,10 +82,13 @@ impl RaftLogStorage<Types> for LogStore {
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         self.observer.commits(committed);
-        if !self.options.saves_commit {
-            return Ok(());
+        let save = Save::new().key("committed", encode(&committed));
+        if self.options.saves_commit {
+            self.finish(save.begin()).await?;
+        } else if self.options.defers_commit {
+            self.deferred = save;
         }
-        self.write(Save::new().key("committed", encode(&committed))).await
+        Ok(())
     }
 
     async fn read_committed(&mut self) -> io::Result<Option<LogId>> {
@@ -99,7 +104,7 @@ impl RaftLogStorage<Types> for LogStore {
         let first = index_of(entries.peek().map(|entry| entry.log_id));
         let entries: Vec<_> = entries.map(stored).collect();
         let has_members = entries.iter().any(|entry| entry.kind == EntryKind::Configuration);
-        let save = Save::new().append(first, entries);
+        let save = std::mem::take(&mut self.deferred).append(first, entries);
         let save = if has_members { self.observer.saves_members(save) } else { save.begin() };
         task::spawn(async move {
             save.await;
@@ -113,7 +118,7 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn purge(&mut self, last: LogId) -> io::Result<()> {
-        self.write(Save::new().compact(index_of(last)).key("purged", encode(&last))).await
+        self.finish(Save::new().compact(index_of(last)).key("purged", encode(&last)).begin()).await
     }
 }
 

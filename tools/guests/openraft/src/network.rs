@@ -1,5 +1,6 @@
 //! Sends openraft's requests to other servers.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use futures_util::{Stream, StreamExt};
@@ -32,11 +33,16 @@ impl RaftNetworkFactory<Types> for Network {
     type Network = Client;
 
     async fn new_client(&mut self, to: u64, _: &Address) -> Client {
-        Client { network: self.clone(), to, pipeline: self.options.pipeline }
+        Client {
+            network: self.clone(),
+            to,
+            pipeline: self.options.pipeline,
+            has_timed_out: false.into(),
+        }
     }
 
-    async fn new_heartbeat_client(&mut self, to: u64, _: &Address) -> Client {
-        Client { network: self.clone(), to, pipeline: None }
+    async fn new_heartbeat_client(&mut self, to: u64, address: &Address) -> Client {
+        Client { pipeline: None, ..self.new_client(to, address).await }
     }
 }
 
@@ -44,14 +50,18 @@ pub struct Client {
     network: Network,
     to: u64,
     pipeline: Option<usize>,
+    has_timed_out: Cell<bool>,
 }
 
 impl Client {
     async fn ask<T: Wire>(&self, request: Request, rpc: RPCOption) -> Answer<T> {
         let Network { options, observer } = &self.network;
         observer.sends(&request);
-        let timeout = rpc.soft_ttl().max(options.shortest_timeout);
-        match task::timeout(timeout, whitewater::call(self.to, request.message())).await {
+        let is_hasty = options.tries_soft_ttl && !self.has_timed_out.get();
+        let timeout = if is_hasty { rpc.soft_ttl() } else { options.timeout };
+        let result = task::timeout(timeout, whitewater::call(self.to, request.message())).await;
+        self.has_timed_out.set(result.is_err());
+        match result {
             Ok(reply) => Ok(decode(&reply)),
             Err(error) if options.reports_unreachable => Err(Unreachable::new(&error).into()),
             Err(error) => Err(NetworkError::new(&error).into()),

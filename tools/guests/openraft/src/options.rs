@@ -5,7 +5,7 @@ use std::time::Duration;
 use openraft::{Config, SnapshotPolicy, StepDownPolicy};
 use whitewater::{Start, Switch};
 
-/// The first value of each is the library's default, or else what its documentation recommends.
+/// The first value of each is the library's default, or else a usual choice of applications.
 /// `allow_log_reversion` is missing, because the library warns of it.
 pub const SWITCHES: &[Switch] = &[
     // See leader_id.rs.
@@ -14,17 +14,18 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "bootstrap", values: &["initialize", "stored"] },
     // A write to the log returns at once, or when it is durable.
     Switch { name: "flush", values: &["late", "awaited"] },
-    // The store implements `save_committed`.
-    Switch { name: "save-commit", values: &["on", "off"] },
+    // The store writes the commit index with its next entries, or by itself, or never.
+    Switch { name: "save-commit", values: &["lazily", "at-once", "off"] },
     // Other tasks can run while the store reads entries.
     Switch { name: "log-reads", values: &["instant", "slow"] },
     // The transport implements `stream_append`, and doesn't wait for each reply.
     Switch { name: "pipeline", values: &["off", "on"] },
     // The transport carries the hints of rejections.
     Switch { name: "hints", values: &["on", "off"] },
-    // The transport gives up when the library suggests, or after the shortest election timeout,
-    // or after three of the longest.
-    Switch { name: "timeout", values: &["soft-ttl", "election", "long"] },
+    // The transport gives up after the shortest election timeout, or two of the longest. With
+    // `soft-ttl`, it does so when the library suggests, unless its previous call has timed out.
+    // That time is less than a heartbeat interval, so on a slow network, no append would succeed.
+    Switch { name: "timeout", values: &["election", "long", "soft-ttl"] },
     // The error after a timeout. With `Unreachable`, the library backs off at once.
     Switch { name: "error", values: &["network", "unreachable"] },
     // A follower serves a read after it has asked the leader, or refuses it.
@@ -49,11 +50,13 @@ pub const SWITCHES: &[Switch] = &[
 pub struct Options {
     pub flushes_late: bool,
     pub saves_commit: bool,
+    pub defers_commit: bool,
     pub reads_slowly: bool,
     /// The most requests in flight, if there is a pipeline.
     pub pipeline: Option<usize>,
     pub sends_hints: bool,
-    pub shortest_timeout: Duration,
+    pub timeout: Duration,
+    pub tries_soft_ttl: bool,
     pub reports_unreachable: bool,
     pub followers_read: bool,
     pub relaxes_reads: bool,
@@ -70,14 +73,15 @@ impl Options {
         let margin = promise * 2 * start.drift_bound_ppm / 1_000_000;
         Self {
             flushes_late: is("flush", "late"),
-            saves_commit: is("save-commit", "on"),
+            saves_commit: is("save-commit", "at-once"),
+            defers_commit: is("save-commit", "lazily"),
             reads_slowly: is("log-reads", "slow"),
             pipeline: is("pipeline", "on").then_some(start.inflight as usize),
             sends_hints: is("hints", "on"),
-            shortest_timeout: match start.option("timeout") {
-                "election" => start.election_timeout_min,
-                "long" => start.election_timeout_max * 3,
-                _ => Duration::ZERO,
+            tries_soft_ttl: is("timeout", "soft-ttl"),
+            timeout: match start.option("timeout") {
+                "long" => start.election_timeout_max * 2,
+                _ => start.election_timeout_min,
             },
             reports_unreachable: is("error", "unreachable"),
             followers_read: is("follower-reads", "on"),

@@ -32,6 +32,8 @@ pub struct Observer {
     vote: Cell<Vote>,
     /// The vote is from this start, so the server stands or leads if it names the server itself.
     has_voted: Cell<bool>,
+    /// When it last asked for pre-votes with that vote. The metrics have no such role.
+    pre_voted_at: Cell<Option<Instant>>,
     /// The vote of the last leadership that it has begun to transfer, which ends the lease.
     transferred: Cell<Option<Vote>>,
     commit_index: Cell<u64>,
@@ -48,6 +50,7 @@ impl Observer {
             data: OnceCell::new(),
             vote: log_store::saved_vote().unwrap_or(Vote::new(0, id)).into(),
             has_voted: false.into(),
+            pre_voted_at: None.into(),
             transferred: None.into(),
             commit_index: 0.into(),
             applied_index: 0.into(),
@@ -70,6 +73,7 @@ impl Observer {
         whitewater::report(&self.status());
         self.vote.set(vote);
         self.has_voted.set(true);
+        self.pre_voted_at.set(None);
     }
 
     /// Begins a save that may change the members. Earlier commits have counted the old ones.
@@ -92,6 +96,9 @@ impl Observer {
     pub fn sends(&self, request: &Request) {
         match request {
             Request::Append(rpc, _) => self.commits(rpc.leader_commit),
+            Request::PreVote(rpc) if rpc.vote.leader_id.round > self.vote.get().leader_id.round => {
+                self.pre_voted_at.set(Some(Instant::now()));
+            }
             Request::Transfer(rpc) if *rpc.from_leader() == self.vote.get() => {
                 self.transferred.set(Some(self.vote.get()));
             }
@@ -142,7 +149,11 @@ impl Observer {
         let has_given_up = metrics.vote == vote
             && matches!(metrics.state, ServerState::Follower | ServerState::Learner);
         let is_own = self.has_voted.get() && vote.leader_id.candidate == self.id && !has_given_up;
-        is_own.then_some(if vote.committed { Role::Leader } else { Role::Candidate })
+        if is_own {
+            return Some(if vote.committed { Role::Leader } else { Role::Candidate });
+        }
+        let heard_at = metrics.last_leader_contact.map(|time| time.into_inner());
+        (self.pre_voted_at.get() > heard_at).then_some(Role::PreCandidate)
     }
 
     /// Returns true if the metrics are neither behind the log on the disk, nor ahead of it.
