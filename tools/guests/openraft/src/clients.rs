@@ -41,7 +41,7 @@ impl Server {
             }
         };
         let ready = linearizer.await_ready(&self.raft).await.ok()?;
-        // A relaxed read waits only for the leader's first entry, and relies on all that is applied.
+        // A relaxed read waits only for the leader's first entry, and sees all that is applied.
         if self.options.relaxes_reads {
             return Some(self.observer.applied_index());
         }

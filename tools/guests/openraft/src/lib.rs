@@ -101,6 +101,7 @@ impl AsyncServer for Server {
     }
 
     // The calls whose results are dropped fail only if the library has stopped: see `supervise`.
+    // Rare and large futures are boxed, because each event pays for the size of this one.
     async fn handle(&self, event: Event) {
         let raft = &self.raft;
         match event {

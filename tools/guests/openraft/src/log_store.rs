@@ -48,8 +48,8 @@ impl RaftLogReader<Types> for LogStore {
             task::yield_now().await;
         }
         let [start, end] = [range.start_bound(), range.end_bound()].map(|at| at.map(|i| i + 1));
-        let first =
-            disk::last_index() + 1 - disk::with_entries((start, Unbounded), <[_]>::len) as u64;
+        let remaining = disk::with_entries((start, Unbounded), |entries| entries.len() as u64);
+        let first = disk::last_index() + 1 - remaining;
         Ok(disk::with_entries((start, end), |entries| {
             entries.iter().zip(first..).map(|(entry, index)| loaded(entry, index)).collect()
         }))

@@ -7,23 +7,36 @@ use whitewater::{Change, Member};
 
 use crate::encoding::decode;
 use crate::machine::saved_snapshot;
-use crate::types::{Address, Membership, Raft, StoredMembership, index_of, log_id};
+use crate::types::{Address, LogId, Membership, Raft, StoredMembership, index_of, log_id};
 
 type Edit = ChangeMembers<u64, Address>;
+
+/// The members as a status lists them, and the entry that they are from.
+#[derive(Clone)]
+pub struct Configuration {
+    pub entry: Option<LogId>,
+    pub members: Vec<Member>,
+}
+
+impl Configuration {
+    pub fn of(stored: &StoredMembership) -> Self {
+        Self { entry: *stored.log_id(), members: listed(stored.membership()) }
+    }
+}
 
 pub fn initial(members: &[Member]) -> Membership {
     let voters = members.iter().filter(|member| member.is_voter()).map(|member| member.id);
     Membership::new_with_defaults(vec![voters.collect()], members.iter().map(|member| member.id))
 }
 
-pub fn listed(members: &Membership) -> Vec<Member> {
+fn listed(members: &Membership) -> Vec<Member> {
     let sets = members.get_joint_config();
     let is_in = |set: usize, id| sets.get(set).is_some_and(|voters| voters.contains(id));
     members.nodes().map(|(id, _)| Member::joint(*id, is_in(0, id), is_in(1, id))).collect()
 }
 
 /// Returns the latest configuration on the disk.
-pub fn saved() -> StoredMembership {
+pub fn saved() -> Configuration {
     let snapshot = saved_snapshot().map(|snapshot| snapshot.meta).unwrap_or_default();
     let first = disk::first_index().max(index_of(snapshot.last_log_id) + 1);
     let in_log = disk::with_entries(first.., |entries| {
@@ -31,7 +44,7 @@ pub fn saved() -> StoredMembership {
         let id = log_id(entries[at].term, first + at as u64);
         Some(StoredMembership::new(Some(id), decode(&entries[at].data)))
     });
-    in_log.unwrap_or(snapshot.last_membership)
+    Configuration::of(&in_log.unwrap_or(snapshot.last_membership))
 }
 
 /// Proposes a step. The library decides whether that needs a joint configuration.

@@ -60,10 +60,12 @@ impl Client {
         let is_hasty = options.tries_soft_ttl && !self.has_timed_out.get();
         let timeout = if is_hasty { rpc.soft_ttl() } else { options.timeout };
         let result = task::timeout(timeout, whitewater::call(self.to, request.message())).await;
-        self.has_timed_out.set(result.is_err());
+        let is_silent = self.has_timed_out.replace(result.is_err());
         match result {
             Ok(reply) => Ok(decode(&reply)),
-            Err(error) if options.reports_unreachable => Err(Unreachable::new(&error).into()),
+            Err(error) if is_silent && options.reports_unreachable => {
+                Err(Unreachable::new(&error).into())
+            }
             Err(error) => Err(NetworkError::new(&error).into()),
         }
     }

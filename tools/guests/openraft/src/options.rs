@@ -26,7 +26,8 @@ pub const SWITCHES: &[Switch] = &[
     // `soft-ttl`, it does so when the library suggests, unless its previous call has timed out.
     // That time is less than a heartbeat interval, so on a slow network, no append would succeed.
     Switch { name: "timeout", values: &["election", "long", "soft-ttl"] },
-    // The error after a timeout. With `Unreachable`, the library backs off at once.
+    // The error from the second timeout in a row on. With `Unreachable`, the library backs off at
+    // once. If each lost message caused that, a lossy link would carry too few entries.
     Switch { name: "error", values: &["network", "unreachable"] },
     // A follower serves a read after it has asked the leader, or refuses it.
     Switch { name: "follower-reads", values: &["on", "off"] },

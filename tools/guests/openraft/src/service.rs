@@ -48,13 +48,13 @@ impl Server {
             }
             Request::Snapshot(vote, snapshot) => {
                 let last = snapshot.meta.last_log_id;
-                let response = raft.install_full_snapshot(vote, snapshot).await.ok()?;
+                let response = Box::pin(raft.install_full_snapshot(vote, snapshot)).await.ok()?;
                 messages::snapshot_reply(&vote, last, &response.vote)
             }
             Request::Transfer(rpc) => {
-                messages::plain(&raft.handle_transfer_leader(rpc).await.ok()?)
+                messages::plain(&Box::pin(raft.handle_transfer_leader(rpc)).await.ok()?)
             }
-            Request::Read => messages::plain(&self.barrier_for_follower().await),
+            Request::Read => messages::plain(&Box::pin(self.barrier_for_follower()).await),
         };
         reply.send(message);
         Some(())

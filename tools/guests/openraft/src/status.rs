@@ -16,12 +16,11 @@ use whitewater::disk::{self, Save, SaveId};
 use whitewater::sync::watch;
 use whitewater::{Role, Status};
 
+use crate::log_store;
+use crate::members::{self, Configuration};
 use crate::messages::Request;
 use crate::runtime::Kit;
-use crate::types::{
-    LogId, Metrics, Raft, StoredMembership, Types, Vote, index_of, term_of, term_of_vote,
-};
-use crate::{log_store, members};
+use crate::types::{LogId, Metrics, Raft, Types, Vote, index_of, term_of, term_of_vote};
 
 pub struct Observer {
     id: u64,
@@ -38,7 +37,7 @@ pub struct Observer {
     transferred: Cell<Option<Vote>>,
     commit_index: Cell<u64>,
     applied_index: Cell<u64>,
-    saved_members: RefCell<StoredMembership>,
+    saved_members: RefCell<Configuration>,
 }
 
 impl Observer {
@@ -117,14 +116,18 @@ impl Observer {
             self.commits(committed);
         }
         let (vote, saved_members) = (self.vote.get(), self.saved_members.borrow());
-        let members =
-            if self.describes_log() { &*metrics.membership_config } else { &*saved_members };
+        let differs = *metrics.membership_config.log_id() != saved_members.entry;
+        let Configuration { entry, members } = if differs && self.describes_log() {
+            Configuration::of(&metrics.membership_config)
+        } else {
+            saved_members.clone()
+        };
         let mut status = Status {
             term: term_of_vote(&vote),
             commit_index: self.commit_index.get(),
             applied_index: self.applied_index.get(),
-            members: members::listed(members.membership()),
-            members_index: index_of(*members.log_id()),
+            members,
+            members_index: index_of(entry),
             ..Status::default()
         };
         let is_voter = status.members.iter().any(|each| each.id == self.id && each.is_voter());
@@ -148,7 +151,9 @@ impl Observer {
         // A removed leader steps down without a save.
         let has_given_up = metrics.vote == vote
             && matches!(metrics.state, ServerState::Follower | ServerState::Learner);
-        let is_own = self.has_voted.get() && vote.leader_id.candidate == self.id && !has_given_up;
+        // The checks must see it if a restarted leader resumes its term, as in earlier versions.
+        let is_active = self.has_voted.get() || metrics.state == ServerState::Leader;
+        let is_own = is_active && vote.leader_id.candidate == self.id && !has_given_up;
         if is_own {
             return Some(if vote.committed { Role::Leader } else { Role::Candidate });
         }
@@ -161,7 +166,7 @@ impl Observer {
         let last = self.data.get().expect("it is running").borrow_watched().last_log;
         index_of(last) == disk::last_index()
             && is_saved(last)
-            && index_of(last) >= index_of(*self.saved_members.borrow().log_id())
+            && index_of(last) >= index_of(self.saved_members.borrow().entry)
     }
 
     /// Returns `None` before the leader's first commit, because its reads wait for that.
