@@ -123,11 +123,18 @@ func (w *watchStream) receive(to *watch, response *pb.WatchResponse) {
 			go w.create(&pb.WatchCreateRequest{StartRevision: oldest,
 				PrevKv: to.request.PrevKv, ProgressNotify: to.request.ProgressNotify})
 		}
-	case len(response.Events) == 0:
-		w.subscriberOf(to, revision+1).Progress(uint64(revision))
-	default:
+	case len(response.Events) > 0:
 		w.deliver(to, response.Events)
+	case to.hasBegunBy(revision):
+		w.subscriberOf(to, revision+1).Progress(uint64(revision))
 	}
+}
+
+// hasBegunBy returns false if a progress notification for this revision says nothing about the
+// watch. One without a start revision is created at revision 52, and then gets an older
+// notification for the whole stream, for 46. It is owed nothing before 53 all the same.
+func (w *watch) hasBegunBy(revision int64) bool {
+	return w.subscriber != nil || w.request.StartRevision != 0 || revision >= w.createdAt
 }
 
 func (w *watchStream) deliver(to *watch, events []*mvccpb.Event) {
