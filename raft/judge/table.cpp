@@ -299,6 +299,10 @@ constexpr JudgeRow all[] = {
     {"elect", always, not_applicable, "this Raft prefers some voters to others",
      "Cases.test_priorities", "step.failed", &Traits::has_priorities},
 
+    // `transfer leadership to n2` makes n2 stand, and it loses for the same reason, as in raft-rs.
+    {"", transfer_outvoted, not_applicable, "this Raft prefers other voters to a transfer's target",
+     "Cases.test_transfer_against_priorities", "step.failed", &Traits::has_priorities},
+
     // `crash leader` and `restart leader`: the second names nobody. Or `at 1s` comes after 2 s.
     {"selector", always, blameless, "the mistake is the scenario's",
      "Verdicts.AMistakeOfTheScenarioHasNoGravity"},

@@ -74,8 +74,9 @@ enum class Fact : std::uint8_t {
     not_strict,
     known,
     follows_from_known,
+    transfer_outvoted,  // a transfer of the leadership began an election that its target lost
 };
-static_assert(static_cast<int>(Fact::follows_from_known) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::transfer_outvoted) < 64, "Facts has a bit for each");
 
 // Says what becomes of a finding.
 enum class Ruling : std::uint8_t {

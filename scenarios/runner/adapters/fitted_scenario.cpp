@@ -118,6 +118,7 @@ raft::Facts FittedScenario::differences(const Administrator& administrator,
                                         const kv::Cluster& cluster) const {
     raft::Facts facts{
         {raft::Fact::request_refused, !administrator.refusal_of_a_step().empty()},
+        {raft::Fact::transfer_outvoted, administrator.has_outvoted_transfer()},
         {raft::Fact::setting_missed, has_missed_setting_ && !written_.setup.requirements},
         {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
     if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))

@@ -187,8 +187,27 @@ bool Administrator::advance(Job& job) {
             refusal_of_a_step_ = fmt::format("'{}' was left out: {}", job.step->text, why);
         return end(job, why);
     }
-    if (cluster_.world().now() >= job.next_try) ask_leaders(job);
+    if (cluster_.world().now() < job.next_try) return false;
+    // n3 has the lowest priority, so each try only deposes the leader. The cluster must still
+    // recover, and it can't while that goes on. See Cases.test_transfer_against_priorities.
+    if (cluster_.settings().traits.has_priorities && elections_begun_by(job) >= 3) {
+        has_given_up_transfer_ = true;
+        return end(job, name_of(job.who.lowest()) + " lost three elections");
+    }
+    ask_leaders(job);
     return false;
+}
+
+int Administrator::elections_begun_by(const Job& job) const {
+    const bool has_risen =
+        job.term_at_try && cluster_.view(job.who.lowest()).term > job.term_at_try;
+    return job.lost_elections + (has_risen ? 1 : 0);
+}
+
+bool Administrator::has_outvoted_transfer() const {
+    return has_given_up_transfer_ || std::any_of(jobs_.begin(), jobs_.end(), [&](const Job& job) {
+               return !is_fulfilled(job) && elections_begun_by(job) > 0;
+           });
 }
 
 void Administrator::ask_leaders(Job& job) {
@@ -200,6 +219,8 @@ void Administrator::ask_leaders(Job& job) {
         if (job.kind == Kind::transfer) {
             // A leader takes no commands while it tries, so clients need a pause between the tries.
             job.next_try = world.now() + cluster_.settings().raft.election_max * 3;
+            job.lost_elections = elections_begun_by(job);
+            job.term_at_try = cluster_.view(job.who.lowest()).term;
             cluster_.ask(id, raft::TransferLeadership{job.who.lowest()});
             continue;
         }

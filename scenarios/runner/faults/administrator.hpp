@@ -37,6 +37,8 @@ class Administrator : public sim::Actor {
     const std::set<Feature>& avoided() const { return avoided_; }
     // Returns why a step's request was given up for the sake of another Raft; empty if none was.
     const std::string& refusal_of_a_step() const { return refusal_of_a_step_; }
+    // Returns true if a transfer has begun an election, but hasn't made its target lead.
+    bool has_outvoted_transfer() const;
 
     // Requests without a duration wait for each other. The others begin at once.
     void submit(const Request& request);
@@ -70,11 +72,14 @@ class Administrator : public sim::Actor {
         Time ends = Time::never();
         Time next_try{};
         bool has_begun = false;
+        std::optional<raft::Term> term_at_try{};  // of a transfer's target, at the last try
+        int lost_elections = 0;                   // that earlier tries began
     };
 
     void work();
     bool advance(Job& job);
     void ask_leaders(Job& job);
+    int elections_begun_by(const Job& job) const;
     bool is_fulfilled(const Request& request) const;
     std::string obstacle(const Request& request) const;
     std::optional<Feature> lacking_for(const raft::Configuration& current,
@@ -88,6 +93,7 @@ class Administrator : public sim::Actor {
     std::vector<EmptyStep> empty_;
     std::set<int> effective_lines_;
     bool is_timer_set_ = false;
+    bool has_given_up_transfer_ = false;
     std::set<Feature> lacking_;
     std::set<Feature> avoided_;
     std::string refusal_of_a_step_;

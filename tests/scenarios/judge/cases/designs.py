@@ -2,6 +2,7 @@
 
 usage: designs.py CLASS [TRAIT...]      A trait is a flag of pipe.py, such as RESUMES_TERM.
 """
+import copy
 import sys
 from unittest import mock
 
@@ -10,6 +11,8 @@ import pipe
 with mock.patch("pipe.serve"):
     from raft import (ACCEPTED, APPEND_ENTRIES_REPLY, CANDIDATE, FOLLOWER, LEADER, NOOP, REJECTED,
                       REQUEST_VOTE_REPLY, Server)
+
+TRANSFER_LEADERSHIP, TIMEOUT_NOW = 7, 9
 
 
 class Bootstrap(Server):
@@ -186,6 +189,27 @@ class Prefers(Server):
         super().answer_candidate(peer, m)
 
 
+class Transfers(Prefers):
+    """Correct. A leader that is asked for a transfer tells its successor to stand."""
+
+    supports = Server.supports | 64
+
+    def transfer(self, peer):
+        pipe.send(peer, TIMEOUT_NOW, term=self.term)
+
+    def receive(self, peer, m):
+        if m.kind == TIMEOUT_NOW and m.term == self.term:
+            return self.tick()
+        super().receive(peer, m)
+
+
+class NeverTransfers(Transfers):
+    """Wrong. It ignores the request."""
+
+    def transfer(self, peer):
+        pass
+
+
 class Secretive(Server):
     """Correct. Its entry of kind 2 might change the members, and its status lists none."""
 
@@ -224,6 +248,14 @@ class Forgetful(Server):
             super().update_progress(peer, m)
 
 
+def pass_transfers_too(server, frame, pass_others=pipe.pass_event):
+    fields = copy.copy(frame)
+    pass_others(server, frame)
+    if fields.number() == TRANSFER_LEADERSHIP:
+        server.transfer(fields.number())
+
+
+pipe.pass_event = pass_transfers_too
 design = globals()[sys.argv[1]]
 design.supports |= sum(getattr(pipe, trait) for trait in sys.argv[2:])
 pipe.serve(sys.argv[1], "1", design)
