@@ -20,8 +20,10 @@ std::string in_terms_of(const Traits& traits, std::string text) {
         std::uint64_t term = 0;
         const char* const end = std::from_chars(digits, text.c_str() + text.size(), term).ptr;
         if (term < 64 || std::count(text.c_str(), digits, '"') % 2 == 1) continue;
+        // An option of openraft chooses plain terms. Its adapter then names no candidate.
         text.replace(at, static_cast<std::size_t>(end - digits),
-                     fmt::format("({}, n{})", term / 64, term % 64));
+                     term % 64 == 0 ? fmt::to_string(term / 64)
+                                    : fmt::format("({}, n{})", term / 64, term % 64));
     }
     return text;
 }

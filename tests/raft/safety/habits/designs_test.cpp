@@ -285,6 +285,7 @@ TEST(PairedTerms, ArePrintedAsPairsButNotInAClientsValue) {
     EXPECT_EQ(in_terms_of({}, text), text);
     EXPECT_EQ(in_terms_of({.has_paired_terms = true}, text),
               R"(in term (3, n2), entry 1 (term 0) put "term 194")");
+    EXPECT_EQ(in_terms_of({.has_paired_terms = true}, "in term 192"), "in term 3");
 }
 
 }  // namespace
