@@ -66,8 +66,10 @@ constexpr CommonName common_name_rows[] = {
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
     // Others
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
-    {"unobserved files", "adapter.unobservable_call adapter.unobserved_change",
+    {"unobserved files", "adapter.unobserved_change",
      "a server used its files in a way that Whitewater can't follow"},
+    {"unsupported call", "adapter.unobservable_call",
+     "a server or its adapter did something that Whitewater can't simulate"},
     {"invalid output", "adapter", "the Raft or its adapter broke a rule of whitewater.h"},
     {"failed expectation", "expect always never outcome must property",
      "something that the scenario or the test demands wasn't so"},

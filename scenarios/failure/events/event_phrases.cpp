@@ -114,7 +114,6 @@ constexpr std::array skips = {
 // Take the place of the phrase of their kind, for one label, or for a hidden log.
 constexpr std::array label_phrases = {
     EventPhrase{"hidden recovered", Importance::minor, "{node} begins to recover"},
-    EventPhrase{"hidden vote_received", Importance::minor, "{node} stands in term {term}"},
     EventPhrase{"hidden commit", Importance::minor, "{node} reports the commit index {a}"},
     EventPhrase{"hidden apply", Importance::minor, "{node} reports the applied index {a}"},
     EventPhrase{"hidden configured", Importance::minor, "{node} reports the members {text}"},

@@ -92,7 +92,7 @@ inline constexpr Row findings[] = {
     {"adapter.protocol", "the adapter's program wrote something that the protocol doesn't allow"},
     {"adapter.save_id", "the IDs that save() got didn't increase"},
     {"adapter.unknown_save", "a message waits for an unknown save"},
-    {"adapter.unobservable_call", "the library used a file in a way that the adapter can't report"},
+    {"adapter.unobservable_call", "the library or its adapter made a call that isn't simulated"},
     {"adapter.unobserved_change", "a server's folder differs from the changes that were reported"},
 
     {"audit_changes_members.earlier_life",
@@ -238,7 +238,9 @@ inline constexpr Row remedies[] = {
      "Read \"The files\" in the failure's REPORT.md. If the server has restarted, open a copy of "
      "its folder in files/ with your store. The manual's files.md says what a disk may lose."},
     {"stop", "Repeat the run with --verbose, and look at what the server's threads wait for."},
-    {"adapter.unobservable_call adapter.unobserved_change",
+    {"adapter.unobservable_call",
+     "Avoid the call that the message names. The manual's files.md and rust.md list the limits."},
+    {"adapter.unobserved_change",
      "Let the store use only the calls that the manual's files.md allows."},
     {"adapter", "Correct the adapter, with whitewater.h and the manual's adapters.md at hand."},
     {"expect always never outcome selector at must property 5",

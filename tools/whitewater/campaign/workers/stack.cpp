@@ -77,6 +77,16 @@ std::string function_of(std::string symbol) {
     return plain == nullptr ? symbol : scenarios::function_in(plain.get());
 }
 
+// In Rust's newer mangling, the first crate follows its hash: "_RNvNtCsgEmfK2I1SDS_3std7process".
+bool is_of_standard_library(std::string_view symbol) {
+    using scenarios::starts_with_any;
+    if (symbol.starts_with("_R"))
+        return starts_with_any(symbol.substr(symbol.find('_', symbol.find("Cs")) + 1),
+                               {"3std", "4core", "5alloc", "7___rustc"});
+    return starts_with_any(symbol,
+                           {"_ZSt", "_ZNSt", "_ZNKSt", "_ZN9__gnu_cxx", "_ZN3std", "_ZN4core"});
+}
+
 }  // namespace
 
 void prepare_stack_walks() {
@@ -117,9 +127,7 @@ std::vector<std::string> top_frames(const Stack& stack) {
         const auto offset =
             static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
         const std::string symbol = symbol_in(object.dli_fname, offset);
-        if (starts_with_any(symbol,
-                            {"_ZSt", "_ZNSt", "_ZNKSt", "_ZN9__gnu_cxx", "_ZN3std", "_ZN4core"}))
-            continue;
+        if (is_of_standard_library(symbol)) continue;
         frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
                                         : function_of(symbol));
         if (!scenarios::is_helper(frames.back())) break;
