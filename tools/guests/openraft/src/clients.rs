@@ -54,7 +54,8 @@ impl Server {
 
     async fn ask_leader(&self, leader: u64) -> Option<Linearizer<Types>> {
         let timeout = Duration::from_millis(self.raft.config().election_timeout_max);
-        let reply = task::timeout(timeout, whitewater::call(leader, Request::Read.message())).await;
+        let call = whitewater::call(leader, Request::Read.message(leader));
+        let reply = task::timeout(timeout, call).await;
         let (first, committed) = decode::<Option<Barrier>>(&reply.ok()?)?;
         Some(Linearizer::new(leader, first, committed, None))
     }

@@ -28,7 +28,7 @@ pub struct Place {
 }
 
 impl Request {
-    pub fn message(&self) -> Message {
+    pub fn message(&self, to: u64) -> Message {
         let head = match self {
             Self::Vote(rpc) => head(Kind::RequestVote, &rpc.vote, rpc.last_log_id, rpc),
             Self::PreVote(rpc) => head(Kind::PreVote, &rpc.vote, rpc.last_log_id, rpc),
@@ -43,6 +43,10 @@ impl Request {
             }
             Self::Snapshot(vote, snapshot) => {
                 head(Kind::InstallSnapshot, vote, snapshot.meta.last_log_id, snapshot)
+            }
+            // The other voters get it, too, but only release the leader's lease.
+            Self::Transfer(rpc) if *rpc.to_node_id() != to => {
+                head(Kind::Plain, rpc.from_leader(), None, rpc)
             }
             Self::Transfer(rpc) => head(Kind::TimeoutNow, rpc.from_leader(), None, rpc),
             Self::Read => return plain(self),

@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 use std::rc::Rc;
+use std::time::Duration;
 
 use futures_util::{Stream, StreamExt};
 use openraft::base::{BoxFuture, BoxStream};
@@ -54,12 +55,28 @@ pub struct Client {
 }
 
 impl Client {
+    fn timeout(&self, request: &Request, rpc: &RPCOption) -> Duration {
+        let options = &self.network.options;
+        // For an append, this is less than a heartbeat interval. On a slow network, none would
+        // succeed unless the next one got more time.
+        if options.tries_soft_ttl && !self.has_timed_out.get() {
+            return rpc.soft_ttl();
+        }
+        // A lost heartbeat holds back the next one, so waiting long would cause an election.
+        let holds_back_others = matches!(request, Request::Append(..) | Request::Snapshot(..));
+        if options.waits_long && !holds_back_others {
+            options.timeout * 10
+        } else {
+            options.timeout
+        }
+    }
+
     async fn ask<T: Wire>(&self, request: Request, rpc: RPCOption) -> Answer<T> {
         let Network { options, observer } = &self.network;
         observer.sends(&request);
-        let is_hasty = options.tries_soft_ttl && !self.has_timed_out.get();
-        let timeout = if is_hasty { rpc.soft_ttl() } else { options.timeout };
-        let result = task::timeout(timeout, whitewater::call(self.to, request.message())).await;
+        let timeout = self.timeout(&request, &rpc);
+        let call = whitewater::call(self.to, request.message(self.to));
+        let result = task::timeout(timeout, call).await;
         let is_silent = self.has_timed_out.replace(result.is_err());
         match result {
             Ok(reply) => Ok(decode(&reply)),

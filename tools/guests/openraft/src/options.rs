@@ -22,9 +22,8 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "pipeline", values: &["off", "on"] },
     // The transport carries the hints of rejections.
     Switch { name: "hints", values: &["on", "off"] },
-    // The transport gives up after the shortest election timeout, or two of the longest. With
-    // `soft-ttl`, it does so when the library suggests, unless its previous call has timed out.
-    // That time is less than a heartbeat interval, so on a slow network, no append would succeed.
+    // The transport gives up after the shortest election timeout, or ten of them, or when the
+    // library suggests. `Client::timeout` has the exceptions.
     Switch { name: "timeout", values: &["election", "long", "soft-ttl"] },
     // The error from the second timeout in a row on. With `Unreachable`, the library backs off at
     // once. If each lost message caused that, a lossy link would carry too few entries.
@@ -58,6 +57,7 @@ pub struct Options {
     pub sends_hints: bool,
     pub timeout: Duration,
     pub tries_soft_ttl: bool,
+    pub waits_long: bool,
     pub reports_unreachable: bool,
     pub followers_read: bool,
     pub relaxes_reads: bool,
@@ -80,10 +80,8 @@ impl Options {
             pipeline: is("pipeline", "on").then_some(start.inflight as usize),
             sends_hints: is("hints", "on"),
             tries_soft_ttl: is("timeout", "soft-ttl"),
-            timeout: match start.option("timeout") {
-                "long" => start.election_timeout_max * 2,
-                _ => start.election_timeout_min,
-            },
+            timeout: start.election_timeout_min,
+            waits_long: is("timeout", "long"),
             reports_unreachable: is("error", "unreachable"),
             followers_read: is("follower-reads", "on"),
             relaxes_reads: is("relaxed-reads", "on"),
