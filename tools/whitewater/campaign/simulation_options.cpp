@@ -69,10 +69,16 @@ void mention_other_raft_of_project(const Guest* guest) {
         std::error_code none;
         return a == b || std::filesystem::equivalent(a, b, none);
     };
+    // `cargo test` runs a copy of the project's adapter.
+    const auto is_copy = [&] {
+        const Result<Bytes> original = read_file(named.file);
+        const Result<Bytes> copy = read_file(used.file);
+        return original && copy && original.value() == copy.value();
+    };
     const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
                              used.version.ends_with(named.version);
     if (named.is_empty() ||
-        (is_same(named.file, used.file) && is_same(named.command, used.command) &&
+        ((is_same(named.file, used.file) || is_copy()) && is_same(named.command, used.command) &&
          is_same(named.checkout, used.checkout) && has_version))
         return;
     print_err(

@@ -60,7 +60,9 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
         return about("--raft", fmt::format("cannot load {}: {}", file, dlerror()));
     const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
     if (adapter == nullptr)
-        return about("--raft", fmt::format("{} has no function whitewater_raft()", file));
+        return about(
+            "--raft",
+            file + " has no function whitewater_raft(); in Rust, whitewater::export! defines it");
     const ww_raft* raft = adapter();
     if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
         return about("--raft", fmt::format("{}: {}", file, problem));
