@@ -1,0 +1,197 @@
+package whitewater;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A search for bugs, which a test of JUnit or any other framework runs.
+ *
+ * <pre>{@code
+ * Search.of(Adapter.class).scenarios("@election").seeds(1, 500).args("--set=nodes=5").run();
+ * }</pre>
+ *
+ * <p>If the working directory or one above it has a {@code whitewater.toml}, the search is {@code
+ * whitewater test} with this adapter. So it has the file's scenarios, seeds, and known failures.
+ * Otherwise, the swarm draws 100 scenarios.
+ *
+ * <p>The program is {@code whitewater} on the {@code PATH}, unless the variable {@code WHITEWATER}
+ * names another. The adapter runs in JVMs of its own, with the test's class path.
+ */
+public final class Search {
+  private static final String INSTALL =
+      "The kit doesn't include the program. Install Whitewater's package, or run tools/demo in a"
+          + " clone of its repository, which builds build/release/tools/whitewater. Put the program"
+          + " on the PATH, or set WHITEWATER to its path.";
+
+  private final JavaCommand adapter;
+  private final List<String> scenarios = new ArrayList<>();
+  private final List<String> args = new ArrayList<>();
+  private final List<String> flags = new ArrayList<>();
+  private String seeds;
+
+  private record Outcome(int exitCode, String printed) {}
+
+  private Search(JavaCommand adapter) {
+    this.adapter = adapter;
+  }
+
+  /** Returns a search with the adapter that the {@code main} method of this class serves. */
+  public static Search of(Class<?> adapter) {
+    return new Search(new JavaCommand(adapter));
+  }
+
+  /** Searches these seeds instead, including the last. */
+  public Search seeds(long first, long last) {
+    seeds = first + ".." + last;
+    return this;
+  }
+
+  /** Runs only these scenarios: files, folders, or names such as {@code @all}. */
+  public Search scenarios(String... names) {
+    scenarios.addAll(List.of(names));
+    return this;
+  }
+
+  /**
+   * Passes more arguments to the program, such as {@code --profile=nightly}. With one that only
+   * {@code whitewater explore} has, the search ignores {@code whitewater.toml}, and prints that.
+   */
+  public Search args(String... words) {
+    args.addAll(List.of(words));
+    return this;
+  }
+
+  /** Passes flags such as {@code -Dname=value} to the adapter's JVMs, which lack the test's. */
+  public Search flags(String... words) {
+    flags.addAll(List.of(words));
+    return this;
+  }
+
+  /**
+   * Searches, and prints the summary.
+   *
+   * @throws AssertionError with the report of each shrunk failure, or with the reason why the
+   *     program can't search. The results then stay on disk, for the commands in that report.
+   */
+  public void run() {
+    try {
+      Path folder = Files.createTempDirectory(Files.createDirectories(home()), "search-");
+      Path results = folder.resolve("results");
+      List<String> words = command(folder);
+      words.addAll(List.of("--raft-command", adapter.saveIn(folder, flags), "--out=" + results));
+      Outcome outcome = execute(words, folder);
+      if (outcome.exitCode != 0) {
+        throw new AssertionError(
+            "whitewater exited with %d%n%s%s"
+                .formatted(outcome.exitCode, reportsIn(results), outcome.printed));
+      }
+      System.out.print(outcome.printed); // it names each check that was skipped
+      delete(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a folder that the build tool cleans: Gradle has build, Maven and sbt have target. */
+  private static Path home() {
+    boolean isGradle = System.getProperty("org.gradle.test.worker") != null;
+    return Path.of(isGradle ? "build" : "target", "whitewater").toAbsolutePath();
+  }
+
+  private List<String> command(Path folder) throws IOException {
+    boolean usesProject = hasProject() && testTakesArgs(folder);
+    List<String> words = new ArrayList<>(List.of(usesProject ? "test" : "explore"));
+    if (!usesProject && scenarios.isEmpty()) {
+      words.add("--swarm");
+    }
+    if (seeds != null) {
+      words.add("--seeds=" + seeds);
+    } else if ((!usesProject || !scenarios.isEmpty())
+        && options().stream().noneMatch(List.of("--seeds", "--for")::contains)) {
+      words.add("--seeds=1..100");
+    }
+    words.addAll(args);
+    words.addAll(scenarios);
+    return words;
+  }
+
+  private List<String> options() {
+    return args.stream().filter(arg -> arg.startsWith("--")).map(arg -> arg.split("=")[0]).toList();
+  }
+
+  private static boolean hasProject() {
+    return Stream.iterate(Path.of("").toAbsolutePath(), folder -> folder != null, Path::getParent)
+        .anyMatch(folder -> Files.exists(folder.resolve("whitewater.toml")));
+  }
+
+  // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
+  private boolean testTakesArgs(Path folder) throws IOException {
+    List<String> help = List.of(execute(List.of("test", "--help"), folder).printed.split("\\s+"));
+    for (String option : options()) {
+      if (!help.contains(option)) {
+        System.out.printf(
+            "This search ignores whitewater.toml, because `whitewater test` has no %s.%n", option);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  // The output goes to a file, because JUnit's @Timeout couldn't interrupt a read from a pipe.
+  private static Outcome execute(List<String> words, Path folder) throws IOException {
+    String chosen = System.getenv().getOrDefault("WHITEWATER", "");
+    ProcessBuilder builder = new ProcessBuilder(chosen.isEmpty() ? "whitewater" : chosen);
+    builder.command().addAll(words);
+    Path output = folder.resolve("output.txt");
+    Process process;
+    try {
+      process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    } catch (IOException e) {
+      throw new AssertionError(e.getMessage() + "\n" + INSTALL, e);
+    }
+    try {
+      return new Outcome(process.waitFor(), textOf(output));
+    } catch (InterruptedException e) {
+      process.destroy();
+      Thread.currentThread().interrupt();
+      throw new AssertionError("The search was interrupted. Its output is in " + output, e);
+    }
+  }
+
+  /** Returns the report of each failure, without the one part that is for a browser. */
+  private static String reportsIn(Path results) throws IOException {
+    if (!Files.isDirectory(results.resolve("failures"))) {
+      return "";
+    }
+    StringBuilder reports = new StringBuilder();
+    try (Stream<Path> files = Files.walk(results.resolve("failures"), 2)) {
+      for (Path file : files.filter(path -> path.endsWith("REPORT.md")).sorted().toList()) {
+        reports.append(file).append('\n').append(textOf(file)).append('\n');
+      }
+    }
+    return reports
+        .toString()
+        .replaceAll("(?s)```mermaid\n.*?```", "(The file has a diagram here.)");
+  }
+
+  // Files.readString would throw if a library has printed anything but UTF-8.
+  private static String textOf(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), UTF_8);
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
+}
