@@ -13,6 +13,7 @@ include(programs.cmake)
 set(tests ${CMAKE_CURRENT_SOURCE_DIR})
 set(whitewater $<TARGET_FILE:whitewater>)
 set(with_rust ${PROJECT_SOURCE_DIR}/tools/dev/with-rust)
+set(with_jvm ${PROJECT_SOURCE_DIR}/tools/dev/with-jvm)
 
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
@@ -26,7 +27,7 @@ whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)
 whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
 whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
 whitewater_script(manual/commands manual TIER ci
-  COMMAND ${with_rust} ${tests}/source/manual/commands ${whitewater})
+  COMMAND ${with_rust} ${with_jvm} ${tests}/source/manual/commands ${whitewater})
 whitewater_script(manual/clean_clone manual TIER all
   COMMAND ${with_rust} ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
 whitewater_script(manual/planted manual COMMAND ${tests}/source/manual/planted)
@@ -101,6 +102,13 @@ foreach(name raft_rs openraft)
   whitewater_script(libraries/${name} guests TIER ci COMMAND ${with_rust}
     ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
+
+# The kit for the JVM
+foreach(part builder init search)
+  whitewater_script(jvm/${part} kits TIER ci
+    COMMAND ${with_jvm} ${tests}/tools/jvm/check ${whitewater} ${part})
+endforeach()
+whitewater_script(jvm/kit kits TIER ci COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files tools COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)

@@ -52,10 +52,12 @@ set(guests share/whitewater/guests)
 install_folder(data tools/guests [[\.(c|h|go|mod|sum|json|py|md|scenario)$|Makefile$]] ${guests})
 install_folder(data tools/guests [[^skeletons/.*\.(cpp|in)$]] ${guests})
 install_folder(data tools/guests [[\.(rs|toml|lock)$]] ${guests})
+install_folder(data tools/guests [[\.java$|/pom\.xml$|/src/main/resources/]] ${guests})
 install_folder(data tools/github . share/whitewater/github)
 # The kits lie among the adapters, so that a copy of their folder can be built anywhere.
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
 install_folder(data tools/kits [[^rust/.*\.(rs|toml|lock|env|awk|md)$]] ${guests})
+install_folder(data tools/kits [[^jvm/(src/.*|pom\.xml|.*\.awk)$]] ${guests})
 set(executable "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
   WORLD_READ WORLD_EXECUTE")
 install_folder(data tools/kits [[^[a-z]+/whitewater-[a-z]+$]] ${guests} "${executable}")

@@ -11,7 +11,7 @@ function(install_files folder pattern destination)
     string(REPLACE "\n" ";" paths "${paths}")
   else()
     file(GLOB_RECURSE paths RELATIVE "${root}/${folder}" "${root}/${folder}/*")
-    list(FILTER paths EXCLUDE REGEX "/target/")  # cargo's builds
+    list(FILTER paths EXCLUDE REGEX "/target/")  # the builds of cargo and Maven
   endif()
   list(FILTER paths INCLUDE REGEX "${pattern}")
   foreach(path ${paths})
