@@ -17,6 +17,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Checkstyle would get this through Doxia, which only builds its site. -->
+    <dependency>
+      <groupId>commons-logging</groupId>
+      <artifactId>commons-logging</artifactId>
+      <version>1.2</version>
+    </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>
