@@ -1,0 +1,60 @@
+package whitewater;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import whitewater.internal.Frame;
+import whitewater.internal.SimulatedClock;
+
+/** The contents of the frame that starts a server. */
+record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyDelayMicros) {
+  static Boot read(Frame frame, Raft raft, Fate fate) {
+    final int id = (int) frame.number();
+    final long incarnation = frame.number();
+    final long seed = frame.number();
+    final long now = frame.number();
+    final List<Member> members = frame.list(Member::read);
+    final boolean preVote = frame.number() != 0;
+    final boolean checkQuorum = frame.number() != 0;
+    final long timeoutMillis = frame.number();
+    final var clock = new SimulatedClock(id, raft.nanosPerMicrosecond(timeoutMillis), now);
+    final Duration timeoutMin = clock.duration(timeoutMillis * 1000);
+    final Duration timeoutMax = clock.duration(frame.number() * 1000);
+    final Duration heartbeat = clock.duration(frame.number() * 1000);
+    final var disk = new Disk(fate, frame);
+    final long keep = frame.number();
+    final boolean leaseReads = frame.number() != 0;
+    final long driftBound = frame.number();
+    final long batch = frame.number();
+    final long inflight = frame.number();
+    final long chunk = frame.number();
+    for (long left = frame.number(); left > 0; left--) {
+      disk.keys.put(frame.text(), frame.bytes());
+    }
+    var values = frame.list(Frame::text).iterator();
+    var options = new LinkedHashMap<>(raft.options);
+    options.replaceAll((name, choices) -> values.next());
+    boolean isRecorded = frame.number() != 0;
+    frame.skipNumbers(3); // the rates of interruptions, which are for threads
+    var start =
+        new Start(
+            id,
+            incarnation,
+            members,
+            preVote,
+            checkQuorum,
+            timeoutMin,
+            timeoutMax,
+            heartbeat,
+            keep,
+            leaseReads,
+            driftBound,
+            batch,
+            inflight,
+            chunk,
+            Collections.unmodifiableMap(options),
+            isRecorded);
+    return new Boot(start, seed, clock, disk, frame.number());
+  }
+}

@@ -1,0 +1,140 @@
+package whitewater;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import whitewater.internal.Frame;
+import whitewater.internal.Hooks;
+import whitewater.internal.Pipe;
+import whitewater.internal.Stack;
+
+/** Passes on the actions of one start of a server until it ends, and tells why it has ended. */
+final class Fate {
+  private static final int MOST_CAUSES = 20; // they may form a cycle
+  private static Fate running;
+
+  private final Pipe pipe;
+  private final Predicate<Throwable> isHandled;
+  private final Queue<Throwable> suspects = new ArrayDeque<>();
+  private boolean hasEnded;
+
+  /** Unwinds a server that has ended. A library may catch it, but can do nothing more. */
+  private static final class Ended extends Error {
+    private static final long serialVersionUID = 1;
+
+    Ended(String reason) {
+      super(reason);
+    }
+  }
+
+  Fate(Pipe pipe, Predicate<Throwable> isHandled) {
+    this.pipe = pipe;
+    this.isHandled = isHandled;
+  }
+
+  /** Ends the run without blaming the Raft. The caller throws the result. */
+  static Error unsupported(String sentence) {
+    if (running != null) {
+      running.end(new Frame('E').put(sentence));
+    }
+    return new Ended(sentence);
+  }
+
+  /** Does the same, and begins the sentence with the caller's place. */
+  static Error misused(String deed, String remedy) {
+    return unsupported(Stack.caller() + " " + deed + "; " + remedy);
+  }
+
+  /** Returns the number, unless it is negative, as the -1 that many libraries have for none. */
+  static long natural(long number, String what) {
+    if (number < 0) {
+      throw misused("passes " + number + " as " + what, "count from 1, and pass 0 for none");
+    }
+    return number;
+  }
+
+  /** Makes this the running server. Returns the result of the work, unless the server ends. */
+  <T> Optional<T> run(Callable<T> work) {
+    running = this;
+    try {
+      T result = work.call();
+      return hasEnded() ? Optional.empty() : Optional.of(result);
+    } catch (Throwable thrown) {
+      crashed(thrown);
+      return Optional.empty();
+    } finally {
+      running = null;
+    }
+  }
+
+  boolean hasEnded() {
+    while (!hasEnded && !suspects.isEmpty()) {
+      Throwable suspect = suspects.remove();
+      if (!isHandled.test(suspect)) {
+        suspects.clear();
+        crashed(suspect);
+      }
+    }
+    return hasEnded;
+  }
+
+  void act(Frame action) {
+    if (running != this || !Hooks.isSimulating()) {
+      throw misused("uses the Host of a server that isn't running", "keep it out of static fields");
+    }
+    if (!hasEnded()) {
+      pipe.write(action);
+    }
+  }
+
+  /** Adds a remark. The one that explains a caught exception still gets into the trace. */
+  void note(Frame remark) {
+    if (!hasEnded) {
+      pipe.write(remark);
+    }
+  }
+
+  Frame ask(Frame question) {
+    act(question);
+    if (hasEnded) {
+      throw new Ended("the server has ended");
+    }
+    return pipe.read().orElseThrow();
+  }
+
+  void end(Frame reason) {
+    act(reason);
+    hasEnded = true;
+  }
+
+  /** Takes an exception that may never escape. It is judged before the server's next action. */
+  void swallowed(Throwable thrown) {
+    if (thrown instanceof RuntimeException || thrown instanceof Error) {
+      suspects.add(thrown);
+    }
+  }
+
+  void crashed(Throwable thrown) {
+    if (hasEnded()) {
+      return;
+    }
+    thrown.printStackTrace();
+    Throwable cause = thrown;
+    for (int depth = 0; cause.getCause() != null && depth < MOST_CAUSES; depth++) {
+      cause = cause.getCause();
+    }
+    if (cause instanceof ClassNotFoundException || cause instanceof IncompatibleClassChangeError) {
+      end(new Frame('E').put("the class path lacks a jar, or has a wrong version: " + cause));
+      return;
+    }
+    Frame frame = new Frame('F').put(Objects.toString(cause.getMessage(), ""));
+    List<String> methods = Stack.methods(cause);
+    frame.put(cause.getClass().getName()).put(methods.size());
+    methods.forEach(frame::put);
+    end(frame);
+  }
+}

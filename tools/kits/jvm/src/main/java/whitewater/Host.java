@@ -1,0 +1,176 @@
+package whitewater;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import whitewater.internal.Frame;
+import whitewater.internal.SimulatedClock;
+import whitewater.internal.SimulatedExecutor;
+import whitewater.internal.Timers;
+
+/**
+ * The simulated machine of one start of a server. Its actions take effect in the order of your
+ * calls, and a crash can fall between any two. Its clock stands still during an event.
+ */
+public final class Host {
+  final SimulatedClock time;
+  final Timers timers;
+  final Network network;
+  long applyDelayMicros;
+
+  private final Fate fate;
+  private final Start start;
+  private final Disk disk;
+  private final Random random;
+  private final Clock clock;
+  private final ScheduledExecutorService executor;
+
+  Host(Boot boot, Fate fate) {
+    this.fate = fate;
+    start = boot.start();
+    disk = boot.disk();
+    time = boot.clock();
+    applyDelayMicros = boot.applyDelayMicros();
+    random = new Random(boot.seed());
+    clock = time.withZone(ZoneOffset.UTC);
+    timers = new Timers(time);
+    network = new Network(start, fate, timers);
+    executor = newExecutor();
+  }
+
+  /** Returns the server's ID, and the settings of the scenario. */
+  public Start start() {
+    return start;
+  }
+
+  /** Returns the disk, with what has survived. */
+  public Disk disk() {
+    return disk;
+  }
+
+  /** Returns the server's clock. It may drift, but never goes back. */
+  public Clock clock() {
+    return clock;
+  }
+
+  /** Returns the time of that clock in nanoseconds. */
+  public long nanoTime() {
+    return time.nanos();
+  }
+
+  /** Returns random numbers that follow the seed. So do the JDK's generators, but more slowly. */
+  public Random random() {
+    return random;
+  }
+
+  /**
+   * Returns an executor in simulated time. The tasks of all executors run after the current event,
+   * one at a time, in the order in which they became due. So none may wait for another.
+   */
+  public ScheduledExecutorService newExecutor() {
+    return new SimulatedExecutor(timers, fate::swallowed);
+  }
+
+  /** Runs a task after this delay, unless the result is cancelled. */
+  public Future<?> after(Duration delay, Runnable task) {
+    return executor.schedule(task, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+  }
+
+  /** Runs a task again and again, with this pause before each run. */
+  public Future<?> every(Duration pause, Runnable task) {
+    long nanos = TimeUnit.NANOSECONDS.convert(pause);
+    return executor.scheduleWithFixedDelay(task, nanos, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** Sends a message to another server's {@link Server#receive}. */
+  public void send(int to, Message message) {
+    network.send(to, 0, message);
+  }
+
+  /**
+   * Sends a message to another server's {@link Server#receiveCall}. Later, {@code onReply} runs
+   * once: with the data of the reply, or empty at the timeout.
+   */
+  public void call(int to, Message message, Duration timeout, Consumer<Optional<byte[]>> onReply) {
+    network.call(to, message, timeout, onReply);
+  }
+
+  /** Applies a committed command: each one once and in order, and again after a restart. */
+  public void apply(long index, byte[] command) {
+    fate.act(new Frame('A').put(Fate.natural(index, "an index")).put(command));
+  }
+
+  /** Returns how long committed entries must now wait, for {@link Supports#LATE_APPLYING}. */
+  public Duration applyDelay() {
+    return time.duration(applyDelayMicros);
+  }
+
+  /** Promises that a proposal, read, or request never takes effect, and names a leader or 0. */
+  public void refuse(long id, int leader) {
+    fate.act(new Frame('X').put(id).put(Fate.natural(leader, "the leader")));
+  }
+
+  /** Says that a read is linearizable once this index is applied. */
+  public void serveRead(long id, long index) {
+    fate.act(new Frame('R').put(id).put(Fate.natural(index, "an index")));
+  }
+
+  /** Asks for {@link Server#snapshotTaken}, at this index or a later one. */
+  public void takeSnapshot(long index) {
+    fate.act(new Frame('T').put(index));
+  }
+
+  /** Returns the state for a snapshot. Exactly the commands up to this index must be applied. */
+  public byte[] state(long index) {
+    return fate.ask(new Frame('Q').put(index)).bytes();
+  }
+
+  /** Replaces the applied state by that of another server's snapshot. Save the snapshot, too. */
+  public void restore(long index, byte[] state) {
+    fate.act(new Frame('L').put(index).put(state));
+  }
+
+  /** Answers a request, with the value that a get has found, or the index of a write, or 0. */
+  public void answer(long id, Request.Outcome outcome, byte[] value, long index) {
+    byte[] found = value == null ? new byte[0] : value;
+    fate.act(new Frame('W').put(outcome.ordinal() + 1).put(id).put(found).put(index));
+  }
+
+  /** Reports data on which all servers must agree, such as a checksum of the state at an index. */
+  public void observe(String sequence, long position, byte[] data) {
+    fate.act(new Frame('V').put(sequence).put(position).put(data));
+  }
+
+  /** Tells the status between two steps of one task. Between two tasks, the kit does that. */
+  public void report(Status status) {
+    fate.act(status.write(new Frame('P'), start.members(), time, 0));
+  }
+
+  /** Adds a line to the trace, as SLF4J and {@code System.out} do. */
+  public void log(String line) {
+    if (start.isRecorded()) {
+      fate.note(new Frame('N').put(line));
+    }
+  }
+
+  /** Ends the server because of a fatal error, which is a finding. */
+  public void fail(String reason) {
+    fate.end(new Frame('F').put(reason));
+  }
+
+  /** Does the same for an exception, such as one that the library passes to a fault handler. */
+  public void fail(Throwable thrown) {
+    fate.crashed(thrown);
+  }
+
+  /** Ends a server that has shut down or left the cluster, which is no finding. */
+  public void leave() {
+    fate.end(new Frame('G'));
+  }
+}

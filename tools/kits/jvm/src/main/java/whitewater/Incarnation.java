@@ -1,0 +1,127 @@
+package whitewater;
+
+import java.nio.charset.StandardCharsets;
+import whitewater.internal.Frame;
+import whitewater.internal.Hooks;
+import whitewater.internal.Pipe;
+
+/** Runs one start of a server: each of its events, and then the tasks that are due. */
+final class Incarnation {
+  // A task may submit itself until something happens, which can't while the clock stands still.
+  private static final int MOST_TASKS_AT_ONCE = 1000;
+  private static final long PAUSE_MICROS = 1000;
+
+  private enum Event {
+    NONE,
+    TICK,
+    MESSAGE,
+    SAVED,
+    PROPOSE,
+    READ,
+    CHANGE_MEMBERS,
+    TRANSFER_LEADERSHIP,
+    SNAPSHOT_TAKEN,
+    CHANGE_STEP,
+    FILE_SYNCED,
+    SHUT_DOWN,
+    REQUEST,
+    OPERATION
+  }
+
+  private interface Work {
+    void run() throws Exception;
+  }
+
+  private final Fate fate;
+  private final Host host;
+  private final Sandbox sandbox;
+  private Server server;
+  private Status reported;
+
+  Incarnation(Frame boot, Raft raft, Pipe pipe) {
+    fate = new Fate(pipe, raft.handles);
+    host = new Host(Boot.read(boot, raft, fate), fate);
+    sandbox = new Sandbox(host, fate, raft);
+  }
+
+  /** Returns the status that ends the answer. */
+  Frame start(Raft.Starter starter) {
+    return run(() -> server = starter.start(host));
+  }
+
+  /** Returns the status that ends the answer. */
+  Frame step(Frame event) {
+    return run(() -> deliver(event));
+  }
+
+  private void deliver(Frame frame) throws Exception {
+    final Event event = Event.values()[(int) frame.number()];
+    final int peer = (int) frame.number();
+    host.time.set(frame.number());
+    long id = frame.number();
+    Frame data = frame.nested();
+    host.applyDelayMicros = frame.number();
+    switch (event) {
+      case MESSAGE -> host.network.deliver(peer, data, server);
+      case SAVED -> host.disk().saved(id, task -> host.timers.add(0, task));
+      case PROPOSE -> server.propose(id, data.rest());
+      case READ -> server.read(id);
+      case CHANGE_MEMBERS -> server.changeMembers(data.list(Member::read), peer == 1);
+      case CHANGE_STEP -> server.changeStep(data.list(Change::read), peer == 1);
+      case TRANSFER_LEADERSHIP -> server.transferLeadership(peer);
+      case SNAPSHOT_TAKEN -> server.snapshotTaken(id, data.rest());
+      case SHUT_DOWN -> server.shutDown();
+      case REQUEST -> server.request(id, Request.read(data));
+      case OPERATION -> server.operate(new String(data.rest(), StandardCharsets.UTF_8), id);
+      default -> {} // a tick only lets timers run
+    }
+  }
+
+  private Frame run(Work work) {
+    Hooks.simulate(sandbox);
+    try {
+      return fate.run(() -> runUntilIdle(work)).orElseGet(() -> new Frame('D'));
+    } finally {
+      Hooks.simulate(null);
+    }
+  }
+
+  private Frame runUntilIdle(Work work) throws Exception {
+    work.run();
+    for (int tasks = 0; !fate.hasEnded(); tasks++) {
+      if (tasks == MOST_TASKS_AT_ONCE) {
+        return done(host.time.reading() + PAUSE_MICROS);
+      }
+      if (!host.timers.isDue()) {
+        server.idle();
+      }
+      if (!host.timers.isDue()) {
+        return done(host.timers.nextReading());
+      }
+      reportNews();
+      host.timers.runNext();
+    }
+    return null;
+  }
+
+  private void reportNews() {
+    Status status = status();
+    if (status.isNewsAfter(reported)) {
+      host.report(status);
+      reported = status;
+    }
+  }
+
+  private Frame done(long nextTick) {
+    reported = status();
+    return reported.write(new Frame('D'), host.start().members(), host.time, nextTick);
+  }
+
+  private Status status() {
+    Status status = server.status();
+    if (status == null) {
+      throw Fate.unsupported(server.getClass().getName() + ".status must not return null");
+    }
+    return status;
+  }
+}

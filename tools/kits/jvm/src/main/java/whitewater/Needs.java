@@ -1,0 +1,21 @@
+package whitewater;
+
+/** An assumption of a Raft, which Whitewater respects. */
+public enum Needs {
+  /** Messages arrive in order and at most once, as with TCP. They can still be lost. */
+  ORDERED_LINKS,
+  /** Every save blocks. */
+  BLOCKING_WRITES,
+  /** A server that was removed is never added again. */
+  NEW_IDS,
+  /** A voter never becomes a learner. */
+  NO_DEMOTION,
+  /** No configuration has only one voter. */
+  TWO_VOTERS,
+  /** The saves of an event take effect before its other actions. This hides bugs. */
+  SAVES_FIRST,
+  /** A leader that is no longer a voter is asked to transfer its leadership. */
+  RETIREMENT,
+  /** Each start gets its own JVM, so servers share no static fields. This is very slow. */
+  NEW_PROCESS
+}

@@ -1,0 +1,89 @@
+package whitewater;
+
+import java.util.ConcurrentModificationException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import whitewater.internal.Frame;
+import whitewater.internal.Hooks;
+import whitewater.internal.Stack;
+
+/** Answers for one start of a server when its code turns to the real machine, or to a logger. */
+final class Sandbox implements Hooks.Simulation {
+  // A class is initialized only in the first run that uses it, so it must not touch that run.
+  private static final Map<String, SplittableRandom> INITIALIZERS = new HashMap<>();
+
+  private final Host host;
+  private final Fate fate;
+  private final SplittableRandom random;
+  private boolean warnsOfClock;
+
+  Sandbox(Host host, Fate fate, Raft raft) {
+    this.host = host;
+    this.fate = fate;
+    random = new SplittableRandom(host.random().nextLong());
+    warnsOfClock = !raft.readsSystemClock;
+  }
+
+  @Override
+  public long nanoTime() {
+    if (Stack.initializer().isPresent()) {
+      return Hooks.EPOCH_NANOS;
+    }
+    if (warnsOfClock) {
+      warnsOfClock = false;
+      String deed = " reads the real clock, and got the simulated time; ";
+      String remedy = "give the library Host.clock(), or declare Raft.readsSystemClock()";
+      fate.note(new Frame('C').put(Stack.caller() + deed + remedy));
+    }
+    return host.nanoTime();
+  }
+
+  @Override
+  public long draw() {
+    return Stack.initializer().map(Sandbox::randomOfClass).orElse(random).nextLong();
+  }
+
+  private static SplittableRandom randomOfClass(String name) {
+    return INITIALIZERS.computeIfAbsent(name, key -> new SplittableRandom(key.hashCode()));
+  }
+
+  @Override
+  public Error refuse(String deed, String remedy) {
+    return Fate.misused(deed, remedy);
+  }
+
+  @Override
+  public void created(Throwable thrown) {
+    boolean isFault =
+        thrown instanceof AssertionError
+            || thrown instanceof NullPointerException
+            || thrown instanceof IndexOutOfBoundsException
+            || thrown instanceof ClassCastException
+            || thrown instanceof ArithmeticException
+            || thrown instanceof NegativeArraySizeException
+            || thrown instanceof ConcurrentModificationException;
+    if (isFault) {
+      swallowed(thrown);
+    }
+  }
+
+  @Override
+  public void swallowed(Throwable thrown) {
+    if (Stack.initializer().isEmpty()) {
+      fate.swallowed(thrown);
+    }
+  }
+
+  @Override
+  public boolean isRecorded() {
+    return host.start().isRecorded();
+  }
+
+  @Override
+  public void log(String line) {
+    if (Stack.initializer().isEmpty()) {
+      host.log(line);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package whitewater;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import whitewater.internal.Frame;
+
+/**
+ * A write to the {@link Disk}, which takes effect as a whole or not at all. Saves become durable in
+ * order. Within one, the snapshot comes first, then the compaction, and then the entries.
+ */
+public final class Save {
+  private final Disk disk;
+  private final Fate fate;
+  private final Map<String, byte[]> keys = new TreeMap<>();
+  private boolean hasVote;
+  private long term;
+  private int votedFor;
+  private long firstIndex;
+  private List<Entry> entries = List.of();
+  private Snapshot snapshot = Snapshot.NONE;
+  private boolean keepsLog;
+  private long compactIndex;
+
+  Save(Disk disk, Fate fate) {
+    this.disk = disk;
+    this.fate = fate;
+  }
+
+  /** Sets the term, and the server that got the vote in it, or 0. */
+  public Save vote(long term, int votedFor) {
+    hasVote = true;
+    this.term = Fate.natural(term, "a term");
+    this.votedFor = (int) Fate.natural(votedFor, "a vote");
+    return this;
+  }
+
+  /** Replaces the log from this index on. */
+  public Save append(long firstIndex, List<Entry> entries) {
+    if (firstIndex < 1) {
+      throw Fate.misused("saves at index " + firstIndex, "if your log begins at 0, add 1");
+    }
+    if (this.firstIndex != 0) {
+      throw Fate.misused("changes the log twice in one save", "one append also truncates");
+    }
+    this.firstIndex = firstIndex;
+    this.entries = List.copyOf(entries);
+    return this;
+  }
+
+  /** Removes the entry at this index, and all later ones. */
+  public Save truncate(long firstIndex) {
+    return append(firstIndex, List.of());
+  }
+
+  /** Stores a snapshot. Later entries stay if the log has its last one, and all others go. */
+  public Save snapshot(Snapshot snapshot) {
+    this.snapshot = snapshot;
+    return this;
+  }
+
+  /** Stores a snapshot and leaves the log alone, for a library that compacts in another step. */
+  public Save snapshotBesideLog(Snapshot snapshot) {
+    keepsLog = true;
+    return snapshot(snapshot);
+  }
+
+  /** Removes the entries up to and including this index. A shorter log resumes after it. */
+  public Save compact(long index) {
+    compactIndex = Fate.natural(index, "an index");
+    return this;
+  }
+
+  /** Stores anything else, such as the commit index. An empty value removes the key. */
+  public Save key(String name, byte[] value) {
+    keys.put(name, value);
+    return this;
+  }
+
+  /** Writes, and blocks the server until that is durable. */
+  public void sync() {
+    write(0);
+  }
+
+  /** Writes in the background, and returns an ID for {@link Message#afterSave}. */
+  public long begin() {
+    return begin(() -> {});
+  }
+
+  /** Does the same, and runs a task once the write is durable. */
+  public long begin(Runnable whenDurable) {
+    long id = disk.await(whenDurable);
+    write(id);
+    return id;
+  }
+
+  private void write(long id) {
+    showToReads();
+    Frame frame = new Frame('S').put(disk.votedFor).put(disk.term).put(id).put(firstIndex);
+    frame.put(entries.size());
+    entries.forEach(entry -> entry.write(frame));
+    snapshot.write(frame);
+    frame.put(keys.size());
+    keys.forEach((name, value) -> frame.put(name).put(value));
+    fate.act(frame.put(keepsLog).put(compactIndex));
+  }
+
+  private void showToReads() {
+    if (hasVote) {
+      disk.term = term;
+      disk.votedFor = votedFor;
+    }
+    if (snapshot.index() != 0) {
+      disk.log.snapshot = snapshot;
+      if (!keepsLog) {
+        disk.log.beginAfterSnapshot();
+      }
+    }
+    disk.log.compact(compactIndex);
+    if (firstIndex != 0) {
+      disk.log.replace(firstIndex, entries);
+    }
+    keys.forEach(
+        (name, value) -> disk.keys.compute(name, (k, old) -> value.length == 0 ? null : value));
+  }
+}

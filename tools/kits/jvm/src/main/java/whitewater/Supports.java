@@ -1,0 +1,57 @@
+package whitewater;
+
+/** A feature of a Raft, or a trait of its design. The manual's adapters.md has the rules. */
+public enum Supports {
+  /** It implements {@link Server#read}. Otherwise, reads go through the log as commands. */
+  READS(0),
+  /** It switches pre-vote on or off as {@link Start#preVote} says. */
+  PRE_VOTE(1),
+  /** It switches check-quorum on or off as {@link Start#checkQuorum} says. */
+  CHECK_QUORUM(2),
+  /** It implements {@link Server#changeMembers}, and reports {@link Status#members}. */
+  MEMBERSHIP(3),
+  /** It has members that don't vote. */
+  LEARNERS(4),
+  /** It implements {@link Server#snapshotTaken}, and calls {@link Host#restore}. */
+  SNAPSHOTS(5),
+  /** It implements {@link Server#transferLeadership}. */
+  TRANSFER(6),
+  /** It can change several members at once. */
+  JOINT_CONSENSUS(7),
+  /** It obeys {@link Start#leaseReads}, and reports {@link Status#leaseEnd}. */
+  LEASES(8),
+  /** A configuration takes effect only when it is applied. */
+  APPLIES_MEMBERS(9),
+  /** Its pre-vote can't be switched off. */
+  ALWAYS_PRE_VOTE(10),
+  /** It has no pre-vote. */
+  NEVER_PRE_VOTE(11),
+  /** Its check-quorum can't be switched off. */
+  ALWAYS_CHECK_QUORUM(12),
+  /** It has no check-quorum. */
+  NEVER_CHECK_QUORUM(13),
+  /** Followers and learners serve reads, too. */
+  FOLLOWER_READS(15),
+  /** It lets committed entries wait for {@link Host#applyDelay}, and goes on meanwhile. */
+  LATE_APPLYING(16),
+  /** It implements {@link Server#changeStep} in place of {@link Server#changeMembers}. */
+  PLANNED_CHANGES(17),
+  /** A restarted leader may go on leading its term. */
+  RESUMES_TERM(18),
+  /** A term is a pair. Pass 64 times its round, plus its candidate. */
+  PAIRED_TERMS(19),
+  /** Some voters never win an election while others are running. */
+  PRIORITIES(20),
+  /** A server becomes a candidate only if its own log says that it is a voter. */
+  LEARNERS_NEVER_STAND(21),
+  /** It implements {@link Server#shutDown}. */
+  SHUTDOWN(23),
+  /** It has its own state machine, and implements {@link Server#request}. */
+  OWN_STATE(24);
+
+  final long flag;
+
+  Supports(int bit) {
+    flag = 1L << bit;
+  }
+}

@@ -1,0 +1,134 @@
+package whitewater.internal;
+
+import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Redirects the calls by which code reaches the real machine, as its classes are loaded. So a
+ * library needs no patch. {@link Hooks} gets the calls.
+ */
+public final class Agent implements ClassFileTransformer {
+  private static boolean isInstalled;
+
+  // Each map leads from a member, as ClassFile names it, to its hook.
+  private final Map<String, ClassFile.Target> inLibraries = new HashMap<>();
+  private final Map<String, Map<String, ClassFile.Target>> inJdk = new HashMap<>();
+  private final Map<String, ClassFile.Target> hooks = new HashMap<>();
+
+  private Agent() {
+    for (Class<?> owner : List.of(Hooks.class, Logging.class)) {
+      for (Method method : owner.getMethods()) {
+        hooks.put(method.getName(), ClassFile.Target.of(method));
+      }
+    }
+    redirectClocks();
+    redirectRandomness();
+    redirectThreads();
+    everywhere("org/slf4j/LoggerFactory.getILoggerFactory()", "loggerFactory");
+    inJdk(ClassFile.END_OF_CONSTRUCTOR, "created", "lang/RuntimeException", "lang/Error");
+  }
+
+  private void redirectClocks() {
+    everywhere("java/lang/System.nanoTime()", "nanoTime");
+    String[] clocks = {
+      "util/Date",
+      "util/GregorianCalendar",
+      "time/Instant",
+      "time/Clock$SystemClock",
+      "time/Clock$SystemInstantSource"
+    };
+    everywhere("java/lang/System.currentTimeMillis()", "currentTimeMillis", clocks);
+    inJdk("java/time/Clock.currentInstant()", "currentInstant", clocks);
+  }
+
+  private void redirectRandomness() {
+    String atomic = "java/util/concurrent/atomic/AtomicLong";
+    inJdk("java/util/Random.seedUniquifier()", "noSeed", "util/Random");
+    inJdk("java/lang/System.nanoTime()", "zero", "util/Random");
+    inJdk(atomic.concat(".get()"), "stateOfRandom", "util/Random");
+    inJdk(atomic.concat(".compareAndSet(JJ)"), "advanceRandom", "util/Random");
+    inJdk(atomic.concat(".getAndAdd(J)"), "seedOfSplittable", "util/SplittableRandom");
+    inJdk(
+        "java/util/concurrent/ThreadLocalRandom.nextSeed()",
+        "nextSeed",
+        "util/concurrent/ThreadLocalRandom");
+    everywhere(
+        "java/security/SecureRandom.nextBytes([B)",
+        "nextBytes",
+        "security/SecureRandom",
+        "util/UUID");
+    // Each JVM draws another order for Set.of and Map.of.
+    for (String type : List.of("Set12", "Set12$1", "SetN$SetNIterator", "MapN$MapNIterator")) {
+      String user = "util/ImmutableCollections$".concat(type);
+      inJdk("java/util/ImmutableCollections.SALT32L", "zero", user);
+      inJdk("java/util/ImmutableCollections.REVERSE", "isReversed", user);
+    }
+  }
+
+  private void redirectThreads() {
+    inJdk("java/lang/Thread.start0()", "startThread", "lang/Thread");
+    // Locks, queues, and futures wait in LockSupport, which first asks for the current thread.
+    inJdk("java/lang/Thread.currentThread()", "parkingThread", "util/concurrent/locks/LockSupport");
+    everywhere("java/lang/Thread.sleep(J)", "sleep");
+    everywhere("java/lang/Thread.sleep(JI)", "sleepExactly", "util/concurrent/TimeUnit");
+    everywhere("java/lang/Object.wait()", "waitForever");
+    everywhere("java/lang/Object.wait(J)", "waitAtMost");
+  }
+
+  private void everywhere(String member, String hook, String... classesOfJdk) {
+    inLibraries.put(member, hooks.get(hook));
+    inJdk(member, hook, classesOfJdk);
+  }
+
+  private void inJdk(String member, String hook, String... classes) {
+    for (String type : classes) {
+      inJdk.putIfAbsent("java/".concat(type), new HashMap<>());
+      inJdk.get("java/".concat(type)).put(member, hooks.get(hook));
+    }
+  }
+
+  /** Runs before {@code main}, with the jar that {@link Launcher} has written. */
+  public static void premain(String jar, Instrumentation jvm)
+      throws IOException, ClassNotFoundException, UnmodifiableClassException {
+    Hooks.simulate(null); // initializes it before the JDK relies on it
+    var agent = new Agent();
+    List<Class<?>> classes = new ArrayList<>();
+    for (String name : agent.inJdk.keySet()) {
+      classes.add(Class.forName(name.replace('/', '.'), false, null));
+    }
+    jvm.addTransformer(agent, true);
+    jvm.retransformClasses(classes.toArray(new Class<?>[0]));
+    Logging.captureStandardOutput();
+    Files.delete(Path.of(jar)); // later, Whitewater may kill both JVMs
+    isInstalled = true;
+  }
+
+  static boolean isInstalled() {
+    return isInstalled;
+  }
+
+  @Override
+  public byte[] transform(
+      ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+    boolean isOfJdk = loader == null || loader == ClassLoader.getPlatformClassLoader();
+    Map<String, ClassFile.Target> targets = isOfJdk ? inJdk.get(name) : inLibraries;
+    try {
+      return targets == null ? null : new ClassFile(bytes).redirect(targets);
+    } catch (IOException | RuntimeException failure) {
+      // The JVM would ignore the exception, and runs wouldn't repeat.
+      System.err.printf("Whitewater's kit can't read the class %s: %s%n", name, failure);
+      Runtime.getRuntime().halt(2);
+      return null;
+    }
+  }
+}

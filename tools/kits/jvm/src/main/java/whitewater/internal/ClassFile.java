@@ -1,0 +1,227 @@
+package whitewater.internal;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Lets a class call static methods of ours in place of some methods and static fields.
+ *
+ * <p>Each of those instructions has three bytes, so no offset moves, and the rest of the class
+ * needs no understanding. That is why the kit has no library for bytecode, which would refuse the
+ * classes of a later Java. Sections refer to the specification of the JVM.
+ */
+final class ClassFile {
+  /** Stands for the last instruction of each constructor. Its target gets the new object. */
+  static final String END_OF_CONSTRUCTOR = "<init>";
+
+  // The tags of constants, and their sizes (§4.4).
+  private static final int UTF8 = 1;
+  private static final int LONG = 5;
+  private static final int DOUBLE = 6;
+  private static final int CLASS = 7;
+  private static final int FIELD = 9;
+  private static final int METHOD = 10;
+  private static final int NAME_AND_TYPE = 12;
+  private static final int METHOD_HANDLE = 15;
+  private static final int[] SIZES = {
+    0, 3, 0, 5, 5, 9, 9, 3, 3, 5, 5, 5, 5, 0, 0, 4, 3, 5, 5, 3, 3
+  };
+  private static final byte STATIC_HANDLE = 6;
+
+  // The opcodes (§6.5), and the length of each instruction in rows of 32. With 0, it varies.
+  private static final int ALOAD_0 = 42;
+  private static final int IINC = 132;
+  private static final int TABLESWITCH = 170;
+  private static final int LOOKUPSWITCH = 171;
+  private static final int RETURN = 177;
+  private static final int GETSTATIC = 178;
+  private static final int INVOKEVIRTUAL = 182;
+  private static final int INVOKESTATIC = 184;
+  private static final int WIDE = 196;
+  private static final String LENGTHS =
+      "11111111111111112323322222111111"
+          + "11111111111111111111112222211111"
+          + "11111111111111111111111111111111"
+          + "11111111111111111111111111111111"
+          + "11113111111111111111111113333333"
+          + "33333333320011111133333335532311"
+          + "3311043355";
+
+  private static final int CONSTANT_COUNT_OFFSET = 8;
+
+  private final ByteBuffer file;
+  private final int[] constants;
+  private final ByteArrayOutputStream result = new ByteArrayOutputStream();
+  private final DataOutputStream out = new DataOutputStream(result);
+  private final Map<Integer, Integer> replacements = new HashMap<>();
+  private int constantCount;
+  private int afterConstructors;
+  private int copied;
+
+  /** A static method that takes and leaves the same on the stack as what it replaces. */
+  record Target(String owner, String name, String descriptor) {
+    static Target of(Method method) {
+      var type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
+      String owner = method.getDeclaringClass().getName().replace('.', '/');
+      return new Target(owner, method.getName(), type.toMethodDescriptorString());
+    }
+  }
+
+  ClassFile(byte[] bytes) {
+    file = ByteBuffer.wrap(bytes.clone()).position(CONSTANT_COUNT_OFFSET);
+    constantCount = file.getChar();
+    constants = new int[constantCount];
+    int index = 1;
+    while (index < constantCount) {
+      int at = file.position();
+      int tag = file.get(at);
+      constants[index] = at;
+      skip(SIZES[tag] + (tag == UTF8 ? file.getChar(at + 1) : 0));
+      index += tag == LONG || tag == DOUBLE ? 2 : 1;
+    }
+  }
+
+  /** Returns the changed class, or null if it uses none of these members. */
+  byte[] redirect(Map<String, Target> targets) throws IOException {
+    copyUpTo(file.position());
+    for (int index = 1; index < constants.length; index++) {
+      int tag = file.get(constants[index]);
+      Target target = tag == FIELD || tag == METHOD ? targets.get(member(index)) : null;
+      if (target != null) {
+        replacements.put(index, addMethod(target));
+      }
+    }
+    if (targets.containsKey(END_OF_CONSTRUCTOR)) {
+      afterConstructors = addMethod(targets.get(END_OF_CONSTRUCTOR));
+    } else if (replacements.isEmpty()) {
+      return null;
+    }
+    skip(6); // the flags, the class, and its superclass
+    skip(2 * file.getChar()); // its interfaces
+    rewriteMembers(); // its fields
+    rewriteMembers(); // its methods
+    copyUpTo(file.limit());
+    ByteBuffer changed = ByteBuffer.wrap(result.toByteArray());
+    rewriteMethodReferences(changed);
+    return changed.putChar(CONSTANT_COUNT_OFFSET, (char) constantCount).array();
+  }
+
+  /** Returns a name such as "java/lang/Thread.sleep(J)", or "java/lang/System.out". */
+  private String member(int index) {
+    int owner = constants[file.getChar(constants[index] + 1)];
+    int nameAndType = constants[file.getChar(constants[index] + 3)];
+    String type = textAt(nameAndType + 3);
+    String parameters = type.substring(0, type.indexOf(')') + 1);
+    return String.join("", textAt(owner + 1), ".", textAt(nameAndType + 1), parameters);
+  }
+
+  /** Returns the text whose index stands at this offset. */
+  private String textAt(int offset) {
+    int at = constants[file.getChar(offset)];
+    return new String(file.array(), at + 3, file.getChar(at + 1), StandardCharsets.ISO_8859_1);
+  }
+
+  private int addMethod(Target target) throws IOException {
+    int owner = add(CLASS, addText(target.owner()));
+    int nameAndType = add(NAME_AND_TYPE, addText(target.name()), addText(target.descriptor()));
+    return add(METHOD, owner, nameAndType);
+  }
+
+  private int addText(String text) throws IOException {
+    out.write(UTF8);
+    out.writeUTF(text);
+    return constantCount++;
+  }
+
+  private int add(int tag, int... parts) throws IOException {
+    out.write(tag);
+    for (int part : parts) {
+      out.writeChar(part);
+    }
+    return constantCount++;
+  }
+
+  /** An expression such as {@code System::nanoTime} is a constant, not an instruction. */
+  private void rewriteMethodReferences(ByteBuffer changed) {
+    for (int at : constants) {
+      if (changed.get(at) == METHOD_HANDLE && replace(changed, at + 2)) {
+        changed.put(at + 1, STATIC_HANDLE);
+      }
+    }
+  }
+
+  private void rewriteMembers() throws IOException {
+    for (int members = file.getChar(); members > 0; members--) {
+      String name = textAt(file.position() + 2);
+      skip(6); // the flags, the name, and the type
+      for (int attributes = file.getChar(); attributes > 0; attributes--) {
+        int attribute = file.position();
+        skip(6 + file.getInt(attribute + 2));
+        if (textAt(attribute).equals("Code")) {
+          rewriteCode(attribute, name);
+        }
+      }
+    }
+  }
+
+  /** Rewrites the attribute with a method's instructions (§4.7.3). */
+  private void rewriteCode(int attribute, String method) throws IOException {
+    int code = attribute + 14;
+    int end = code + file.getInt(code - 4);
+    for (int at = code; at < end; at += length(code, at)) {
+      int opcode = opcodeAt(at);
+      boolean isUse = opcode == GETSTATIC || opcode == INVOKEVIRTUAL || opcode == INVOKESTATIC;
+      if (isUse && replace(file, at + 1)) {
+        file.put(at, (byte) INVOKESTATIC);
+      }
+    }
+    if (afterConstructors != 0 && method.equals("<init>") && opcodeAt(end - 1) == RETURN) {
+      int added = 4;
+      file.putInt(attribute + 2, file.getInt(attribute + 2) + added);
+      file.putInt(code - 4, end - code + added);
+      copyUpTo(end - 1);
+      out.write(ALOAD_0);
+      out.write(INVOKESTATIC);
+      out.writeChar(afterConstructors);
+    }
+  }
+
+  /** Returns true if the index at this offset has a replacement, which then stands there. */
+  private boolean replace(ByteBuffer bytes, int offset) {
+    int replacement = replacements.getOrDefault((int) bytes.getChar(offset), 0);
+    if (replacement != 0) {
+      bytes.putChar(offset, (char) replacement);
+    }
+    return replacement != 0;
+  }
+
+  private int length(int code, int at) {
+    int table = at + 4 - (at - code) % 4;
+    return switch (opcodeAt(at)) {
+      case TABLESWITCH -> table - at + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
+      case LOOKUPSWITCH -> table - at + 8 + 8 * file.getInt(table + 4);
+      case WIDE -> opcodeAt(at + 1) == IINC ? 6 : 4;
+      default -> LENGTHS.charAt(opcodeAt(at)) - '0';
+    };
+  }
+
+  private int opcodeAt(int offset) {
+    return Byte.toUnsignedInt(file.get(offset));
+  }
+
+  private void skip(int size) {
+    file.position(file.position() + size);
+  }
+
+  private void copyUpTo(int offset) {
+    result.write(file.array(), copied, offset - copied);
+    copied = offset;
+  }
+}

@@ -1,0 +1,185 @@
+package whitewater.internal;
+
+import java.lang.reflect.Method;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gets the calls that {@link Agent} has redirected. The JDK's classes call it, so it lives on the
+ * boot class path, and may use nothing else of the kit.
+ */
+public final class Hooks {
+  /** The time at which each run begins, which is the year 2000. */
+  public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
+
+  // A Random without a seed gets this one, and stays in the state that Random's constructor makes
+  // of it. Each draw then comes from the running server, even if a static field holds the Random.
+  private static final long NO_SEED = 0x7768_6974_6577L;
+  private static final long UNSEEDED = NO_SEED ^ 0x5DEECE66DL;
+
+  private static final Thread MAIN = Thread.currentThread();
+  private static final Random OUTSIDE_SERVERS = new Random(0);
+  private static Simulation running;
+
+  /** What stands for the machine while a server runs. */
+  public interface Simulation {
+    /** Returns the nanoseconds since 1970. */
+    long nanoTime();
+
+    /** Returns 64 random bits. */
+    long draw();
+
+    /** Ends the run because of something that can't be simulated. The caller throws the result. */
+    Error refuse(String deed, String remedy);
+
+    /** Takes each unchecked exception, before its constructor has finished. */
+    void created(Throwable thrown);
+
+    /** Takes an exception that was logged as an error. */
+    void swallowed(Throwable thrown);
+
+    /** Returns true if anybody reads the log. */
+    boolean isRecorded();
+
+    /** Adds a line to the trace. */
+    void log(String line);
+  }
+
+  private Hooks() {}
+
+  /** Sets the running server, or null between two events. */
+  public static void simulate(Simulation server) {
+    running = server;
+  }
+
+  /** Returns the server that the current thread runs, or null. */
+  public static Simulation simulation() {
+    return Thread.currentThread() == MAIN ? running : null;
+  }
+
+  /** Returns true if the current thread runs a server. */
+  public static boolean isSimulating() {
+    return simulation() != null;
+  }
+
+  /** Replaces the method of System. Before the first run, the clock waits at its beginning. */
+  public static long nanoTime() {
+    if (Thread.currentThread() != MAIN) {
+      return System.currentTimeMillis() * 1_000_000;
+    }
+    return running == null ? EPOCH_NANOS : running.nanoTime();
+  }
+
+  /** Replaces the method of System. */
+  public static long currentTimeMillis() {
+    return nanoTime() / 1_000_000;
+  }
+
+  /** Replaces the source of Instant.now(). */
+  public static Instant currentInstant() {
+    return Instant.ofEpochSecond(0, nanoTime());
+  }
+
+  /** Replaces a number that differs from one JVM to the next. */
+  public static long zero() {
+    return 0;
+  }
+
+  /** Replaces the direction in which immutable sets and maps iterate. */
+  public static boolean isReversed() {
+    return false;
+  }
+
+  /** Marks a Random that was given no seed. */
+  public static long noSeed() {
+    return NO_SEED;
+  }
+
+  /** Returns the state from which a Random computes its next number. */
+  public static long stateOfRandom(AtomicLong state) {
+    return state.get() == UNSEEDED ? draw() : state.get();
+  }
+
+  /** Stores the next state of a Random, if it has a seed. */
+  public static boolean advanceRandom(AtomicLong state, long old, long next) {
+    return state.get() == UNSEEDED || state.compareAndSet(old, next);
+  }
+
+  /** Seeds a SplittableRandom that was given no seed. */
+  public static long seedOfSplittable(AtomicLong source, long step) {
+    return draw();
+  }
+
+  /** Replaces the state of a ThreadLocalRandom. */
+  public static long nextSeed(ThreadLocalRandom random) {
+    return draw();
+  }
+
+  /** Replaces the method of SecureRandom. */
+  public static void nextBytes(SecureRandom random, byte[] bytes) {
+    new SplittableRandom(draw()).nextBytes(bytes);
+  }
+
+  private static long draw() {
+    return isSimulating() ? running.draw() : OUTSIDE_SERVERS.nextLong();
+  }
+
+  /** Runs at the end of the constructors of RuntimeException and Error. */
+  public static void created(Throwable thrown) {
+    if (isSimulating()) {
+      running.created(thrown);
+    }
+  }
+
+  /** Replaces the native part of Thread.start(). */
+  public static void startThread(Thread thread) throws ReflectiveOperationException {
+    // The JDK's housekeeping, such as a Cleaner, never runs a server's work.
+    boolean isHousekeeping = thread.getClass().getName().endsWith(".InnocuousThread");
+    if (isSimulating() && !isHousekeeping) {
+      throw running.refuse("starts a real thread", "give the library Host.newExecutor() instead");
+    }
+    Method start = Thread.class.getDeclaredMethod("start0");
+    start.setAccessible(true);
+    start.invoke(thread);
+  }
+
+  /** Returns the current thread, which is about to wait. */
+  public static Thread parkingThread() {
+    requireRealThread();
+    return Thread.currentThread();
+  }
+
+  /** Replaces the method of Thread. */
+  public static void sleep(long millis) throws InterruptedException {
+    sleepExactly(millis, 0);
+  }
+
+  /** Replaces Thread.sleep() with two arguments. */
+  public static void sleepExactly(long millis, int nanos) throws InterruptedException {
+    if (isSimulating() && (millis > 0 || nanos > 0)) {
+      throw running.refuse("lets the real thread sleep", "use Host.after() instead");
+    }
+    Thread.sleep(millis, nanos);
+  }
+
+  /** Replaces Object.wait(). */
+  public static void waitForever(Object monitor) throws InterruptedException {
+    waitAtMost(monitor, 0);
+  }
+
+  /** Replaces Object.wait() with a timeout. */
+  public static void waitAtMost(Object monitor, long millis) throws InterruptedException {
+    requireRealThread();
+    monitor.wait(millis);
+  }
+
+  private static void requireRealThread() {
+    if (isSimulating()) {
+      throw running.refuse("blocks the only thread", "go on in a callback instead");
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package whitewater.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Repeats the adapter's command with the flags and the agent that a simulation needs. */
+public final class Launcher {
+  private static final List<String> FLAGS =
+      List.of(
+          // All identity hashes are the same, so the order of a HashMap of enums repeats.
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:hashCode=2",
+          // Otherwise, an exception loses its message and stack once its method is compiled.
+          "-XX:-OmitStackTraceInFastThrow",
+          "-enableassertions",
+          // A job has one processor. This also chooses the serial collector.
+          "-XX:ActiveProcessorCount=1",
+          "-Xms96m",
+          "-Xmx640m",
+          "-XX:+ExitOnOutOfMemoryError",
+          // Whitewater may kill the JVM, which would leave this data in a temporary file.
+          "-XX:-UsePerfData",
+          // Standard output belongs to the pipe.
+          "-XX:+DisplayVMOutputToStderr",
+          "-Xlog:disable",
+          "-Xlog:all=warning:stderr",
+          "--add-opens=java.base/java.lang=ALL-UNNAMED");
+
+  private Launcher() {}
+
+  /** Returns only in the second JVM. The first one waits for it, and exits with its code. */
+  public static void requirePreparedJvm() throws IOException {
+    if (Agent.isInstalled()) {
+      return;
+    }
+    String input = Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString();
+    if (input.startsWith("/dev/")) {
+      System.err.println(
+          "This is an adapter, which Whitewater runs. Pass its command to --raft-command.");
+      System.exit(2);
+    }
+    String jar = writeAgent().toString();
+    List<String> command = new ArrayList<>(FLAGS);
+    command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-Xbootclasspath/a:".concat(jar));
+    command.add(String.join("", "-javaagent:", jar, "=", jar));
+    command.addAll(arguments()); // the user's flags come last, so they win
+    try {
+      int code = new ProcessBuilder(command).inheritIO().start().waitFor();
+      Files.deleteIfExists(Path.of(jar));
+      System.exit(code);
+    } catch (InterruptedException failure) {
+      throw new IOException(failure);
+    }
+  }
+
+  /** ProcessHandle would cut a long class path off. */
+  private static List<String> arguments() throws IOException {
+    byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
+    String[] words = new String(line, System.getProperty("sun.jnu.encoding")).split("\0", -1);
+    return Arrays.asList(words).subList(1, words.length - 1);
+  }
+
+  /** Writes a jar that names the agent, and holds what the JDK's own classes must see. */
+  private static Path writeAgent() throws IOException {
+    Path jar = Files.createTempFile("whitewater-agent", ".jar");
+    try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      zip.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
+      String manifest = "Premain-Class: whitewater.internal.Agent\nCan-Retransform-Classes: true\n";
+      zip.write(manifest.getBytes(StandardCharsets.UTF_8));
+      for (Class<?> type : Hooks.class.getNestMembers()) {
+        String file = type.getName().replace('.', '/').concat(".class");
+        zip.putNextEntry(new ZipEntry(file));
+        try (InputStream bytes = type.getClassLoader().getResourceAsStream(file)) {
+          bytes.transferTo(zip);
+        }
+      }
+    }
+    return jar;
+  }
+}

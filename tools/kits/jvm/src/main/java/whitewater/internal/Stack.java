@@ -1,0 +1,51 @@
+package whitewater.internal;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the user's code on a stack, between that of the JDK and that of the kit. */
+public final class Stack {
+  private static final int MOST_METHODS = 30;
+  private static final String FOREIGN =
+      "(javax?|jdk|sun|com\\.sun|kotlin|scala)\\..*|whitewater\\.(internal\\.)?[^.]*";
+
+  private Stack() {}
+
+  /** Returns the innermost place in the user's code, such as "Node.start (Node.java:12)". */
+  public static String caller() {
+    return own(new Throwable())
+        .findFirst()
+        .map(at -> name(at) + " (" + at.getFileName() + ":" + at.getLineNumber() + ")")
+        .orElse("the adapter");
+  }
+
+  /** Returns the user's methods in which an exception arose, the innermost first. */
+  public static List<String> methods(Throwable thrown) {
+    Stream<String> names = own(thrown).limit(MOST_METHODS).map(Stack::name);
+    if (thrown instanceof StackOverflowError) {
+      // The compiler decides where a recursion overflows, so name its methods in a fixed order.
+      names = own(thrown).skip(MOST_METHODS).map(Stack::name).distinct().sorted();
+    }
+    return names.toList();
+  }
+
+  /** Returns the innermost class whose static initializer is running. */
+  public static Optional<String> initializer() {
+    return StackWalker.getInstance()
+        .walk(
+            frames -> frames.filter(frame -> frame.getMethodName().equals("<clinit>")).findFirst())
+        .map(StackWalker.StackFrame::getClassName);
+  }
+
+  private static Stream<StackTraceElement> own(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace()).filter(at -> !at.getClassName().matches(FOREIGN));
+  }
+
+  /** Names a lambda after the method around it, because its number changes with any edit. */
+  private static String name(StackTraceElement at) {
+    String type = at.getClassName().substring(at.getClassName().lastIndexOf('.') + 1);
+    String method = at.getMethodName().replaceFirst("^lambda\\$([^$]*)\\$.*", "$1");
+    return method.equals("new") || method.startsWith("<") ? type : type + "." + method;
+  }
+}
