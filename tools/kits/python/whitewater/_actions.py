@@ -1,0 +1,117 @@
+"""What a server can do, apart from writing to its disk."""
+import asyncio
+
+from . import _checked as checked, _running
+from ._message import Message
+from ._pipe import pack, pipe, text
+from ._requests import Outcome, Watch
+from ._server import require
+from ._status import Status
+
+
+def act(letter: bytes, *fields: bytes) -> None:
+    _running.required()
+    pipe.write(letter, *fields)
+
+
+def send(to: int, message: Message) -> None:
+    """Sends a message to another server's receive(). It can be lost, late, or doubled."""
+    node = _running.required()
+    require(node.adapter, "receive", "send()")
+    node.network.send(to, message)
+
+
+async def call(to: int, request: Message, timeout: float | None = None) -> bytes:
+    """Returns the data of another server's reply. Each of its starts responds at most once.
+
+    Raises TimeoutError after `timeout` seconds. Without one, a lost message lets it wait forever.
+    """
+    node = _running.required()
+    require(node.adapter, "respond", "call()")
+    async with asyncio.timeout(timeout):
+        return await node.network.call(to, request)
+
+
+def connect(peer: int) -> None:
+    """Keeps a connection to a server that isn't among the initial members."""
+    node = _running.required()
+    require(node.adapter, "connected", "connect()")
+    node.network.check_peer(peer)
+    node.network.connection(peer)
+
+
+def apply(index: int, command: bytes) -> None:
+    """Applies a committed command: each one once and in order, and again after a restart."""
+    if command is None or command == b"":
+        checked.wrong("the command", command, "skip the entries that no client has proposed")
+    act(b"A", checked.index("the index", index), checked.data("the command", command))
+
+
+def apply_delay() -> float:
+    """Returns how long committed entries must now wait for apply(). For Supports.LATE_APPLYING."""
+    node = _running.required()
+    return node.clock.duration(node.apply_delay_us)
+
+
+def refuse(id: int, leader: int | None = None) -> None:
+    """Promises that a proposal, read, or request never takes effect. `leader` might accept it."""
+    act(b"X", checked.number("the ID", id), checked.server_or_none("the leader", leader))
+
+
+def serve_read(id: int, index: int) -> None:
+    """Lets a read have its answer once `index` is applied."""
+    act(b"R", checked.number("the ID", id), checked.number("the index", index))
+
+
+def take_snapshot(index: int) -> None:
+    """Asks for a call of Server.snapshot_taken(), with this index or a later one."""
+    act(b"T", checked.number("the index", index))
+
+
+def state(index: int) -> bytes:
+    """Returns the state for a snapshot. apply() must have got just the commands up to `index`."""
+    act(b"Q", checked.number("the index", index))
+    return pipe.read()[1].data()
+
+
+def restore(index: int, state: bytes) -> None:
+    """Replaces the applied state by that of another server's snapshot. Save the snapshot, too."""
+    act(b"L", checked.index("the index", index), checked.data("the state", state))
+
+
+def answer(id: int, outcome: Outcome, value: bytes = b"", index: int = 0) -> None:
+    """Answers a request. `value` is what a get has found, and `index` that of a write's entry."""
+    act(b"W", checked.constant("the outcome", outcome, Outcome), checked.number("the ID", id),
+        checked.data("the value", value), checked.number("the index", index))
+
+
+def observe(sequence: str, position: int, data: bytes | None, watch: Watch = Watch(0)) -> None:
+    """Reports data that all servers must agree on. None says that a watch has all up to here."""
+    checked.instance("the watch", watch, Watch)
+    act(b"V", text(sequence), checked.number("the position", position),
+        checked.data("the data", b"" if data is None else data),
+        checked.number("Watch.subscriber", watch.subscriber),
+        checked.number("Watch.first_position", watch.first_position), pack(data is None))
+
+
+def report(status: Status | None = None) -> None:
+    """Tells the status between two steps of one call, such as committing and stepping down."""
+    node = _running.required()
+    node.report(node.status() if status is None else checked.instance("the status", status, Status))
+
+
+def warn(sentence: str) -> None:
+    """Adds a warning to the result of the run."""
+    act(b"C", text(sentence))
+
+
+def fail(reason: str) -> None:
+    """Reports a fatal error of the library as a finding. The server gets no more calls."""
+    act(b"F", text(reason))
+    _running.required().has_ended = True
+
+
+def leave() -> None:
+    """Ends the server, as after its removal. That is no finding."""
+    act(b"G")
+    _running.required().has_ended = True

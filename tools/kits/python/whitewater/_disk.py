@@ -1,0 +1,206 @@
+"""A server's disk. It changes as in disk_contents.cpp, so it reads the same after a restart."""
+import asyncio
+from collections import deque
+from collections.abc import Generator, Iterable, Mapping
+from dataclasses import dataclass
+from enum import Enum
+from types import EllipsisType, MappingProxyType
+from typing import Any
+
+from . import _checked as checked, _running
+from ._mistakes import mistake
+from ._pipe import Fields, counted, pack, pipe, text
+
+
+class EntryKind(Enum):
+    """What an entry holds. Only commands are applied."""
+
+    COMMAND = 0
+    NOOP = 1
+    CONFIGURATION = 2
+    WRAPPED_COMMAND = 3  # its data begins with `tag` bytes of your own
+
+
+@dataclass(frozen=True)
+class Entry:
+    """An entry of the log. A command's data is exactly what was proposed. `tag` is yours."""
+
+    term: int
+    data: bytes = b""
+    kind: EntryKind = EntryKind.COMMAND
+    tag: int = 0
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """The state up to the entry `index`, which has this `term`. `metadata` is yours."""
+
+    index: int
+    term: int
+    state: bytes
+    metadata: bytes = b""
+
+
+class Save:
+    """A write that has begun. A task can await it, and a Message can name it as `after_save`."""
+
+    def __init__(self, id: int) -> None:
+        self._id, self._done = id, asyncio.Event()
+
+    @property
+    def is_durable(self) -> bool:
+        """True once no crash can lose it."""
+        return self._id == 0 or self._done.is_set()
+
+    def __await__(self) -> Generator[Any, None, None]:
+        if not self.is_durable:
+            yield from self._done.wait().__await__()
+
+
+def encode_entry(entry: Entry) -> bytes:
+    checked.instance("an entry", entry, Entry)
+    if entry.kind is EntryKind.COMMAND and not entry.data:
+        mistake("this command is empty; for a leader's no-op, use Entry(term, kind=EntryKind.NOOP)")
+    if isinstance(entry.tag, int) and entry.tag >= 1 << 32:
+        checked.wrong("Entry.tag", entry.tag, "for more than 32 bits, use a WRAPPED_COMMAND")
+    return (checked.number("Entry.term", entry.term)
+            + checked.constant("Entry.kind", entry.kind, EntryKind)
+            + checked.number("Entry.tag", entry.tag) + checked.data("Entry.data", entry.data))
+
+
+def encode_snapshot(snapshot: Snapshot | None) -> bytes:
+    if snapshot is None:
+        return pack(0) * 4
+    checked.instance("the snapshot", snapshot, Snapshot)
+    return (checked.index("Snapshot.index", snapshot.index)
+            + checked.number("Snapshot.term", snapshot.term)
+            + checked.data("Snapshot.state", snapshot.state)
+            + checked.data("Snapshot.metadata", snapshot.metadata))
+
+
+class Disk:
+    """All that survives a crash. Reads see each save at once, even before it is durable."""
+
+    __slots__ = ("_term", "_vote", "_first", "_entries", "_snapshot", "_keys", "_saves", "_pending")
+
+    def __init__(self, fields: Fields) -> None:
+        number, data = fields.number, fields.data
+        self._term, self._vote, self._first = number(), number() or None, number()
+        self._entries = fields.many(
+            lambda: Entry(number(), kind=EntryKind(number()), tag=number(), data=data()))
+        self._snapshot = Snapshot(number(), number(), data(), data())
+        self._keys: dict[str, bytes] = {}
+        self._saves = 0
+        self._pending: deque[Save] = deque()
+
+    @property
+    def term(self) -> int:
+        """The term, which is 0 on a new disk."""
+        return self._term
+
+    @property
+    def voted_for(self) -> int | None:
+        """The ID of the server that got the vote."""
+        return self._vote
+
+    @property
+    def first_index(self) -> int:
+        """The index at which the log begins: 1, unless it was compacted."""
+        return self._first
+
+    @property
+    def last_index(self) -> int:
+        """The index of the last entry, or first_index - 1 if the log is empty."""
+        return self._first + len(self._entries) - 1
+
+    @property
+    def snapshot(self) -> Snapshot | None:
+        """The latest snapshot."""
+        return self._snapshot if self._snapshot.index else None
+
+    @property
+    def keys(self) -> Mapping[str, bytes]:
+        """Anything else that was saved."""
+        return MappingProxyType(self._keys)
+
+    def entries(self, start: int = 1, stop: int | None = None) -> list[Entry]:
+        """Returns the entries whose indexes are in range(start, stop), by default all."""
+        return self._entries[self._position(start):None if stop is None else self._position(stop)]
+
+    def term_at(self, index: int) -> int | None:
+        """Returns the term of an entry or of the snapshot's last one, and otherwise None."""
+        if self._first <= index <= self.last_index:
+            return self._entries[index - self._first].term
+        return self._snapshot.term if index == self._snapshot.index else None
+
+    def save(self, *, term: int | EllipsisType = ..., voted_for: int | None | EllipsisType = ...,
+             first_index: int | None = None, entries: Iterable[Entry] = (),
+             snapshot: Snapshot | None = None, keeps_log: bool = False, compact_index: int = 0,
+             keys: Mapping[str, bytes] | None = None, wait: bool = True) -> Save:
+        """Writes all of the given parts or none. Saves become durable in order.
+
+        entries: replace the log from `first_index` on. Without entries, that truncates it.
+        snapshot: removes the entries that it covers, or all if the log lacks its last one. With
+            `keeps_log`, it removes none.
+        compact_index: removes the entries up to and including this one.
+        keys: anything else, such as the commit index. An empty value removes its key.
+        wait: if True, the whole server waits, as in fsync. If False, it goes on.
+        """
+        if _running.required().start.disk is not self:
+            mistake("this disk belongs to another server or an earlier start; keep it out of "
+                    "global variables and class attributes, or declare Needs.NEW_PROCESS")
+        entries, keys = checked.several("entries", entries), keys or {}
+        if entries and first_index is None:
+            mistake("these entries have no index; to append, pass first_index=disk.last_index + 1")
+        self._term = self._term if isinstance(term, EllipsisType) else term
+        self._vote = self._vote if isinstance(voted_for, EllipsisType) else voted_for
+        self._saves += 1
+        save = Save(0 if wait else self._saves)
+        pipe.write(
+            b"S", checked.server_or_none("voted_for", self._vote),
+            checked.number("term", self._term), pack(save._id),
+            pack(0) if first_index is None else checked.index("first_index", first_index),
+            counted(map(encode_entry, entries)), encode_snapshot(snapshot),
+            counted(text(checked.instance("a key", key, str)) + checked.data(f"keys[{key!r}]", data)
+                    for key, data in keys.items()),
+            pack(bool(keeps_log)), checked.number("compact_index", compact_index))
+        self._snapshot = snapshot or self._snapshot
+        if snapshot and not keeps_log:
+            self._begin_after(snapshot)
+        self._compact(compact_index)
+        if first_index:
+            self._replace(first_index, entries)
+        for key, data in keys.items():
+            self._keys[key] = bytes(data)
+            if not data:
+                del self._keys[key]
+        if not wait:
+            self._pending.append(save)
+        return save
+
+    def _position(self, index: int) -> int:
+        return max(0, index - self._first)
+
+    def _begin_after(self, snapshot: Snapshot) -> None:
+        if self._first > snapshot.index + 1 or self.term_at(snapshot.index) != snapshot.term:
+            self._first, self._entries = snapshot.index + 1, []
+        self._compact(snapshot.index)
+
+    def _compact(self, index: int) -> None:
+        del self._entries[:self._position(index + 1)]
+        self._first = max(self._first, index + 1)
+
+    def _replace(self, index: int, entries: list[Entry]) -> None:
+        if entries and index > self.last_index + 1:  # after a gap, the log begins again
+            self._compact(index - 1)
+        del self._entries[self._position(index):]
+        # Entries that were compacted come back only if the snapshot doesn't cover them.
+        uncovered = max(index, self._snapshot.index + 1)
+        if not entries or uncovered < index + len(entries):
+            self._first = min(self._first, uncovered)
+        self._entries += entries[max(0, self._first - index):]
+
+    def _finish_saves(self, last_id: int) -> Iterable[Save]:
+        while self._pending and self._pending[0]._id <= last_id:
+            self._pending[0]._done.set()
+            yield self._pending.popleft()

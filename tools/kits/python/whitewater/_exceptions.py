@@ -1,0 +1,74 @@
+"""Decides whether an exception is a slip in the adapter or a finding, and reports it."""
+import inspect
+import os
+import re
+import sys
+import traceback
+from types import FrameType, ModuleType
+from typing import NoReturn
+
+from ._mistakes import closest, is_users, mistake, place
+from ._pipe import counted, pipe, text
+
+
+def users_frames(error: BaseException) -> list[tuple[FrameType, int]]:
+    """Returns the frames and their lines, the innermost first."""
+    return [each for each in traceback.walk_tb(error.__traceback__) if is_users(each[0])][::-1]
+
+
+def is_adapters(frame: FrameType) -> bool:
+    """Returns True if the frame's module has imported the kit, which a library doesn't do."""
+    homes = (value.__name__ if isinstance(value, ModuleType) else getattr(value, "__module__", "")
+             for value in frame.f_globals.values())
+    return any(str(home).partition(".")[0] == __package__ for home in homes)
+
+
+def remedy_for(error: BaseException) -> str:
+    kit, meant = sys.modules[__package__], None
+    if isinstance(error, ModuleNotFoundError):
+        return f"install it for {sys.executable}, or add its folder to PYTHONPATH"
+    if re.search("'coroutine'|not coroutine", str(error)):
+        return "put `await` before the call that returns this value"
+    if isinstance(error, TypeError) and "await" in str(error):
+        return "remove this `await`"
+    if isinstance(error, UnicodeDecodeError) or "bytes is not JSON" in str(error):
+        return 'commands are binary, so use .decode("latin-1") and .encode("latin-1"), or pickle'
+    if "of 'Disk' object has no setter" in str(error):
+        return "to change the disk, call its save()"
+    if isinstance(error, AttributeError) and (name := re.search(r"(\w+)'?$", str(error))):
+        owner = getattr(kit, str(error).partition(" ")[0].strip("'"), error.obj)
+        meant = closest(name[1], dir(owner))
+    if found := re.match(r"(\w+)\.?(\w*)\(\) got an unexpected keyword \w+ '(\w+)'", str(error)):
+        if owner := getattr(kit, found[1], None):
+            names = inspect.signature(getattr(owner, found[2], owner)).parameters.keys() - {"self"}
+            meant = closest(found[3], names) or f"one of {', '.join(sorted(names))}"
+    return f"did you mean {meant}?" if meant else "correct this line"
+
+
+def blame_adapter(error: BaseException) -> NoReturn:
+    frames = users_frames(error)
+    where = place(frames[0][0].f_code.co_filename, frames[0][1]) if frames else ""
+    words = str(error)
+    if isinstance(error, SyntaxError) and error.filename:
+        where, words = place(error.filename, error.lineno), error.msg
+    mistake(f"{type(error).__name__}: {words}; {remedy_for(error)}", where)
+
+
+def crash(error: BaseException) -> NoReturn:
+    """Ends the run because of an exception that nothing has handled."""
+    while isinstance(error, BaseExceptionGroup):  # a TaskGroup's own message names no cause
+        error = error.exceptions[0]
+    frames = [frame for frame, _ in users_frames(error)]
+    is_slip = isinstance(error, (AttributeError, NameError, TypeError, UnicodeError))
+    is_in_adapter = not frames or is_adapters(frames[0])
+    if isinstance(error, (ImportError, SyntaxError)) or (is_slip and is_in_adapter):
+        blame_adapter(error)
+    pipe.write(b"F", text(error), text(type(error).__qualname__),
+               counted(text(frame.f_code.co_name) for frame in frames))
+    trace = error.__traceback__
+    while frames and trace and not is_users(trace.tb_frame):
+        trace = trace.tb_next
+    lines = traceback.format_exception(type(error), error, trace)
+    os.write(2, "".join(lines).encode(errors="backslashreplace"))
+    pipe.flush()
+    os._exit(1)

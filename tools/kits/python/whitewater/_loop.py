@@ -1,0 +1,128 @@
+"""An event loop for asyncio in simulated time. Each start of a server has its own."""
+import asyncio
+import heapq
+import itertools
+import math
+from collections import deque
+from collections.abc import Callable, Iterator
+from contextvars import Context
+from typing import Any
+
+from ._description import Raft
+from ._exceptions import crash
+from ._mistakes import is_users, place
+from ._start import Start
+
+PATIENCE = 10  # election timeouts, for which a failed task may wait to be awaited
+numbers = itertools.count()
+
+
+class Numbered:
+    """A hash that is no address, so the sets from asyncio.wait() have an order that repeats."""
+
+    def __init__(self, *arguments: Any, **keywords: Any) -> None:
+        self.number = next(numbers)
+        super().__init__(*arguments, **keywords)
+
+    def __hash__(self) -> int:
+        return self.number
+
+
+class Future(Numbered, asyncio.Future[Any]):
+    pass
+
+
+class Task(Numbered, asyncio.Task[Any]):
+    def places(self) -> Iterator[str]:
+        """Yields the user's lines at which the task waits, the outermost first."""
+        coroutine: Any = self.get_coro()
+        while frame := getattr(coroutine, "cr_frame", None):
+            if is_users(frame):
+                yield place(frame.f_code.co_filename, frame.f_lineno)
+            coroutine = coroutine.cr_await
+
+
+class Loop(asyncio.BaseEventLoop):
+    """The queues of callbacks and timers. The Node runs them."""
+
+    def __init__(self, start: Start, raft: Raft) -> None:
+        super().__init__()
+        self.clock, self.expected_errors = start._clock, tuple(raft.expected_errors)
+        self.patience = PATIENCE * start.election_timeout_max
+        self.ready: deque[asyncio.Handle] = deque()
+        self.timers: list[tuple[float, int, asyncio.TimerHandle]] = []
+        self.tasks: dict[Task, None] = {}  # in order; the garbage collector must not end them
+        self.ended: list[Task] = []
+
+    def time(self) -> float:
+        return self.clock.read()
+
+    def is_running(self) -> bool:
+        return asyncio._get_running_loop() is self
+
+    def call_soon(self, callback: Callable[..., object], *args: Any,
+                  context: Context | None = None) -> asyncio.Handle:
+        self.ready.append(asyncio.Handle(callback, args, self, context))
+        return self.ready[-1]
+
+    call_soon_threadsafe = call_soon
+
+    def call_at(self, when: float, callback: Callable[..., object], *args: Any,
+                context: Context | None = None) -> asyncio.TimerHandle:
+        timer = asyncio.TimerHandle(when, callback, args, self, context)
+        heapq.heappush(self.timers, (when, next(numbers), timer))
+        return timer
+
+    def create_future(self) -> Future:
+        return Future(loop=self)
+
+    def create_task(self, coro: Any, **keywords: Any) -> Task:
+        task = Task(coro, loop=self, **keywords)
+        self.tasks[task] = None
+        task.add_done_callback(self.ended.append)
+        return task
+
+    def add_signal_handler(self, sig: int, callback: Callable[..., object], *args: Any) -> None:
+        """Does nothing, because a simulated server gets no signals."""
+
+    def call_exception_handler(self, context: dict[str, Any]) -> None:
+        # All other calls come from finalizers, whose time depends on the garbage collector.
+        if "handle" in context and not isinstance(context["exception"], self.expected_errors):
+            crash(context["exception"])
+
+    def next_timer(self) -> float:
+        while self.timers and self.timers[0][2].cancelled():
+            heapq.heappop(self.timers)
+        return self.timers[0][0] if self.timers else math.inf
+
+    def release_timers(self) -> None:
+        while self.next_timer() <= self.clock.now:
+            self.ready.append(heapq.heappop(self.timers)[2])
+
+    def check_ended_tasks(self) -> None:
+        """Fails for an exception that nobody has taken. REQUIRES: no callback is ready.
+
+        A candidate asks n2 and n3 in two tasks, and awaits them in turn. The second may time out
+        while it still awaits the first. So errors of the network and the library's own classes get
+        some time. A KeyError doesn't, or the stuck cluster would be reported in its place.
+        """
+        for task in self.ended:
+            del self.tasks[task]
+            if (error := self.unseen_error(task)) is not None:
+                if type(error).__module__ == "builtins" and not isinstance(error, OSError):
+                    crash(error)
+                self.call_later(self.patience, self.check_again, task)
+        self.ended.clear()
+
+    def check_again(self, task: Task) -> None:
+        if (error := self.unseen_error(task)) is not None:
+            crash(error)
+
+    def unseen_error(self, task: Any) -> BaseException | None:
+        # The public exception() would mark it as seen.
+        error = task._exception if task._log_traceback else None
+        return None if isinstance(error, self.expected_errors) else error
+
+    def stacks(self) -> str:
+        return "\n".join(f"a task waits at {', called from '.join(reversed(places))}"
+                         for task in self.tasks if (places := list(task.places())))

@@ -1,0 +1,56 @@
+"""Tells the author of an adapter what is wrong, where, and what to do. The Raft gets no blame."""
+import inspect
+import os
+import sys
+import traceback
+from collections.abc import Iterable
+from types import FrameType
+from typing import Any, NoReturn
+
+from . import _running
+from ._pipe import pipe
+
+KIT = os.path.dirname(__file__) + os.sep
+STANDARD_LIBRARY = os.path.dirname(traceback.__file__) + os.sep
+
+
+def is_users(frame: FrameType) -> bool:
+    """Returns True for the code of an adapter or a library, and False for ours and Python's."""
+    file = frame.f_code.co_filename
+    is_pythons = file.startswith((STANDARD_LIBRARY, "<")) and "site-packages" not in file
+    return not is_pythons and not file.startswith(KIT)
+
+
+def place(file: str, line: int | None) -> str:
+    return f"{file.removeprefix(os.getcwd() + os.sep)}:{line}"
+
+
+def place_of(function: Any) -> str:
+    code = getattr(inspect.unwrap(function), "__code__", None)
+    return place(code.co_filename, code.co_firstlineno) if code else sys.argv[0]
+
+
+def caller() -> str:
+    """Returns the user's line that is running, or else the method whose result we are reading."""
+    for frame, line in traceback.walk_stack(sys._getframe()):
+        if _running.node and frame.f_code.co_filename == KIT + "_program.py":
+            return place_of(_running.node.method)
+        if is_users(frame):
+            return place(frame.f_code.co_filename, line)
+    return sys.argv[0]
+
+
+def mistake(sentence: str, where: str = "") -> NoReturn:
+    """Lets Whitewater end with this sentence and exit code 2."""
+    sentence = f"{where or caller()}: {sentence}"
+    if pipe.servers:
+        pipe.abandon_run(sentence)
+    os.write(2, f"{sentence}\n".encode(errors="backslashreplace"))
+    os._exit(2)
+
+
+def closest(name: str, names: Iterable[str]) -> str | None:
+    """Returns the public name of which `name` may be a misspelling."""
+    import difflib  # only a mistake needs it
+    known = {each.lower(): each for each in names if not each.startswith("_")}
+    return next((known[each] for each in difflib.get_close_matches(name.lower(), known)), None)

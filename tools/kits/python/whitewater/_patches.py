@@ -1,0 +1,97 @@
+"""Lets Python's clocks and random numbers follow the simulation, before a library imports them."""
+import asyncio
+import datetime
+import gc
+import os
+import random
+import sys
+import time
+import uuid
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from . import _running
+from ._clock import YEAR_2000
+
+# For what a module draws while it is imported. With Needs.NEW_PROCESS, that differs for each start.
+at_import = random.Random(os.environ.get("WHITEWATER_START_SEED", ""))
+
+
+def now(clock_id: int = 0) -> float:
+    return _running.node.clock.read() if _running.node else YEAR_2000
+
+
+def datetime_now(cls: type[datetime.datetime], tz: datetime.tzinfo | None = None) -> object:
+    return cls.fromtimestamp(now(), tz)
+
+
+def urandom(size: int, flags: int = 0) -> bytes:
+    return (_running.node.entropy if _running.node else at_import).randbytes(size)
+
+
+def draw(name: str, *arguments: Any, **keywords: Any) -> Any:
+    generator = _running.node.random if _running.node else at_import
+    return getattr(generator, name)(*arguments, **keywords)
+
+
+class LoopOfRunningServer:
+    """The loop for a module that asks during its import, as in `def f(loop=get_event_loop())`."""
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(_running.required().loop, name)
+
+
+def event_loop() -> object:
+    return _running.node.loop if _running.node else LoopOfRunningServer()
+
+
+def replacements() -> dict[object, Callable[..., object]]:
+    strftime, uuid1, as_completed = time.strftime, uuid.uuid1, asyncio.as_completed
+    table: dict[object, Callable[..., object]] = {
+        time.strftime: lambda format, when=None: strftime(format, when or time.localtime()),
+        os.urandom: urandom,
+        os.getrandom: urandom,
+        uuid.uuid1: lambda node=None, clock_seq=None: uuid1(node or int.from_bytes(urandom(6)),
+                                                            clock_seq),
+        asyncio.get_event_loop: event_loop,
+        asyncio.new_event_loop: event_loop,
+        asyncio.set_event_loop: lambda loop: None,
+        # It puts coroutines into a set, so they would start in the order of their addresses.
+        asyncio.as_completed: lambda fs, *, timeout=None: as_completed(
+            [asyncio.ensure_future(each) for each in fs], timeout=timeout),
+    }
+    for name in "time", "monotonic", "perf_counter", "process_time", "thread_time", "clock_gettime":
+        table[getattr(time, name)] = now
+        table[getattr(time, name + "_ns")] = lambda clock_id=0: round(now() * 1e6) * 1000
+    for convert in time.gmtime, time.localtime, time.ctime:
+        table[convert] = lambda when=None, real=convert: real(now() if when is None else when)
+    for name in random.__all__:
+        if hasattr(random.Random, name):
+            table[getattr(random, name)] = partial(draw, name)
+    return table
+
+
+def replace_everywhere(table: dict[object, Callable[..., object]]) -> None:
+    """Replaces functions in each module that has them, as `random` has os.urandom."""
+    # Like a built-in function, a bound method gets no `self` after `class Node: clock = time.time`.
+    by_id = {id(old): partial(new).__call__ for old, new in table.items()}
+    for module in list(sys.modules.values()):
+        for name, value in list(getattr(module, "__dict__", {}).items()):
+            if id(value) in by_id:
+                setattr(module, name, by_id[id(value)])
+
+
+def install() -> None:
+    os.environ["TZ"] = "UTC"
+    time.tzset()
+    replace_everywhere(replacements())
+
+    seed = random.Random.seed  # without an argument, it asks the kernel
+    setattr(random.Random, "seed",
+            lambda self, a=None, version=2: seed(self, urandom(16) if a is None else a, version))
+
+    # The class refuses setattr(), and a subclass in its place would break isinstance() and pickle.
+    methods: dict[str, Any] = gc.get_referents(vars(datetime.datetime))[0]
+    methods["now"] = methods["utcnow"] = classmethod(datetime_now)
+    sys._clear_type_cache()

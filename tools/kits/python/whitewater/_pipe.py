@@ -1,0 +1,120 @@
+"""Reads and writes the frames of the manual's adapters.md, and gives each run its own process."""
+import os
+import signal
+import struct
+from collections.abc import Callable, Iterable
+from typing import NoReturn, TypeVar
+
+T = TypeVar("T")
+pack = struct.Struct("<Q").pack
+
+
+def sized(data: bytes) -> bytes:
+    return pack(len(data)) + data
+
+
+def text(words: object) -> bytes:
+    return sized(str(words).encode(errors="backslashreplace"))
+
+
+def counted(items: Iterable[bytes]) -> bytes:
+    listed = list(items)
+    return pack(len(listed)) + b"".join(listed)
+
+
+class Fields:
+    """The fields of a frame, to be read one by one. Those that are missing are 0 or empty."""
+
+    def __init__(self, content: bytes) -> None:
+        self.content, self.position = content, 0
+
+    def number(self) -> int:
+        self.position += 8
+        return int.from_bytes(self.content[self.position - 8:self.position], "little")
+
+    def data(self) -> bytes:
+        size = self.number()
+        self.position += size
+        return self.content[self.position - size:self.position]
+
+    def many(self, read_one: Callable[[], T]) -> list[T]:
+        return [read_one() for _ in range(self.number())]
+
+    def pairs(self) -> dict[int, int]:
+        return dict(self.many(lambda: (self.number(), self.number())))
+
+
+class Pipe:
+    """The connection to Whitewater."""
+
+    def __init__(self) -> None:
+        self.is_open = False
+        self.unread, self.answer = bytearray(), bytearray()
+        self.servers = 0  # that have started, and not crashed
+
+    def open(self) -> None:
+        """Takes standard input and output away from the library, also from its parts in C."""
+        self.input, self.output, self.is_open = os.dup(0), open(os.dup(1), "wb"), True
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        os.dup2(2, 1)
+
+    def write(self, letter: bytes, *fields: bytes) -> None:
+        frame = letter + b"".join(fields)
+        self.answer += len(frame).to_bytes(4, "little") + frame
+
+    def flush(self) -> None:
+        self.output.write(self.answer)
+        self.output.flush()
+        self.answer.clear()
+
+    def read(self) -> tuple[bytes, Fields]:
+        """Sends the answer, and returns the next frame. Ends the process if its work is done."""
+        self.flush()
+        while len(self.unread) < (end := 4 + int.from_bytes(self.unread[:4], "little")):
+            if not (more := os.read(self.input, 1 << 16)):
+                os._exit(0)
+            self.unread += more
+        letter, fields = bytes(self.unread[4:5]), Fields(bytes(self.unread[5:end]))
+        del self.unread[:end]
+        self.servers += (letter == b"B") - (letter == b"C")
+        if letter == b"C" and self.servers == 0:
+            self.parent.write(letter + self.unread)  # the next run's first frame may be in there
+            self.parent.close()
+            os._exit(0)
+        return letter, fields
+
+    def fork(self) -> bool:
+        """Returns True in a child, which serves until its last server is gone, and then False.
+
+        A library may number its requests with a global counter. Without a new process, a seed would
+        then send other bytes in a search than in its replay.
+        """
+        from_child, to_parent = os.pipe()
+        if (child := os.fork()) == 0:
+            os.close(from_child)
+            self.parent = open(to_parent, "wb")
+            return True
+        os.close(to_parent)
+        with open(from_child, "rb") as rest:
+            has_finished = rest.read(1) == b"C"
+            self.unread, self.servers = bytearray(rest.read()), 0
+        if (code := os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])) < 0:
+            signal.raise_signal(-code)
+        if not has_finished:
+            os._exit(code)
+        return False
+
+    def abandon_run(self, sentence: str) -> NoReturn:
+        """Ends the run without blame. It raises nothing, because a library might catch that."""
+        self.answer.clear()
+        letter = b"E"
+        while True:
+            if letter in b"BE":
+                self.write(b"E", text(sentence))
+                self.write(b"D")
+            elif letter != b"C":
+                self.write(letter)
+            letter, _ = self.read()
+
+
+pipe = Pipe()

@@ -1,0 +1,39 @@
+"""The types for a state machine of your own, which the manual's state-machine.md explains."""
+from dataclasses import dataclass
+from enum import Enum, Flag
+
+
+class RequestKind(Flag):
+    """What a client asks for."""
+
+    GET = 1
+    PUT = 2
+    DELETE = 4
+    APPEND = 8
+    CAS = 16
+
+
+@dataclass(frozen=True)
+class Request:
+    """A client's request. APPEND takes a missing key for an empty one."""
+
+    kind: RequestKind
+    key: bytes
+    value: bytes
+    expected: bytes  # CAS writes only if the key exists, and has this value
+
+
+class Outcome(Enum):
+    """What became of a request."""
+
+    DONE = 1
+    NO_MATCH = 2  # a get has found no such key, or a cas has not found the expected value
+    UNKNOWN = 3  # it may have taken effect, or may still
+
+
+@dataclass(frozen=True)
+class Watch:
+    """A subscriber that must see each position once and in order."""
+
+    subscriber: int  # your number for it, from 1 on, and new within this start
+    first_position: int = 0  # 0: it may begin anywhere

@@ -1,0 +1,110 @@
+"""What a server says about itself and its cluster."""
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from enum import Enum
+
+from . import _checked as checked
+from ._clock import YEAR_2000, Clock
+from ._pipe import counted, pack
+
+
+class Role(Enum):
+    """A server's role in its term."""
+
+    FOLLOWER = 1
+    PRE_CANDIDATE = 2
+    CANDIDATE = 3
+    LEADER = 4
+    LEARNER = 5
+
+
+class Change(Enum):
+    """What becomes of one server in a planned change of members."""
+
+    ADD_LEARNER = 1
+    ADD_VOTER = 2
+    PROMOTE = 3
+    DEMOTE = 4
+    REMOVE = 5
+
+
+@dataclass(frozen=True)
+class Members:
+    """A configuration, which is joint if it has `new_voters`. Iterating yields all IDs, sorted."""
+
+    voters: Collection[int]
+    learners: Collection[int] = ()
+    new_voters: Collection[int] = ()
+
+    def __iter__(self) -> Iterator[int]:
+        return iter(sorted({*self.voters, *self.learners, *self.new_voters}))
+
+    def __len__(self) -> int:
+        return sum(1 for _ in self)
+
+
+@dataclass(kw_only=True, slots=True)
+class Status:
+    """A server's state. A check that lacks an optional field is skipped, and the output says so.
+
+    next_tick: the time.monotonic() at which Server.tick() is due.
+    match_index: a leader's match index for each ID. It is ignored in other roles.
+    votes: the IDs whose votes a candidate has counted, its own too. It is ignored in other roles.
+    members: the latest configuration, from the entry `members_index`. None is the initial one.
+    lease_end: the time.monotonic() until which it serves reads without asking.
+    """
+
+    role: Role
+    term: int
+    commit_index: int
+    leader: int | None = None
+    applied_index: int = 0
+    next_tick: float | None = None
+    match_index: Mapping[int, int] | None = None
+    votes: Collection[int] | None = None
+    members: Members | None = None
+    members_index: int = 0
+    lease_end: float | None = None
+
+
+def members_from(is_voter: dict[int, int]) -> Members:
+    return Members([id for id in is_voter if is_voter[id]],
+                   [id for id in is_voter if not is_voter[id]])
+
+
+def checked_time(name: str, time: float) -> float:
+    if checked.seconds(name, time) < YEAR_2000 / 2:
+        checked.wrong(name, time, "make it a point in time, such as time.monotonic() + 0.01")
+    return time
+
+
+def encode_status(status: Status, ids: list[int], clock: Clock, wake_us: int) -> bytes:
+    """Returns the fields of a frame. `ids` are the initial members."""
+    members, matches, votes, lease_end = [], [], [], 0
+    if status.members is not None:
+        given = checked.instance("Status.members", status.members, Members)
+        ids = list(given)
+        members = [checked.server("one of Status.members", id)
+                   + pack((id in given.voters) + 2 * (id in given.new_voters)) for id in ids]
+    if status.role is Role.LEADER and status.match_index is not None:
+        if not isinstance(status.match_index, Mapping):
+            checked.wrong("Status.match_index", status.match_index, "make it a dict by server ID")
+        for id in status.match_index:
+            checked.server("a key of Status.match_index", id)
+        matches = [checked.number("a value of Status.match_index", status.match_index.get(id, 0))
+                   for id in ids]
+    if status.role is Role.CANDIDATE and status.votes is not None:
+        if isinstance(status.votes, (int, Mapping)):
+            checked.wrong("Status.votes", status.votes, "list the voters' IDs, or leave it out")
+        granted = [checked.server("one of Status.votes", id) for id in status.votes]
+        votes = [pack(pack(id) in granted) for id in ids]
+    if status.lease_end:
+        lease_end = clock.microseconds(checked_time("Status.lease_end", status.lease_end))
+    return b"".join([
+        checked.constant("Status.role", status.role, Role),
+        checked.server_or_none("Status.leader", status.leader),
+        checked.number("Status.term", status.term),
+        checked.number("Status.commit_index", status.commit_index),
+        checked.number("Status.applied_index", status.applied_index),
+        pack(wake_us), counted(matches), counted(votes), counted(members), pack(lease_end),
+        checked.number("Status.members_index", status.members_index)])
