@@ -110,6 +110,12 @@ foreach(part builder init search)
 endforeach()
 whitewater_script(jvm/kit kits TIER ci COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
 
+# The kit for Python
+foreach(part Examples Simulation Protocol Errors Projects)
+  whitewater_script(python/${part} kits TIER ci
+    COMMAND ${tests}/tools/python/check ${whitewater} ${part})
+endforeach()
+
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files tools COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
 whitewater_script(init/go kits TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)

@@ -58,6 +58,7 @@ install_folder(data tools/github . share/whitewater/github)
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
 install_folder(data tools/kits [[^rust/.*\.(rs|toml|lock|env|awk|md)$]] ${guests})
 install_folder(data tools/kits [[^jvm/(src/.*|pom\.xml|.*\.awk)$]] ${guests})
+install_folder(data tools/kits/python [[\.(py|toml|typed)$]] ${guests}/python-kit)
 set(executable "FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
   WORLD_READ WORLD_EXECUTE")
 install_folder(data tools/kits [[^[a-z]+/whitewater-[a-z]+$]] ${guests} "${executable}")

@@ -1,0 +1,51 @@
+"""Stands for a library: it doesn't import the kit, and binds Python's functions at its import."""
+import itertools
+import logging
+import random
+import secrets
+import time
+import uuid
+from datetime import date, datetime, timezone
+from os import urandom
+from random import randint
+from time import monotonic
+
+AT_IMPORT, counter = random.random(), itertools.count()
+print("a line during the import")
+
+
+class Deposed(Exception):
+    pass
+
+
+class Clocks:
+    clock = time.time
+
+    def read(self, default=monotonic):
+        return [self.clock(), default(), time.perf_counter_ns() / 1e9,
+                time.clock_gettime(time.CLOCK_MONOTONIC_RAW), datetime.now().timestamp(),
+                datetime.now(timezone.utc).timestamp()]
+
+
+def draws():
+    return [randint(0, 1 << 60), random.Random().random(), urandom(8).hex(), secrets.token_hex(4),
+            uuid.uuid4().hex, uuid.uuid1().hex]
+
+
+def constants():
+    return [date.today(), time.strftime("%Y"), next(counter), AT_IMPORT, "".join(set("abcdefghij"))]
+
+
+async def fail(error):
+    raise error
+
+
+def swallow(error):
+    try:
+        raise error
+    except Exception:
+        logging.getLogger("library").exception("carrying on")
+
+
+def add_to_none():
+    return None + 1

@@ -1,0 +1,163 @@
+"""The example, beside which n1 runs the function that the option `case` names.
+
+A comment with a case and "says" means that it ends as a mistake at that line. With "finds", it
+ends as a finding. The tests read what the other cases print.
+"""
+import asyncio
+import gc
+import json
+import logging
+import queue
+import socket
+import threading
+import time
+from dataclasses import replace
+
+import library
+import whitewater as ww
+from adapter import Adapter
+
+EMPTY = ww.Message(b"", ww.MessageKind.PLAIN)
+
+
+def change_status(**fields):
+    def case(server):
+        server.changes = fields
+    return case
+
+
+async def poll(server):
+    while True:
+        await asyncio.sleep(0)  # poll says: sleep for more than 0 seconds
+
+
+async def sleep_milliseconds(server):
+    server.changes = {"next_tick": None}
+    await asyncio.sleep(15000)  # sleep_milliseconds says: divide milliseconds by 1000
+
+
+async def forget_await(server):
+    asyncio.sleep(1)  # forget_await says: put `await` before the call
+
+
+async def catch_everything(server):
+    try:
+        time.sleep(1)  # catch_everything says: use `await asyncio.sleep()`
+    except BaseException:
+        pass
+
+
+async def use_executor(server):
+    await asyncio.to_thread(print)  # use_executor says: call the function directly
+
+
+async def open_stream(server):
+    await asyncio.open_unix_connection("none")  # open_stream says: give your library a transport
+
+
+async def keep_failed_task(server):  # keep_failed_task finds: KeyError
+    server.task = asyncio.create_task(library.fail(KeyError(1)))
+
+
+async def never_await(server):  # never_await finds: TimeoutError
+    server.task = asyncio.create_task(library.fail(TimeoutError()))
+
+
+async def handle_errors(server):
+    asyncio.create_task(library.fail(library.Deposed()))
+    library.swallow(ConnectionError())
+    late = asyncio.create_task(library.fail(TimeoutError()))
+    await asyncio.sleep(1)
+    print(await asyncio.gather(late, library.fail(KeyError()), return_exceptions=True))
+
+
+async def draw(server):
+    print(*library.draws())
+    print(*library.constants())
+    done, _ = await asyncio.wait([asyncio.create_task(asyncio.sleep(0, i)) for i in range(20)])
+    print([task.result() for task in done],
+          [await each for each in asyncio.as_completed([asyncio.sleep(0, i) for i in range(20)])])
+
+
+async def count(server):
+    assert next(library.counter) == 0
+
+
+async def keep_time(server):
+    before, inbox = library.Clocks().read(), asyncio.Queue()
+    asyncio.get_event_loop().call_later(2, inbox.put_nowait, "item")
+    try:
+        await asyncio.wait_for(inbox.get(), 1)
+    except TimeoutError:
+        logging.info("got %s", await inbox.get())
+    print({round(b - a, 1) for a, b in zip(before, library.Clocks().read())})
+    end = time.time() + 0.5
+    while time.time() < end:
+        pass
+    print("timeout", round(server.start.election_timeout_min, 6), end="")
+
+
+async def clean_up(server):
+    gc.collect()
+    try:
+        print("start", server.start.incarnation)
+        await asyncio.Future()
+    finally:
+        print("finally")
+
+
+async def call_others(server):
+    print([await ww.call(2, EMPTY) for _ in range(3)])
+    await asyncio.sleep(20)
+    print(await asyncio.gather(ww.call(2, EMPTY, timeout=1), return_exceptions=True))
+
+
+CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefunction(case)} | {
+    "text": lambda s: ww.send(2, ww.Message("hi")),  # text says: Message.data is 'hi'; make it by
+    "bare": lambda s: ww.send(2, b"hi"),  # bare says: make it a whitewater.Message
+    "self": lambda s: ww.send(1, EMPTY),  # self says: can't send to itself
+    "name": lambda s: ww.send("n2", EMPTY),  # name says: use a server's ID
+    "none": lambda s: ww.send(2, ww.Message(b"", index=None)),  # none says: use 0 for none
+    "zero": lambda s: s.disk.save(first_index=0),  # zero says: add 1 to each index
+    "vote": lambda s: s.disk.save(voted_for=-1),  # vote says: use None for nobody
+    "tuple": lambda s: s.disk.save(first_index=1, entries=[(1,)]),  # tuple says: whitewater.Entry
+    "field": lambda s: ww.Status(comit_index=1),  # field says: did you mean commit_index?
+    "keyword": lambda s: s.disk.save(votedFor=1),  # keyword says: did you mean voted_for?
+    "typo": lambda s: s.start.peer,  # typo says: did you mean peers?
+    "enum": lambda s: ww.Role.Leader,  # enum says: did you mean LEADER?
+    "assign": lambda s: setattr(s.disk, "term", 1),  # assign says: call its save()
+    "reply": lambda s: json.loads(ww.call(2, EMPTY)),  # reply says: put `await` before the call
+    "json": lambda s: json.dumps(b"x"),  # json says: latin-1
+    "thread": lambda s: threading.Timer(1, print).start(),  # thread says: starts a thread
+    "queue": lambda s: queue.Queue().get(),  # queue says: waits for another thread
+    "socket": lambda s: socket.socket(),  # socket says: give your library a transport
+    "nested": lambda s: asyncio.run(poll(s)),  # nested says: async def run(self)
+    "logged": lambda s: library.swallow(ValueError("odd")),  # logged finds: ValueError: odd
+    "library": lambda s: library.add_to_none(),  # library finds: TypeError
+    "fail": lambda s: ww.fail("no way on"),  # fail finds: no way on
+    "role": change_status(role="leader"),
+    "minus": change_status(commit_index=-1),
+    "duration": change_status(next_tick=0.15),
+    "far": change_status(next_tick=time.time() * 1000),
+    "no_tick": change_status(next_tick=None),
+}
+
+
+class Probe(Adapter):
+    def __init__(self, start):
+        super().__init__(start)
+        self.start, self.changes, self.responses = start, {}, 0
+
+    def run(self):
+        return CASES[self.start.options["case"]](self) if self.start.id == 1 else None
+
+    def respond(self, sender, data):
+        self.responses += 1
+        return replace(EMPTY, data=b"%d" % self.responses)
+
+    def status(self):
+        return replace(super().status(), **self.changes)
+
+
+ww.serve(Probe, ww.Raft("probe", options={"case": list(CASES)}, fixed_election_timeout=3,
+                        clock_step=0.001, expected_errors=[library.Deposed]))
