@@ -37,6 +37,9 @@ record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyD
     options.replaceAll((name, choices) -> values.next());
     boolean isRecorded = frame.number() != 0;
     frame.skipNumbers(3); // the rates of interruptions, which are for threads
+    final long applyDelay = frame.number();
+    frame.skipNumbers(4); // the fields for files, which are empty
+    long snapshotEvery = frame.number();
     var start =
         new Start(
             id,
@@ -47,6 +50,7 @@ record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyD
             timeoutMin,
             timeoutMax,
             heartbeat,
+            snapshotEvery,
             keep,
             leaseReads,
             driftBound,
@@ -55,6 +59,6 @@ record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyD
             chunk,
             Collections.unmodifiableMap(options),
             isRecorded);
-    return new Boot(start, seed, clock, disk, frame.number());
+    return new Boot(start, seed, clock, disk, applyDelay);
   }
 }

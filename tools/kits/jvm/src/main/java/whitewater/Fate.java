@@ -133,7 +133,7 @@ final class Fate {
     }
     Frame frame = new Frame('F').put(Objects.toString(cause.getMessage(), ""));
     List<String> methods = Stack.methods(cause);
-    frame.put(cause.getClass().getName()).put(methods.size());
+    frame.put(cause.getClass().getSimpleName()).put(methods.size());
     methods.forEach(frame::put);
     end(frame);
   }

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param electionTimeoutMin the shortest election timeout
  * @param electionTimeoutMax the longest one, unless the library derives that itself
  * @param heartbeatInterval the time between two heartbeats
+ * @param snapshotEvery the entries between two snapshots, if the library counts them; 0: none
  * @param keep how many entries to keep although a snapshot covers them
  * @param leaseReads whether to serve reads with a lease
  * @param driftBoundPpm how much the rates of two clocks may differ
@@ -33,6 +34,7 @@ public record Start(
     Duration electionTimeoutMin,
     Duration electionTimeoutMax,
     Duration heartbeatInterval,
+    long snapshotEvery,
     long keep,
     boolean leaseReads,
     long driftBoundPpm,

@@ -49,6 +49,7 @@ public final class Agent implements ClassFileTransformer {
     };
     everywhere("java/lang/System.currentTimeMillis()", "currentTimeMillis", clocks);
     inJdk("java/time/Clock.currentInstant()", "currentInstant", clocks);
+    inJdk("java/time/Clock$SystemClock.currentInstant()", "currentInstant", clocks);
   }
 
   private void redirectRandomness() {

@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -71,8 +73,10 @@ public final class Launcher {
 
   /** Writes a jar that names the agent, and holds what the JDK's own classes must see. */
   private static Path writeAgent() throws IOException {
-    Path jar = Files.createTempFile("whitewater-agent", ".jar");
-    try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+    // Files.createTempFile would load 200 classes for its random name.
+    String name = "whitewater-agent-".concat(Long.toHexString(new Random().nextLong()));
+    Path jar = Path.of(System.getProperty("java.io.tmpdir"), name);
+    try (var zip = new ZipOutputStream(Files.newOutputStream(jar, StandardOpenOption.CREATE_NEW))) {
       zip.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
       String manifest = "Premain-Class: whitewater.internal.Agent\nCan-Retransform-Classes: true\n";
       zip.write(manifest.getBytes(StandardCharsets.UTF_8));

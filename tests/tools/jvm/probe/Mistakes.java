@@ -1,0 +1,57 @@
+package probe;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+import whitewater.Host;
+import whitewater.Message;
+
+/** What ends a server or a run. */
+final class Mistakes {
+  private Mistakes() {}
+
+  static void failsInFuture(Host host) {
+    host.newExecutor()
+        .submit(
+            () -> {
+              throw new IllegalStateException("entry 7 is missing");
+            });
+  }
+
+  static void logsFailure(Host host) {
+    LoggerFactory.getLogger("raft").error("{} failed", "it", new IllegalStateException("no term"));
+  }
+
+  static void swallowsFault(Host host) {
+    CompletableFuture.completedFuture(new int[0]).thenApply(numbers -> numbers[3]);
+  }
+
+  static void asserts(Host host) {
+    assert host.disk().term() > 0 : "term is missing";
+  }
+
+  static void recurses(Host host) {
+    recurses(host);
+  }
+
+  static void startsThread(Host host) {
+    Executors.newSingleThreadExecutor().execute(() -> {});
+  }
+
+  static void sleeps(Host host) throws InterruptedException {
+    TimeUnit.SECONDS.sleep(1);
+  }
+
+  static void blocks(Host host) throws Exception {
+    host.newExecutor().submit(() -> {}).get();
+  }
+
+  static void votesForMinusOne(Host host) {
+    host.disk().save().vote(1, -1).sync();
+  }
+
+  static void lacksMethod(Host host) {
+    host.send(2, new Message(Message.Kind.PLAIN, 0, new byte[0]));
+  }
+}

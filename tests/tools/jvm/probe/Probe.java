@@ -1,0 +1,56 @@
+package probe;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import whitewater.Host;
+import whitewater.Message;
+import whitewater.Raft;
+import whitewater.Role;
+import whitewater.Server;
+import whitewater.Status;
+
+/** A server that is no Raft. It does what its option says, and logs what it sees. */
+public final class Probe implements Server {
+  private final Host host;
+
+  /** Has a case for each method of Habits and Mistakes. An argument scales the time. */
+  public static void main(String[] arguments) {
+    Raft raft = Raft.named("probe", "1").handles(thrown -> "intended".equals(thrown.getMessage()));
+    raft.option("case", "none", cases().map(Method::getName).sorted().toArray(String[]::new));
+    if (arguments.length > 0) {
+      raft.fixedElectionTimeout(Duration.parse(arguments[0])).readsSystemClock();
+    }
+    raft.serve(Probe::new);
+  }
+
+  private Probe(Host host) throws ReflectiveOperationException {
+    this.host = host;
+    host.after(Duration.ofMillis(1), () -> {}); // a run in which nothing happens is vacuous
+    for (Method each : cases().toList()) {
+      if (host.start().id() == 1 && each.getName().equals(host.start().option("case"))) {
+        each.invoke(null, host);
+      }
+    }
+  }
+
+  private static Stream<Method> cases() {
+    return Stream.of(Habits.class, Mistakes.class)
+        .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+        .filter(method -> !method.isSynthetic());
+  }
+
+  /** Echoes a call twice, after as many milliseconds as its byte says. */
+  @Override
+  public void receiveCall(int from, byte[] data, Consumer<Message> reply) {
+    Message echo = new Message(Message.Kind.PLAIN, 0, data);
+    host.after(Duration.ofMillis(data[0]), () -> List.of(echo, echo).forEach(reply));
+  }
+
+  @Override
+  public Status status() {
+    return new Status(Role.FOLLOWER, host.disk().term());
+  }
+}
