@@ -88,7 +88,7 @@ bool is_catalog_number(std::string_view name) {
 
 Findings outdated_english(const SourceFile& file) {
     Findings findings;
-    if (!is_cpp(file.path)) return findings;
+    if (!is_cpp_or_java(file.path)) return findings;
     const Prose prose(file.text);
     const auto add = [&](const Word& word, std::string_view found, std::string_view advice) {
         findings.push_back({file.path, word.line, fmt::format("'{}': {}", found, advice)});
@@ -107,7 +107,7 @@ Findings outdated_english(const SourceFile& file) {
 
 Findings bug_numbers(const SourceFile& file) {
     Findings findings;
-    if (!is_cpp(file.path)) return findings;
+    if (!is_cpp_or_java(file.path)) return findings;
     const Prose prose(file.text);
     for (std::size_t i = 0; i + 1 < prose.words().size(); ++i) {
         const std::string& number = prose.words()[i + 1].name;

@@ -14,12 +14,12 @@ namespace fs = std::filesystem;
 // Skips test data, stored samples, installed npm packages, and build results.
 bool is_left_out(const fs::path& folder) {
     const std::string name = folder.filename().string();
-    return name == "testdata" || name == "stored" || name == "node_modules" || name == "build";
+    return name == "testdata" || name == "stored" || name == "node_modules" || name == "build" ||
+           name == "target";
 }
 
 bool is_source(const fs::path& path) {
-    const std::string extension = path.extension().string();
-    return extension == ".cpp" || extension == ".hpp" || extension == ".scenario" ||
+    return is_cpp_or_java(path.string()) || path.extension() == ".scenario" ||
            path.filename() == "CMakeLists.txt";
 }
 

@@ -268,6 +268,17 @@ TEST(OpeningSentence, IsRequired) {
         EXPECT_NE(found(missing_opening_sentence, "raft/log.hpp", text), "") << text;
 }
 
+TEST(Java, FollowsTheRulesOfSizeAndEnglish) {
+    EXPECT_EQ(found(long_files, "A.java", repeated(400, "/**\n * Why.\n */\nint x;\n")), "");
+    EXPECT_NE(found(long_files, "A.java", repeated(401, "int x;\n")), "");
+    EXPECT_NE(found(outdated_english, "A.java", planted("/** Waits for ~ever. */")), "");
+}
+
+TEST(Java, OpensWithTheJavadocOfItsClass) {
+    EXPECT_EQ(found(missing_opening_sentence, "A.java", "package a;\n/**\n * A log.\n */\n"), "");
+    EXPECT_NE(found(missing_opening_sentence, "A.java", "class A {\n  /** A field. */\n"), "");
+}
+
 TEST(OpeningSentence, MayBeLongOrAQuestion) {
     for (const char* text : {"// The log.\n#pragma once\n", "// The log\n// of entries.\n",
                              "// Is it a leader?\n", "// Version 1.5 of the log. And more\n"})

@@ -18,13 +18,20 @@ constexpr int max_function_lines = 70;
 constexpr int max_file_lines = 400;
 constexpr int max_sources = 30;
 
-// Returns the comment that starts on the first line, without its marks.
+// Returns the comment that starts on the first line, without its marks. In Java, the first
+// Javadoc that isn't indented counts, too.
 std::string opening_comment(const SourceFile& file) {
-    const std::string_view mark = is_cpp(file.path) ? "// " : "# ";
+    const std::string_view mark = is_cpp_or_java(file.path) ? "// " : "# ";
     std::string comment;
     for (const std::string_view line : lines_of(file.text)) {
         if (!line.starts_with(mark)) break;
         comment += std::string(line.substr(mark.size())) + ' ';
+    }
+    if (!comment.empty() || !file.path.ends_with(".java")) return comment;
+    for (const std::string_view line : lines_of(file.text)) {
+        if (comment.empty() && !line.starts_with("/**")) continue;
+        comment += std::string(line) + ' ';
+        if (line.ends_with("*/")) break;
     }
     return comment;
 }
@@ -33,7 +40,11 @@ std::string opening_comment(const SourceFile& file) {
 int lines_of_code(const std::vector<std::string_view>& lines, int first, int last) {
     const auto is_code = [](std::string_view line) {
         const std::size_t start = line.find_first_not_of(' ');
-        return start != std::string_view::npos && !line.substr(start).starts_with("//");
+        if (start == std::string_view::npos) return false;
+        line.remove_prefix(start);
+        // In Javadoc, the stars are indented by an odd number, unlike the one of `*pointer = 1`.
+        return !line.starts_with("//") && !line.starts_with("/**") &&
+               !(line.starts_with('*') && start % 2 == 1);
     };
     return static_cast<int>(
         std::count_if(lines.begin() + first - 1, lines.begin() + last, is_code));
@@ -79,7 +90,7 @@ Findings long_files(const SourceFile& file) {
     const std::vector<std::string_view> all = lines_of(file.text);
     const auto last = static_cast<int>(all.size());
     const int lines = lines_of_code(all, 1, last);
-    if (!is_cpp(file.path) || lines <= max_file_lines) return {};
+    if (!is_cpp_or_java(file.path) || lines <= max_file_lines) return {};
     return {{file.path, last,
              fmt::format("a file has {} lines of code; at most {}", lines, max_file_lines)}};
 }
@@ -87,7 +98,7 @@ Findings long_files(const SourceFile& file) {
 Findings full_folders(const std::vector<SourceFile>& files) {
     std::map<std::string, int> sources;  // by folder
     for (const SourceFile& file : files)
-        if (is_cpp(file.path)) ++sources[file.path.substr(0, file.path.rfind('/') + 1)];
+        if (is_cpp_or_java(file.path)) ++sources[file.path.substr(0, file.path.rfind('/') + 1)];
     Findings findings;
     for (const auto& [folder, count] : sources)
         if (count > max_sources && is_limited(folder))

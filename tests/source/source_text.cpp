@@ -60,4 +60,8 @@ bool is_cpp(std::string_view path) {
     return path.ends_with(".cpp") || path.ends_with(".hpp");
 }
 
+bool is_cpp_or_java(std::string_view path) {
+    return is_cpp(path) || path.ends_with(".java");
+}
+
 }  // namespace whitewater::source

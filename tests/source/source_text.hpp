@@ -45,6 +45,7 @@ struct Word {
 std::vector<Word> words_of(std::string_view code);
 
 bool is_cpp(std::string_view path);
+bool is_cpp_or_java(std::string_view path);
 
 // Returns all files that the rules check, sorted by path.
 std::vector<SourceFile> project_files();

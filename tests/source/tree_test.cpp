@@ -27,6 +27,7 @@ TEST(Tree, IsReadCompletely) {
     };
     EXPECT_TRUE(holds("CMakeLists.txt"));
     EXPECT_TRUE(holds("sim/base/prng.cpp"));
+    EXPECT_TRUE(holds("tools/kits/jvm/src/main/java/whitewater/Search.java"));
     EXPECT_TRUE(holds("tests/source/rules.hpp"));
     EXPECT_TRUE(holds("tests/source/tree_test.cpp"));
 }
