@@ -57,6 +57,15 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
     return errors;
 }
 
+// Returns the class that a command for Java starts, or else the whole command. `mvn test` starts
+// the project's adapter with another class path.
+std::string started_by(const std::string& command) {
+    const std::string last = command.substr(command.rfind(' ') + 1);
+    const bool is_class = command.find("java") != std::string::npos &&
+                          last.find('.') != std::string::npos && !last.starts_with('-');
+    return is_class ? last : command;
+}
+
 // A user who forgets --raft tests Whitewater's own Raft, and sees it pass.
 void mention_other_raft_of_project(const Guest* guest) {
     const std::optional<std::string> file = scenarios::find_project();
@@ -77,9 +86,9 @@ void mention_other_raft_of_project(const Guest* guest) {
     };
     const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
                              used.version.ends_with(named.version);
-    if (named.is_empty() ||
-        ((is_same(named.file, used.file) || is_copy()) && is_same(named.command, used.command) &&
-         is_same(named.checkout, used.checkout) && has_version))
+    if (named.is_empty() || ((is_same(named.file, used.file) || is_copy()) &&
+                             is_same(started_by(named.command), started_by(used.command)) &&
+                             is_same(named.checkout, used.checkout) && has_version))
         return;
     print_err(
         "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",

@@ -59,7 +59,7 @@ int init_command(const Words& words) {
     po::options_description options("options");
     options.add_options()(
         "language", po::value<std::string>()->value_name("NAME"),
-        "write the skeleton in this language, such as go, rust, c, c++, or python");
+        "write the skeleton in this language, such as go, rust, jvm, c, c++, or python");
     Parsed parsed;
     const Help help{.usage = "usage: whitewater init [OPTION]...",
                     .about =

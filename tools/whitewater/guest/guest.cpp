@@ -78,7 +78,9 @@ std::string version_to_save(const Manifest& manifest, const BuildRequest& reques
                             const ww_raft& raft) {
     const bool is_by_version =
         request.checkout.empty() && (manifest.is_shipped() || !request.version.empty());
-    const bool is_told = raft.version != nullptr && is_exact_version(raft.version);
+    // The pinned version is exact even with two numbers, as MicroRaft's releases have.
+    const bool is_told = raft.version != nullptr &&
+                         (is_exact_version(raft.version) || raft.version == manifest.version);
     return is_by_version && is_told ? raft.version : request.version;
 }
 

@@ -63,6 +63,7 @@ std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
                                              const BuildRequest& request) {
     if (!manifest.is_shipped() || !request.checkout.empty()) return std::nullopt;
     if (!request.version.empty() && !is_exact_version(request.version)) return std::nullopt;
+    if (request.version.ends_with("-SNAPSHOT")) return std::nullopt;  // `mvn install` replaces it
     const std::uint64_t files =
         combine(hash_of_tree(manifest.folder), hash_of_tree(manifest.builder.parent_path()));
     return hash_text(without_v(request.version), files);

@@ -101,7 +101,7 @@ Result<Language> choose_language(const std::string& name) {
     Words choices;
     for (const Language& language : languages.value()) {
         if (language.name == name) return language;
-        if (!language.files.empty()) choices.push_back(language.name);
+        choices.push_back(language.name);
     }
     if (!name.empty())
         return about("--language", fmt::format("{} is none of {}", name, fmt::join(choices, ", ")));

@@ -18,7 +18,7 @@ struct Language {
     Words markers;        // files at the top of a project that decide for this language
     Words endings;        // of the names of its sources
     std::string folder;   // in the project, for the skeleton
-    TextPairs files;      // each file there, and its source in guests/; empty without a skeleton
+    TextPairs files;      // each file there, and its source in guests/
     TextPairs links;      // each link there, which git must ignore, and its folder in guests/
     std::string opening;  // goes before each file
     TextPairs changes;    // old and new text, in which {module} is the project's Go module

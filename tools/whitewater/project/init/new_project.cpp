@@ -127,10 +127,6 @@ Result<NewProject> project_for_checkout(const Manifest& library) {
 }
 
 Result<NewProject> project_with_skeleton(const Language& language) {
-    if (language.files.empty())
-        return about("whitewater init",
-                     fmt::format("there is no skeleton for {} yet, so nothing was written. {}",
-                                 language.name, language.advice));
     NewProject project{
         .files = {},
         .about = "Your Raft is NOT tested yet: the adapter runs a small example in its place.",
