@@ -1,0 +1,97 @@
+package kraft;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.LeaderState;
+import org.apache.kafka.raft.LogOffsetMetadata;
+import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.ReplicaKey;
+import org.apache.kafka.raft.VoterSet;
+import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
+import whitewater.Host;
+import whitewater.Member;
+import whitewater.Role;
+import whitewater.Status;
+
+/** Reads the status from two private fields of the client, and changes nothing. */
+final class Inspector {
+  private final Host host;
+  private final Controller controller;
+  private final QuorumState quorum;
+  private final KRaftControlRecordStateMachine partition;
+  private News reported;
+
+  /** The parts of a status that the checks must see before the client's next step. */
+  private record News(Role role, int epoch, long highWatermark, VoterSet voters) {}
+
+  Inspector(Host host, KafkaRaftClient<?> client, Controller controller)
+      throws ReflectiveOperationException {
+    this.host = host;
+    this.controller = controller;
+    quorum = (QuorumState) field(client, "quorum");
+    partition = (KRaftControlRecordStateMachine) field(client, "partitionState");
+  }
+
+  void reportNews() {
+    var news =
+        new News(role(), quorum.epoch(), offset(quorum.highWatermark()), partition.lastVoterSet());
+    if (!news.equals(reported)) {
+      reported = news;
+      host.report(status());
+    }
+  }
+
+  Status status() {
+    VoterSet voters = partition.lastVoterSet();
+    List<Member> members = new ArrayList<>();
+    voters.voterIds().forEach(id -> members.add(new Member(id, true)));
+    Status status =
+        new Status(role(), quorum.epoch())
+            .leader(quorum.isFollower() || quorum.isLeader() ? quorum.leaderIdOrSentinel() : 0)
+            .commitIndex(offset(quorum.highWatermark()))
+            .appliedIndex(controller.appliedIndex())
+            .members(members, partition.lastVoterSetOffset().orElse(-1) + 1);
+    if (quorum.isCandidate()) {
+      status.votesReceived(quorum.candidateStateOrThrow().epochElection().grantingVoters());
+    }
+    quorum.maybeLeaderState().ifPresent(leader -> status.matchIndex(matches(leader, voters)));
+    return status;
+  }
+
+  /** A server without a leader counts as a follower, and so does a leader that has resigned. */
+  private Role role() {
+    if (quorum.isLeader()) {
+      return Role.LEADER;
+    }
+    if (quorum.isNomineeState()) {
+      return quorum.isCandidate() ? Role.CANDIDATE : Role.PRE_CANDIDATE;
+    }
+    return quorum.isVoter() ? Role.FOLLOWER : Role.LEARNER;
+  }
+
+  private static Map<Integer, Long> matches(LeaderState<?> leader, VoterSet voters) {
+    Map<Integer, Long> matches = new HashMap<>();
+    for (ReplicaKey key : voters.voterKeys()) {
+      leader
+          .getReplicaState(key)
+          .ifPresent(state -> matches.put(key.id(), offset(state.endOffset())));
+    }
+    return matches;
+  }
+
+  private static long offset(Optional<LogOffsetMetadata> position) {
+    return position.isPresent() ? position.get().offset() : 0;
+  }
+
+  private static Object field(KafkaRaftClient<?> client, String name)
+      throws ReflectiveOperationException {
+    Field field = KafkaRaftClient.class.getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(client);
+  }
+}

@@ -1,0 +1,128 @@
+package kraft;
+
+import java.lang.reflect.Constructor;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.utils.LogContext;
+import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.QuorumConfig;
+import whitewater.Host;
+import whitewater.Raft;
+import whitewater.Start;
+
+/** Configures a client. Time is scaled, so its timeouts keep the defaults of production. */
+final class Setup {
+  /** The client asks for 8 MiB for each batch, but it enlarges a buffer that is too small. */
+  private static final class SmallBuffers implements MemoryPool {
+    @Override
+    public ByteBuffer tryAllocate(int size) {
+      return ByteBuffer.allocate(Math.min(size, 512));
+    }
+
+    @Override
+    public void release(ByteBuffer buffer) {}
+
+    @Override
+    public long size() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public long availableMemory() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean isOutOfMemory() {
+      return false;
+    }
+  }
+
+  private Setup() {}
+
+  static Raft withOptions(Raft raft) {
+    return raft
+        // Whether the cluster begins with kraft.version 1, or with controller.quorum.voters. A
+        // static one is upgraded before its first change of voters.
+        .option("voters", "dynamic", "static")
+        // With "moving", a second listener gets another port at each start, so voters are updated.
+        .option("listeners", "fixed", "moving")
+        // Whether the application's thread takes a commit at once, or only when the client sleeps.
+        .option("applying", "at-once", "after-poll")
+        // Whether a response that can't be encoded becomes an error, as in Kafka, or a finding.
+        .option("encoding-errors", "answered", "reported")
+        // These are controller.quorum.append.linger.ms and controller.quorum.fetch.max.bytes.
+        .option("linger-ms", "25", "0")
+        .option("fetch-bytes", "1048576", "1", "400");
+  }
+
+  static boolean hasStaticVoters(Start start) {
+    return start.option("voters").equals("static");
+  }
+
+  /** Returns a client that has loaded the disk. */
+  @SuppressWarnings("unchecked")
+  static KafkaRaftClient<byte[]> newClient(Host host, Channel channel, Driver driver, RecordLog log)
+      throws ReflectiveOperationException {
+    Start start = host.start();
+    var time = new HostTime(host);
+    int fetchMaxWaitMs = (int) start.heartbeatInterval().toMillis();
+    boolean canBecomeVoter = true;
+    var client =
+        (KafkaRaftClient<byte[]>)
+            fullConstructor()
+                .newInstance(
+                    OptionalInt.of(start.id()),
+                    Addresses.directory(start.id()),
+                    new Commands(),
+                    channel,
+                    driver,
+                    log,
+                    new SmallBuffers(),
+                    time,
+                    time,
+                    fetchMaxWaitMs,
+                    canBecomeVoter,
+                    Addresses.CLUSTER_ID,
+                    Addresses.bootstrapServers(start),
+                    Addresses.listeners(start),
+                    Addresses.VERSIONS,
+                    new LogContext(),
+                    host.random(),
+                    config(start));
+    Map<Integer, InetSocketAddress> staticVoters = new TreeMap<>();
+    if (hasStaticVoters(start)) {
+      start.voters().forEach(id -> staticVoters.put(id, Addresses.address(id)));
+    }
+    client.initialize(staticVoters, new ElectionStore(host), new Metrics(time), ignored -> {});
+    return client;
+  }
+
+  /** The public constructor would bring a queue that blocks. */
+  private static Constructor<?> fullConstructor() {
+    Constructor<?> full =
+        Stream.of(KafkaRaftClient.class.getDeclaredConstructors())
+            .max(Comparator.comparingInt(Constructor::getParameterCount))
+            .orElseThrow();
+    full.setAccessible(true);
+    return full;
+  }
+
+  private static QuorumConfig config(Start start) {
+    int chunk = (int) Math.min(start.chunk(), Integer.MAX_VALUE);
+    Map<String, Object> values =
+        Map.of(
+            QuorumConfig.QUORUM_LINGER_MS_CONFIG, start.option("linger-ms"),
+            QuorumConfig.QUORUM_FETCH_MAX_BYTES_CONFIG, start.option("fetch-bytes"),
+            QuorumConfig.QUORUM_FETCH_SNAPSHOT_MAX_BYTES_CONFIG, chunk);
+    return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
+  }
+}
