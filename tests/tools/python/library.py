@@ -1,4 +1,5 @@
 """Stands for a library: it doesn't import the kit, and binds Python's functions at its import."""
+import asyncio
 import itertools
 import logging
 import random
@@ -10,7 +11,7 @@ from os import urandom
 from random import randint
 from time import monotonic
 
-AT_IMPORT, counter = random.random(), itertools.count()
+LOOP, AT_IMPORT, counter = asyncio.get_event_loop(), random.random(), itertools.count()
 print("a line during the import")
 
 

@@ -19,6 +19,6 @@ class Operated(Adapter):
         print("ended", peer, incarnation)
 
 
-FLAGS = ["MEMBERSHIP", "LEARNERS", "TRANSFER", "STREAMS", *sys.argv[1:]]
+FLAGS = ["MEMBERSHIP", "LEARNERS", "JOINT_CONSENSUS", "TRANSFER", "STREAMS", *sys.argv[1:]]
 ww.serve(Operated, ww.Raft("operated", supports=ww.Supports(
     sum(ww.Supports[name].value for name in FLAGS))))

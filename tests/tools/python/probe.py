@@ -65,6 +65,7 @@ async def never_await(server):  # never_await finds: TimeoutError
 
 async def handle_errors(server):
     asyncio.create_task(library.fail(library.Deposed()))
+    asyncio.create_task(asyncio.wait_for(library.fail(KeyError()), 1)).cancel()
     library.swallow(ConnectionError())
     late = asyncio.create_task(library.fail(TimeoutError()))
     await asyncio.sleep(1)
@@ -85,7 +86,7 @@ async def count(server):
 
 async def keep_time(server):
     before, inbox = library.Clocks().read(), asyncio.Queue()
-    asyncio.get_event_loop().call_later(2, inbox.put_nowait, "item")
+    library.LOOP.call_later(2, inbox.put_nowait, "item")
     try:
         await asyncio.wait_for(inbox.get(), 1)
     except TimeoutError:

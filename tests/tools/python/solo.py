@@ -14,6 +14,7 @@ class Solo(ww.Server):
     """Saves in the background, serves reads, and takes snapshots in three ways."""
 
     supports = Supports.READS | Supports.SNAPSHOTS | Supports.SHUTDOWN | Supports.LATE_APPLYING
+    requests = RequestKind(0)
 
     def __init__(self, start):
         self.start, self.disk = start, start.disk
@@ -84,6 +85,7 @@ class Service(Solo):
     """Has its own state."""
 
     supports = Solo.supports | Supports.OWN_STATE
+    requests = RequestKind.GET | RequestKind.PUT | RequestKind.CAS
 
     def __init__(self, start):
         super().__init__(start)
@@ -115,5 +117,5 @@ class Service(Solo):
 server = globals()[sys.argv[1]]
 ww.serve(server, ww.Raft(
     "solo", supports=server.supports, options={"snapshots": ["plain", "apart", "asked"]},
-    requests=RequestKind.GET | RequestKind.PUT | RequestKind.CAS, operations=["sweep"],
+    requests=server.requests, operations=["sweep"],
     bootstrap_entry=lambda members: ww.Entry(1, bytes(members), ww.EntryKind.CONFIGURATION)))

@@ -4,7 +4,7 @@ import os
 import re
 import sys
 import traceback
-from types import FrameType, ModuleType
+from types import FrameType
 from typing import NoReturn
 
 from ._mistakes import closest, is_users, mistake, place
@@ -18,9 +18,9 @@ def users_frames(error: BaseException) -> list[tuple[FrameType, int]]:
 
 def is_adapters(frame: FrameType) -> bool:
     """Returns True if the frame's module has imported the kit, which a library doesn't do."""
-    homes = (value.__name__ if isinstance(value, ModuleType) else getattr(value, "__module__", "")
-             for value in frame.f_globals.values())
-    return any(str(home).partition(".")[0] == __package__ for home in homes)
+    kit = sys.modules[__package__]
+    ours = {id(kit), *(id(getattr(kit, name)) for name in kit.__all__)}
+    return any(id(value) in ours for value in frame.f_globals.values())
 
 
 def remedy_for(error: BaseException) -> str:
@@ -33,11 +33,14 @@ def remedy_for(error: BaseException) -> str:
         return "remove this `await`"
     if isinstance(error, UnicodeDecodeError) or "bytes is not JSON" in str(error):
         return 'commands are binary, so use .decode("latin-1") and .encode("latin-1"), or pickle'
+    if re.search("non-integer|'float' object cannot be interpreted", str(error)):
+        return "times are seconds and floats, so convert them if your library counts milliseconds"
     if "of 'Disk' object has no setter" in str(error):
         return "to change the disk, call its save()"
     if isinstance(error, AttributeError) and (name := re.search(r"(\w+)'?$", str(error))):
-        owner = getattr(kit, str(error).partition(" ")[0].strip("'"), error.obj)
-        meant = closest(name[1], dir(owner))
+        # After an assignment, only the message names the object: "'Status' object has no ...".
+        owner = getattr(kit, str(error).partition(" ")[0].strip("'"), None)
+        meant = closest(name[1], dir(error.obj) + dir(owner))
     if found := re.match(r"(\w+)\.?(\w*)\(\) got an unexpected keyword \w+ '(\w+)'", str(error)):
         if owner := getattr(kit, found[1], None):
             names = inspect.signature(getattr(owner, found[2], owner)).parameters.keys() - {"self"}

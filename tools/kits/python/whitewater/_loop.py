@@ -1,11 +1,13 @@
 """An event loop for asyncio in simulated time. Each start of a server has its own."""
 import asyncio
 import heapq
+import inspect
 import itertools
 import math
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Iterator
 from contextvars import Context
+from types import FrameType
 from typing import Any
 
 from ._description import Raft
@@ -15,6 +17,7 @@ from ._start import Start
 
 PATIENCE = 10  # election timeouts, for which a failed task may wait to be awaited
 numbers = itertools.count()
+spared: list[object] = []  # coroutines that stay alive, so that Python never warns about them
 
 
 class Numbered:
@@ -33,13 +36,23 @@ class Future(Numbered, asyncio.Future[Any]):
 
 
 class Task(Numbered, asyncio.Task[Any]):
-    def places(self) -> Iterator[str]:
-        """Yields the user's lines at which the task waits, the outermost first."""
+    def frames(self) -> Iterator[FrameType]:
         coroutine: Any = self.get_coro()
         while frame := getattr(coroutine, "cr_frame", None):
-            if is_users(frame):
-                yield place(frame.f_code.co_filename, frame.f_lineno)
+            yield frame
             coroutine = coroutine.cr_await
+
+    def places(self) -> list[str]:
+        """Returns the user's lines at which the task waits, the innermost first."""
+        return [place(frame.f_code.co_filename, frame.f_lineno)
+                for frame in self.frames() if is_users(frame)][::-1]
+
+    def cancel(self, msg: Any = None) -> bool:
+        # A leader starts a task for wait_for(heartbeat()), steps down, and cancels it before it has
+        # begun. Then heartbeat() never runs, but nobody has forgotten an `await`.
+        spared.extend(value for frame in self.frames() for value in frame.f_locals.values()
+                      if inspect.iscoroutine(value) and not value.cr_suspended)
+        return super().cancel(msg)
 
 
 class Loop(asyncio.BaseEventLoop):
@@ -124,5 +137,6 @@ class Loop(asyncio.BaseEventLoop):
         return None if isinstance(error, self.expected_errors) else error
 
     def stacks(self) -> str:
-        return "\n".join(f"a task waits at {', called from '.join(reversed(places))}"
-                         for task in self.tasks if (places := list(task.places())))
+        stacks = Counter(", called from ".join(task.places()) for task in self.tasks)
+        return "\n".join(f"{count} tasks wait at {stack}" if count > 1 else
+                         f"a task waits at {stack}" for stack, count in stacks.items() if stack)

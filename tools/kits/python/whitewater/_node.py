@@ -21,6 +21,7 @@ from ._status import Role, Status, checked_time, encode_status
 
 MOST_CALLBACKS = 50_000  # in one event
 MOST_FUTILE_TICKS = 1000  # in a row
+MOST_EARLY_ELECTIONS = 9
 LONGEST_WAIT = 100  # election timeouts
 UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
          "fixed_election_timeout to whitewater.Raft")
@@ -38,6 +39,8 @@ class Node:
         self.stall_chance = self.start._stall_chance if Supports.THREADS in raft.supports else 0
         self.stalled_until = 0.0
         self.next_tick, self.tick_lag, self.futile_ticks = math.inf, 0.0, 0
+        self.first_timeout = self.clock.now + self.start.election_timeout_min
+        self.early_terms: set[int] = set()
         self.method: object = adapter.__init__  # the place for a mistake in a result
         self.server: Server | None = None
         self.reported, self.unfinished_line, self.has_ended = b"", "", False
@@ -48,7 +51,12 @@ class Node:
             self.check_first_timeout()
 
     def create_server(self) -> None:
-        self.server = self.adapter(self.start)
+        try:
+            self.server = self.adapter(self.start)
+        except Exception as error:
+            if self.start.incarnation == 1:  # nothing has happened yet, so the setup is wrong
+                blame_adapter(error)
+            raise
         self.invoke("run")
         if self.network.has_connections:
             for peer in self.start.peers:
@@ -140,6 +148,7 @@ class Node:
         if not (self.has_ended and self.reported):  # a closed library may have no status
             status = self.status()
             self.plan_tick(status.next_tick)
+            self.check_pace(status)
             wake = min(self.next_tick, self.loop.next_timer())
             if self.loop.ready:
                 wake = self.stalled_until
@@ -162,6 +171,15 @@ class Node:
     def is_too_far(self, time: float) -> bool:
         return LONGEST_WAIT * self.start.election_timeout_max < time - self.clock.now < math.inf
 
+    def check_pace(self, status: Status) -> None:
+        """Notices a library that has taken 0.15 seconds for 0.15 milliseconds."""
+        if status.role is Role.CANDIDATE and self.clock.now < self.first_timeout:
+            self.early_terms.add(status.term)
+            if len(self.early_terms) > MOST_EARLY_ELECTIONS:
+                mistake(f"this server has started {len(self.early_terms)} elections within its "
+                        "first timeout; if your library counts milliseconds, multiply the seconds "
+                        "of Start by 1000", place_of(self.adapter.__init__))
+
     def check_first_timeout(self) -> None:
         """Explains why a new voter would never start an election."""
         if self.next_tick < math.inf or self.has_ended or self.status().role is not Role.FOLLOWER:
@@ -176,5 +194,5 @@ class Node:
     def place_of_task(self) -> str:
         """Returns the line of a task that is about to run, or else that of the first task."""
         tasks = sorted(self.loop.tasks, key=lambda task: getattr(task, "_fut_waiter") is not None)
-        return next((places[-1] for task in tasks if (places := list(task.places()))),
+        return next((place for task in tasks for place in task.places()),
                     place_of(self.adapter.__init__))
