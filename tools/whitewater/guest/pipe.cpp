@@ -63,14 +63,9 @@ void write_version_3(FrameWriter& out, const ww_start& start) {
     out.number(start.longest_stall_us);
 }
 
-// Only the programs that ask for these fields get them, so the others pay nothing.
+// An event has its last fields only for programs that ask, so the others pay nothing.
 bool asks_for(std::uint64_t features) {
     return (running->described().raft().supports & features) != 0;
-}
-
-void write_apply_delay(FrameWriter& out, std::uint64_t delay_us) {
-    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
-        out.number(delay_us);
 }
 
 void write_version_6(FrameWriter& out, const ww_start& start) {
@@ -141,9 +136,9 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(from->drift_bound_ppm);
     write_version_2(out, *from);
     write_version_3(out, *from);
-    write_apply_delay(out, from->apply_delay_us);
-    if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) write_version_6(out, *from);
-    if (asks_for(WW_OWN_STATE)) out.number(from->snapshot_every);
+    out.number(from->apply_delay_us);
+    write_version_6(out, *from);
+    out.number(from->snapshot_every);
     out.end();
     execute_answer(*server->program, *server);
     return server.release();
@@ -168,7 +163,8 @@ void step(void* to, const ww_event* event) {
     } else {
         out.bytes(event->data);
     }
-    write_apply_delay(out, event->apply_delay_us);
+    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
+        out.number(event->apply_delay_us);
     if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) out.number(event->disk_faults);
     out.end();
     execute_answer(*server.program, server);

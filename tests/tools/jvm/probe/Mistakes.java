@@ -27,7 +27,7 @@ final class Mistakes {
     CompletableFuture.completedFuture(new int[0]).thenApply(numbers -> numbers[3]);
   }
 
-  static void asserts(Host host) {
+  static void needsTerm(Host host) {
     assert host.disk().term() > 0 : "term is missing";
   }
 
