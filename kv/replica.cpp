@@ -204,7 +204,8 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     label.kind = static_cast<std::uint8_t>(message.kind);
     label.term = message.term.value;
     label.index = message.index.value;
-    if (message.content)
+    // n2 fetches after its entry 7. That accepts or rejects, depending on the leader's log.
+    if (message.content && !message.promise.is_fetch)
         label.answer = message.content->refusal == raft::Refusal::none ? ReplyAnswer::accepted
                                                                        : ReplyAnswer::rejected;
     if (message.promise.kind != Promise::Kind::none) {

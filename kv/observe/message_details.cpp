@@ -32,6 +32,10 @@ void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
     details.clear();
     if (!message.content) return;
     const raft::MessageContent& content = *message.content;
+    if (message.promise.is_fetch) {
+        details.add(last_term, content.last_term.value);
+        return;
+    }
     switch (message.kind) {
         case MessageKind::request_vote:
         case MessageKind::pre_vote:

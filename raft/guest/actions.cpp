@@ -35,8 +35,10 @@ bool is_reply(MessageKind kind) {
 
 // Returns what traces show of the message; nullopt if the adapter tells nothing.
 std::optional<MessageContent> content_of(const ww_message& message) {
-    // n2 fetches after its entry 7. That accepts or rejects, depending on the leader's log.
-    if (message.kind == WW_FETCH) return std::nullopt;
+    if (message.kind == WW_FETCH) {
+        if (message.last_term == 0 && message.index != 0) return std::nullopt;
+        return MessageContent{Refusal::none, {message.last_term}, {}, {}};
+    }
     const MessageContent content{message.accepted == WW_ACCEPTED ? Refusal::none : Refusal::untold,
                                  {message.last_term},
                                  {{message.prev_term}, {message.prev_index}},
@@ -56,7 +58,8 @@ std::optional<MessageContent> content_of(const ww_message& message) {
 
 // A granted vote and an acknowledgement are promises.
 Promise promise_of(const ww_message& message) {
-    if (message.accepted != WW_ACCEPTED || message.term == 0) return {};
+    if (message.accepted != WW_ACCEPTED || message.term == 0)
+        return {Promise::Kind::none, {}, {}, message.kind == WW_FETCH};
     if (message.kind == WW_FETCH)
         return {Promise::Kind::ack, {message.term}, {message.index}, true};
     if (message.kind == WW_REQUEST_VOTE_REPLY) return {Promise::Kind::vote, {message.term}, {}};

@@ -56,7 +56,7 @@ constexpr JudgeRow all[] = {
     {"quorum_recount", unheard, advice, "as long as no other server hears from it",
      "ElectionHabits.ACandidateMayLeadInMemoryIfItsMessagesWaitForItsVote"},
 
-    // n4 votes for n2 in term 1, but n1 wins. openraft and KRaft then save n1 as the vote. That
+    // n4 votes for n2 in term 1, but n1 wins. openraft then saves n1 as the vote. That
     // elects nobody. If the vote for n2 leaves only now, n2 still can't win.
     {"vote_once_per_term", vote_is_for_winner, advice, "because that candidate had already won",
      "VoteHabits.AVoterMaySaveTheWinnerAsItsVote"},

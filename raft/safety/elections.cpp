@@ -41,6 +41,11 @@ void Checkers::elected(ObservedServer& s) {
     } else {
         s.followers = {};
         s.sent_up_to = {};
+        // n2 votes for n1, and looks for a leader with a fetch, which arrives after n1 has won.
+        for (const NodeId id : NodeSet::first(max_nodes))
+            if (const auto& [term, entry] = server(id).early_fetch;
+                term == s.term && s.log.holds(entry))
+                s.followers[id].sent = entry.index;
     }
     durability_at_election(s);
     leader_completeness_at_election(s);

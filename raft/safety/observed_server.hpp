@@ -102,6 +102,8 @@ struct ObservedServer {
     bool has_started = false;
     // Its last durable term, while it has a later one from a write that it never saw end.
     std::optional<Term> certain_term{};
+    // Its latest fetch in a term that had no leader yet, and the durable entry that this named.
+    std::pair<Term, EntryId> early_fetch{};
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

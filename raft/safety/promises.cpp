@@ -43,6 +43,8 @@ void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
     // nothing, even if n2 has the leader's entry in memory by the time that the fetch leaves. If
     // the leader counts it, match_is_acknowledged objects.
     if (const bool is_fetch = (o.detail & 2) != 0; is_fetch) {
+        if (election_in(o.term) == nullptr && o.entry.index <= s.disk.last())
+            s.early_fetch = {o.term, entry_at(s.disk.log(), o.entry.index)};
         const EntryId leaders = leaders_entry(o.term, o.entry.index);
         // If its log is shorter, the same batch has removed that entry, or a save is about to bring
         // it.

@@ -8,6 +8,7 @@
 
 #include "kv/explanation/files/file_words.hpp"
 #include "kv/explanation/own_state_story.hpp"
+#include "kv/observe/fetch.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
@@ -169,6 +170,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     if (placeholder == "label") {
         Value label = number(names.label.words, record.label);
         if (traits_.hides_log && record.msg != 0 && label.text == "other") label.text = "a message";
+        if (record.msg != 0 && kv::last_term_of_fetch(record, trace_.details_of(record.msg)))
+            label.text = "fetch";
         // A guest's own state machine may say so long before the client's timeout.
         if (traits_.has_own_state && has_kind(record, kv::TraceKind::result) &&
             label.text == "timeout")

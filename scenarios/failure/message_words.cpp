@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/observe/fetch.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
 
@@ -18,7 +19,7 @@ std::string entry_words(const sim::Record& sent, sim::Details details) {
     const std::string last = entry_text(sent.a, *last_term);
     const auto previous = details.find(TraceDetail::prev_index);
     if (!previous && sent.a == 0) return ", empty log";
-    if (!previous) return " up to " + last;
+    if (!previous) return (kv::last_term_of_fetch(sent, details) ? " after " : " up to ") + last;
     const std::uint64_t previous_term = details.find(TraceDetail::prev_term).value_or(0);
     return fmt::format(
         "{} {}, commit {}", *previous >= sent.a ? "" : " up to " + last,

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "kv/explanation/builder/parts.hpp"
+#include "kv/observe/fetch.hpp"
 
 namespace whitewater::kv {
 
@@ -164,8 +165,11 @@ std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim:
             made.read_age = event.time - each.time;
         if (!is_arrival(each, MessageKind::append_entries_reply)) continue;
         const auto outcome = trace.details(each.msg).find(TraceDetail::outcome);
-        if (!outcome) return std::nullopt;
-        const bool is_accepted = *outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
+        const auto fetched = last_term_of_fetch(each, trace.details(each.msg));
+        if (!outcome && !fetched) return std::nullopt;
+        const bool is_accepted =
+            fetched ? view.term_at(Index{each.a}) == Term{*fetched}
+                    : outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
         if (!is_accepted || Term{each.term} != made.term) continue;
         RepliesClaim::Reply& reply = replies[each.peer];
         reply = {

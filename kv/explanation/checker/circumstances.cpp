@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/observe/fetch.hpp"
 
 namespace whitewater::kv {
 
@@ -129,15 +130,22 @@ bool ClaimChecker::holds(const RepliesClaim& claim) const {
     std::vector<RepliesClaim::Reply> replies;
     NodeSet silent;
     std::optional<Duration> read_age;
+    const std::vector<std::uint64_t> terms = log(claim.leader, claim.seq);
+    const auto accepts = [&](const Record& reply) {
+        const sim::Details details = trace_.details_of(reply.msg);
+        if (const auto term = last_term_of_fetch(reply, details))
+            return reply.a == 0 || (reply.a <= terms.size() && terms[reply.a - 1] == *term);
+        return details.find(TraceDetail::outcome) ==
+               static_cast<std::uint64_t>(MessageOutcome::accepted);
+    };
     for (const NodeId peer : servers() - NodeSet::of(claim.leader)) {
         std::optional<RepliesClaim::Reply> reply;
         for (const Record& each : trace_.records) {
             if (each.seq >= claim.seq || each.node != claim.leader) continue;
             if (brings(each, MessageKind::request) && each.op == action->op)
                 read_age = action->time - each.time;
-            const bool is_acceptance = brings(each, MessageKind::append_entries_reply) &&
-                                       trace_.details_of(each.msg).find(TraceDetail::outcome) ==
-                                           static_cast<std::uint64_t>(MessageOutcome::accepted);
+            const bool is_acceptance =
+                brings(each, MessageKind::append_entries_reply) && accepts(each);
             if (!is_acceptance || each.peer != peer || each.term != claim.term.value) continue;
             const raft::Index highest{std::max(each.a, reply ? reply->acknowledged.value : 0)};
             reply = {peer, highest, action->time - each.time, std::nullopt};

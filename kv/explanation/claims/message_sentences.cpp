@@ -8,6 +8,7 @@
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/requests.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "kv/observe/fetch.hpp"
 
 namespace whitewater::kv {
 
@@ -83,6 +84,9 @@ std::string contents_of(const Record& sent, sim::Details details) {
     if (details.is_empty()) return sent.a == 0 ? "" : fmt::format("named entry {}", sent.a);
     if (details.find(TraceDetail::outcome)) return answer_in(sent, details);
     if (kind == MessageKind::append_entries) return entries_in(sent, details);
+    if (last_term_of_fetch(sent, details))
+        return sent.a == 0 ? "asked for the whole log"
+                           : "asked for the entries after " + name(last);
     if (kind == MessageKind::install_snapshot)
         return fmt::format("carried bytes {} to {} of {} of a snapshot up to {}",
                            number(TraceDetail::offset), number(TraceDetail::end),
@@ -95,7 +99,10 @@ std::string contents_of(const Record& sent, sim::Details details) {
 std::string subject_of(const MessageClaim& claim) {
     const Record& sent = claim.sent;
     if (claim.use == MessageClaim::Use::trigger) return "That message";
-    const std::string message = fmt::format("({}, term {})", kind_of(sent), sent.term);
+    const bool is_fetch =
+        last_term_of_fetch(sent, sim::Details{std::span(claim.details)}).has_value();
+    const std::string message =
+        fmt::format("({}, term {})", is_fetch ? "fetch" : kind_of(sent), sent.term);
     if (claim.use == MessageClaim::Use::sent)
         return fmt::format("{}'s last message to {} {}", name_of(sent.node), name_of(sent.peer),
                            message);

@@ -8,6 +8,7 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/requests.hpp"
+#include "kv/observe/fetch.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {
@@ -118,8 +119,10 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
     if (operation != 0 && event.op.value != operation) return false;
     if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
     const sim::Details details = trace.details_of(event.msg);
-    if (answer != Answer::any &&
-        (!details.find(TraceDetail::outcome) || is_refusal(details) != (answer == Answer::no)))
+    // The leader has every entry of its own term, so a fetch after one says yes.
+    const bool has_answer =
+        details.find(TraceDetail::outcome) || last_term_of_fetch(event, details) == event.term;
+    if (answer != Answer::any && (!has_answer || is_refusal(details) != (answer == Answer::no)))
         return false;
     return details.find(TraceDetail::commit).value_or(0) >= min_commit &&
            details.find(TraceDetail::prev_index).value_or(0) < previous_below;
@@ -142,6 +145,9 @@ std::string message_phrase(const CitedEvent& message) {
     if (kind == append_entries) return append_phrase(event.a, details);
     if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
     if (kind == request) return fmt::format("the request \"{}\"", shortened(message.event.request));
+    if (const auto term = last_term_of_fetch(event, details))
+        return event.a == 0 ? "a fetch from the start of the log"
+                            : fmt::format("a fetch after entry {} of term {}", event.a, *term);
     if (kind == append_entries_reply && !details.is_empty()) {
         if (is_refusal(details)) return "a rejection";
         return event.a == 0 ? "a reply to a heartbeat"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "kv/explanation/builder/decisions/stall.hpp"
+#include "kv/observe/fetch.hpp"
 
 namespace whitewater::kv::decisions {
 
@@ -19,9 +20,10 @@ class Exchange {
           follower_(follower) {}
 
     void examine() {
-        // If followers fetch, their messages say neither yes nor no, and the duties are others.
         const Seq answer = run_.last(sends(nobody, append_entries_reply));
         if (answer != 0 && run_.index().details(answer).is_empty()) return;
+        if (answer != 0 && last_term_of_fetch(run_[answer], run_.index().details(answer)))
+            return examine_fetches();
         find_silence(stall_, arrivals(), answers());
         if (stall_.finally[follower_].term.value > election_.term) return;
         if (stall_.lacks(appends())) return find_missing_heartbeats();
@@ -59,6 +61,33 @@ class Exchange {
             .labeled(install_snapshot_reply)
             .with(follower_)
             .in_term(election_.term);
+    }
+
+    // If followers pull, the round trip begins at the follower, and the leader answers.
+    void examine_fetches() {
+        const ServerView& has = stall_.finally[follower_];
+        const ServerView& due = stall_.halfway[leader_];
+        if (has.term.value != election_.term || has.term_at(due.last) == due.term_at(due.last))
+            return;
+        if (stall_.lacks(answers())) return find_missing_fetch();
+        if (stall_.lacks(appends())) return find_silence(stall_, replies(), appends());
+        if (has.term_at(has.last) != due.term_at(has.last) || !stall_.repeats(replies())) return;
+        const EventPattern useful = appends().reaching(has.last.value + 1);
+        const Seq fetch = run_.first(replies().reaching(has.last.value), stall_.middle);
+        if (fetch == 0 || !stall_.lacks(useful)) return;
+        stall_.blame(run_.on_arrival(fetch).add(
+            " Its log {0.log}, but it never sent entry {1.index}, although {1.peer} asked "
+            "{2.times} more. A correct leader answers with the next entries, or with its snapshot.",
+            {run_.state(leader_, fetch), run_.never(useful, fetch), run_.count(replies(), fetch)}));
+    }
+
+    void find_missing_fetch() {
+        const Seq news = run_.first(arrivals(), stall_.since(answers()));
+        if (news == 0 || news > stall_.middle) return;
+        stall_.blame(run_.on_arrival(news).add(
+            " It fetched nothing in the next {0.span}, and in the end, its log {1.log}. A correct "
+            "follower keeps fetching from its leader.",
+            {run_.never(answers(), news), run_.state(follower_, run_.end())}));
     }
 
     // A leader may leave a follower alone that has everything.

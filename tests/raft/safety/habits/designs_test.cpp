@@ -138,6 +138,26 @@ TEST(Designs, AFetchPromisesOnlyWhatTheLeaderHasToo) {
     }
 }
 
+TEST(Designs, AFetchMayLeaveBeforeItsLeaderHasWon) {
+    for (const std::uint64_t match : {1U, 2U}) {
+        CheckerHarness h;
+        h.elect(n1, 1, n2);
+        h.append(n1, 1);
+        h.sync(n1);
+        h.catch_up(n1, n2);
+        Observation fetch = about_entry_1(n2, ObservationKind::ack_sent, {});
+        fetch.peer = n1;
+        fetch.term = {2};
+        fetch.detail = 2;
+        h.observe(fetch);
+        h.elect(n1, 2, n2);
+        h.append(n1, 2);
+        h.match(n1, n2, match);
+        EXPECT_EQ(h.broken(), match == 1 ? "" : "match_is_acknowledged ");
+        EXPECT_EQ(h.advice(), "");
+    }
+}
+
 TEST(Designs, ALeaderMayRelyOnTheOldPartOfItsCommit) {
     for (const bool is_committed : {true, false}) {
         CheckerHarness h;

@@ -9,8 +9,8 @@ from unittest import mock
 import pipe
 
 with mock.patch("pipe.serve"):
-    from raft import (ACCEPTED, APPEND_ENTRIES_REPLY, CANDIDATE, FOLLOWER, LEADER, NOOP, REJECTED,
-                      REQUEST_VOTE_REPLY, Server)
+    from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, CANDIDATE, FOLLOWER, LEADER,
+                      NOOP, REJECTED, REQUEST_VOTE_REPLY, Server)
 
 TRANSFER_LEADERSHIP, TIMEOUT_NOW = 7, 9
 
@@ -246,6 +246,75 @@ class Forgetful(Server):
     def update_progress(self, peer, m):
         if m.accepted == REJECTED or m.index > self.match_index[peer]:
             super().update_progress(peer, m)
+
+
+class Pulls(Server):
+    """Correct. A leader only announces itself, and answers its followers' fetches."""
+
+    def replicate(self):
+        self.next_tick = self.now + 1000 * self.settings.heartbeat_interval
+        for peer in self.peers:
+            pipe.send(peer, APPEND_ENTRIES, term=self.term, entries=None)
+
+    def receive(self, peer, m):
+        super().receive(peer, m)
+        if m.kind == pipe.FETCH and m.term == self.term and self.role == LEADER:
+            self.answer_fetch(peer, m)
+
+    def answer_fetch(self, peer, m):
+        self.next_index[peer] = self.match_index[peer] + 1
+        if self.term_at(m.index) == m.last_term:
+            self.match_index[peer] = max(self.match_index[peer], m.index)
+            self.next_index[peer] = m.index + 1
+            self.advance_commit_index()
+        self.send_entries(peer)
+
+    def answer_leader(self, peer, m):
+        if m.term != self.term:
+            return
+        self.become(FOLLOWER, leader=peer)
+        if m.entries is None:
+            self.fetch()
+        elif self.term_at(m.prev_index) == m.prev_term:
+            self.accept(m)
+
+    def fetch(self):
+        pipe.send(self.leader, pipe.FETCH, term=self.term, index=len(self.log),
+                  last_term=self.term_at(len(self.log)))
+
+
+class PullsAndCountsOneMore(Pulls):
+    """BROKEN. A leader takes the entry that a follower asks for as stored."""
+
+    def advance_commit_index(self):
+        if len(self.log) > 1:
+            return self.commit(min(len(self.log), sorted(self.match_index.values())[1] + 1))
+        super().advance_commit_index()
+
+
+class PullsBeforeItSaves(Pulls):
+    """BROKEN. A follower fetches the next entries, and only then saves the last ones."""
+
+    def accept(self, m):
+        if m.entries:
+            pipe.send(self.leader, pipe.FETCH, term=self.term, index=m.index, last_term=m.last_term)
+        super().accept(m)
+
+
+class PullsOnlyAtFirst(Pulls):
+    """BROKEN. n3 stops fetching."""
+
+    def fetch(self):
+        if self.id != 3 or len(self.log) < 2:
+            super().fetch()
+
+
+class PullsInVain(Pulls):
+    """BROKEN. A leader sends n3 only the first entries."""
+
+    def send_entries(self, peer):
+        with mock.patch.object(self, "log", self.log[:2] if peer == 3 else self.log):
+            super().send_entries(peer)
 
 
 def pass_transfers_too(server, frame, pass_others=pipe.pass_event):
