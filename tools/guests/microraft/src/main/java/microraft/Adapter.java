@@ -1,0 +1,134 @@
+package microraft;
+
+import io.microraft.QueryPolicy;
+import io.microraft.RaftNodeStatus;
+import io.microraft.RaftRole;
+import io.microraft.exception.CannotReplicateException;
+import io.microraft.exception.NotLeaderException;
+import io.microraft.exception.RaftException;
+import io.microraft.impl.RaftNodeImpl;
+import java.util.List;
+import java.util.Optional;
+import whitewater.Host;
+import whitewater.Member;
+import whitewater.Needs;
+import whitewater.Obeys;
+import whitewater.Raft;
+import whitewater.Server;
+import whitewater.Status;
+import whitewater.Supports;
+
+/** Connects one MicroRaft node to Whitewater, as an application would use it. */
+public final class Adapter implements Server {
+  private static final int MOST_VOTERS = 63;
+
+  private final Host host;
+  private final RaftNodeImpl node;
+  private final Statuses statuses;
+
+  /** Describes the library, and runs its servers. */
+  public static void main(String[] arguments) {
+    // Leases are missing, because the library says that LEADER_LEASE isn't linearizable.
+    Raft raft =
+        Raft.named("microraft", System.getProperty("whitewater.library.version", "unknown"))
+            .supports(Supports.READS, Supports.SNAPSHOTS, Supports.TRANSFER)
+            .supports(Supports.MEMBERSHIP, Supports.LEARNERS, Supports.LEARNERS_NEVER_STAND)
+            .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
+            .needs(Needs.NEW_IDS, Needs.NO_DEMOTION)
+            .obeys(Obeys.BATCH, Obeys.CHUNK);
+    // Half of an even number of voters can commit, because each majority includes one of them.
+    for (int voters = 4; voters <= MOST_VOTERS; voters += 2) {
+      raft.quorum(voters, voters / 2 + 1, voters / 2);
+    }
+    Options.declare(raft);
+    Operations.declare(raft);
+    raft.serve(Adapter::new);
+  }
+
+  private Adapter(Host host) {
+    this.host = host;
+    node =
+        (RaftNodeImpl)
+            Recovery.builderFor(host)
+                .setGroupId(Decoder.GROUP)
+                .setConfig(Options.config(host.start()))
+                .setStore(new Store(host))
+                .setTransport(new Sender(host))
+                .setStateMachine(new Machine(host, this::reportCommittedChange))
+                .setExecutor(new Tasks(host))
+                .setClock(host.clock())
+                .setRandom(host.random())
+                .build();
+    statuses = new Statuses(node.state());
+    node.start();
+  }
+
+  @Override
+  public Status status() {
+    return statuses.current();
+  }
+
+  /** Shows the leader that commits its own removal, because it steps down in the same task. */
+  private void reportCommittedChange() {
+    if (node.state().role() == RaftRole.LEADER) {
+      host.report(status());
+    }
+  }
+
+  @Override
+  public void idle() {
+    if (node.getStatus() == RaftNodeStatus.TERMINATED) {
+      host.leave();
+    }
+  }
+
+  @Override
+  public void receive(int from, byte[] data) {
+    node.handle(MessageReader.read(from, data));
+  }
+
+  @Override
+  public void propose(long id, byte[] command) {
+    node.replicate(command).whenComplete((result, failure) -> refuseAfter(id, failure));
+  }
+
+  @Override
+  public void read(long id) {
+    node.query(Machine.Marker.QUERY, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
+        .whenComplete((result, failure) -> refuseAfter(id, failure))
+        .thenAccept(result -> host.serveRead(id, result.getCommitIndex()));
+  }
+
+  /** Refuses if the library promises that nothing has happened. Otherwise, the client times out. */
+  private void refuseAfter(long id, Throwable failure) {
+    if (failure instanceof NotLeaderException || failure instanceof CannotReplicateException) {
+      host.refuse(id, Endpoint.idOf(((RaftException) failure).getLeader()));
+    } else if (failure != null) {
+      host.log("a request has failed: " + failure);
+    }
+  }
+
+  @Override
+  public void changeMembers(List<Member> wanted, boolean isJoint) {
+    Step.towards(wanted, node, host.start())
+        .ifPresent(
+            step ->
+                node.changeMembership(
+                    step.server(), step.mode(), node.getCommittedMembers().getLogIndex()));
+  }
+
+  @Override
+  public void transferLeadership(int to) {
+    node.transferLeadership(new Endpoint(to));
+  }
+
+  @Override
+  public void snapshotTaken(long index, byte[] state) {
+    node.takeSnapshot();
+  }
+
+  @Override
+  public void operate(String name, long random) {
+    new Operations(host, node).begin(name, random);
+  }
+}

@@ -1,0 +1,134 @@
+package microraft;
+
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.persistence.RaftEndpointPersistentState;
+import io.microraft.model.persistence.RaftTermPersistentState;
+import io.microraft.persistence.RaftStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import whitewater.Entry;
+import whitewater.Host;
+import whitewater.Save;
+import whitewater.Snapshot;
+
+/**
+ * A store with one open transaction, like RaftSqliteStore. Each method that flushes commits all
+ * earlier changes at once, and a crash loses everything since.
+ *
+ * <p>The chunks of an incomplete snapshot stay in memory, because a restart would discard them.
+ */
+final class Store implements RaftStore {
+  static final String IS_VOTING = "is-voting";
+  static final String INITIAL_MEMBERS = "initial-members";
+
+  private final Host host;
+  private final Map<Long, SortedMap<Integer, Object>> chunksByIndex = new HashMap<>();
+  private long snapshotIndex;
+  private boolean isSnapshotDeleted;
+
+  // The transaction replaces the log from tailIndex on by the tail, unless that index is 0.
+  private final List<Entry> tail = new ArrayList<>();
+  private long tailIndex;
+  private Save transaction;
+
+  Store(Host host) {
+    this.host = host;
+    snapshotIndex = host.disk().snapshot().map(Snapshot::index).orElse(0L);
+    transaction = host.disk().save();
+  }
+
+  @Override
+  public void persistAndFlushLocalEndpoint(RaftEndpointPersistentState local) {
+    transaction.key(IS_VOTING, new Encoder().flag(local.isVoting()).finish());
+    flush();
+  }
+
+  @Override
+  public void persistAndFlushInitialGroupMembers(RaftGroupMembersView members) {
+    transaction.key(INITIAL_MEMBERS, new Encoder().view(members).finish());
+    flush();
+  }
+
+  @Override
+  public void persistAndFlushTerm(RaftTermPersistentState state) {
+    transaction.vote(state.getTerm(), Endpoint.idOf(state.getVotedFor()));
+    flush();
+  }
+
+  /** Adds entries. Older versions of the interface have only {@link #persistLogEntry}. */
+  public void persistLogEntries(List<LogEntry> entries) {
+    entries.forEach(this::persistLogEntry);
+  }
+
+  /** Adds one entry. */
+  public void persistLogEntry(LogEntry entry) {
+    if (entry.getIndex() != tailIndex + tail.size()) {
+      tail.clear();
+      tailIndex = entry.getIndex();
+    }
+    tail.add(Entries.stored(entry));
+  }
+
+  @Override
+  public void truncateLogEntriesFrom(long index) {
+    if (tailIndex == 0 || index < tailIndex) {
+      tailIndex = index;
+    }
+    tail.subList((int) (index - tailIndex), tail.size()).clear();
+  }
+
+  @Override
+  public void truncateLogEntriesUntil(long index) {
+    transaction.compact(index);
+  }
+
+  @Override
+  public void persistSnapshotChunk(SnapshotChunk chunk) {
+    var chunks = chunksByIndex.computeIfAbsent(chunk.getIndex(), index -> new TreeMap<>());
+    chunks.put(chunk.getSnapshotChunkIndex(), chunk.getOperation());
+    if (chunks.size() == chunk.getSnapshotChunkCount() && chunk.getIndex() > snapshotIndex) {
+      byte[] members = new Encoder().view(chunk.getGroupMembersView()).finish();
+      complete(
+          new Snapshot(chunk.getIndex(), chunk.getTerm(), Machine.join(chunks.values()), members));
+    }
+  }
+
+  private void complete(Snapshot snapshot) {
+    snapshotIndex = snapshot.index();
+    isSnapshotDeleted = false;
+    chunksByIndex.keySet().removeIf(index -> index <= snapshotIndex);
+    transaction.snapshotBesideLog(snapshot);
+    boolean conflicts =
+        host.disk().entry(snapshotIndex).filter(last -> last.term() != snapshot.term()).isPresent();
+    if (conflicts && host.start().option("conflicting-log").equals("dropped")) {
+      truncateLogEntriesFrom(snapshotIndex);
+    }
+  }
+
+  @Override
+  public void deleteSnapshotChunks(long index, int count) {
+    chunksByIndex.remove(index);
+    isSnapshotDeleted |= index == snapshotIndex;
+  }
+
+  @Override
+  public void flush() {
+    if (isSnapshotDeleted) {
+      // No save can express that, and the log no longer has the entries that the snapshot covered.
+      host.fail("it deleted its latest snapshot");
+    }
+    if (tailIndex != 0) {
+      transaction.append(tailIndex, tail);
+    }
+    transaction.sync();
+    transaction = host.disk().save();
+    tail.clear();
+    tailIndex = 0;
+  }
+}

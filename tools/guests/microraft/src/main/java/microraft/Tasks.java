@@ -1,0 +1,48 @@
+package microraft;
+
+import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.LeaderElectionTimeoutTask;
+import io.microraft.impl.task.PreVoteTimeoutTask;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import whitewater.Host;
+
+/** The node's executor. It runs calls from outside at once, as its interface allows. */
+final class Tasks implements RaftNodeExecutor {
+  private final Host host;
+
+  Tasks(Host host) {
+    this.host = host;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    task.run();
+  }
+
+  @Override
+  public void submit(Runnable task) {
+    host.after(Duration.ZERO, task);
+  }
+
+  @Override
+  public void schedule(Runnable task, long delay, TimeUnit unit) {
+    Duration time = Duration.ofNanos(unit.toNanos(delay));
+    if (task instanceof LeaderElectionTimeoutTask) {
+      // The candidate has just flushed twice. Its clock shows that time only in the next event.
+      host.after(Duration.ofNanos(1), () -> host.after(time.plusNanos(noiseNanos()), task));
+    } else {
+      host.after(task instanceof PreVoteTimeoutTask ? time.plusNanos(noiseNanos()) : time, task);
+    }
+  }
+
+  /**
+   * Spreads election timeouts over the scenario's range. The library adds up to 100 ms, which is
+   * many round trips on a real network. In scaled time it is less than one, so votes would stay
+   * split.
+   */
+  private long noiseNanos() {
+    Duration range = host.start().electionTimeoutMax().minus(host.start().electionTimeoutMin());
+    return (long) (host.random().nextDouble() * range.toNanos());
+  }
+}
