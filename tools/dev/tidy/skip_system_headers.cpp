@@ -4,7 +4,7 @@
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/ASTContext.h>
 #include <clang/AST/DeclCXX.h>
-#include <clang/Basic/SourceManager.h>
+#include <clang/Basic/SourceLocation.h>
 #include <clang/Frontend/FrontendPluginRegistry.h>
 
 #include <memory>
@@ -30,7 +30,8 @@ class Narrower : public clang::ASTConsumer {
     void HandleTranslationUnit(clang::ASTContext& unit) override {
         std::vector<clang::Decl*> scope;
         for (clang::Decl* declaration : unit.getTranslationUnitDecl()->decls()) {
-            if (unit.getSourceManager().isInSystemHeader(declaration->getLocation()))
+            const clang::FullSourceLoc place = unit.getFullLoc(declaration->getLocation());
+            if (place.isValid() && place.isInSystemHeader())
                 add_plain_classes(declaration, scope);
             else
                 scope.push_back(declaration);
