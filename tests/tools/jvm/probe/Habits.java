@@ -156,6 +156,12 @@ final class Habits {
     show.run();
   }
 
+  static void leaves(Host host) {
+    host.disk().save().vote(2, 0).sync();
+    host.after(Duration.ofMillis(50), host::leave);
+    host.every(Duration.ofMillis(30), () -> host.log("saw a tick"));
+  }
+
   static void logs(Host host) {
     var logger = LoggerFactory.getLogger(Habits.class);
     logger.info("saw {} and {}, {}", 1, new int[] {2}, null);

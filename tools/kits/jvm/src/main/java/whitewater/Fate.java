@@ -21,6 +21,7 @@ final class Fate {
   private final Predicate<Throwable> isHandled;
   private final Queue<Throwable> suspects = new ArrayDeque<>();
   private boolean hasEnded;
+  private boolean hasLeft;
 
   /** Unwinds a server that has ended. A library may catch it, but can do nothing more. */
   private static final class Ended extends Error {
@@ -57,12 +58,12 @@ final class Fate {
     return number;
   }
 
-  /** Makes this the running server. Returns the result of the work, unless the server ends. */
+  /** Makes this the running server. Returns the result of the work, unless the server fails. */
   <T> Optional<T> run(Callable<T> work) {
     running = this;
     try {
       T result = work.call();
-      return hasEnded() ? Optional.empty() : Optional.of(result);
+      return hasEnded() && !hasLeft ? Optional.empty() : Optional.of(result);
     } catch (Throwable thrown) {
       crashed(thrown);
       return Optional.empty();
@@ -109,6 +110,11 @@ final class Fate {
   void end(Frame reason) {
     act(reason);
     hasEnded = true;
+  }
+
+  void leave() {
+    hasLeft |= !hasEnded();
+    end(new Frame('G'));
   }
 
   /** Takes an exception that may never escape. It is judged before the server's next action. */

@@ -171,6 +171,6 @@ public final class Host {
 
   /** Ends a server that has shut down or left the cluster, which is no finding. */
   public void leave() {
-    fate.end(new Frame('G'));
+    fate.leave();
   }
 }

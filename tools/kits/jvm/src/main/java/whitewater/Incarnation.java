@@ -101,7 +101,7 @@ final class Incarnation {
       reportNews();
       host.timers.runNext();
     }
-    return null;
+    return done(0);
   }
 
   private void reportNews() {
