@@ -145,6 +145,14 @@ foreach(part File Memory Search)
     COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
 
+# `check` reads logs and histories as other programs write them.
+set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
+foreach(part histories logs)
+  whitewater_script(inputs/${part} tools COMMAND ${tests}/tools/inputs/${part}.py ${properties})
+endforeach()
+whitewater_script(inputs/real_etcd tools TIER ci
+  COMMAND ${tests}/tools/inputs/real_etcd.py ${properties} RESOURCE_LOCK ports)
+
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 

@@ -4,12 +4,14 @@
 #include "kv/linearizability/explain/timeline.hpp"
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
+#include "kv/linearizability/readers/records/records.hpp"
 #include "kv/linearizability/readers/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
+#include "tools/whitewater/histories/unknown_fields.hpp"
 #include "tools/whitewater/histories/workloads.hpp"
 #include "tools/whitewater/support/input.hpp"
 
@@ -61,7 +63,16 @@ void judge_as(const Log& log) {
     if (!answers.empty()) CHECK(cause_of(log, answers, {}).empty());
 }
 
+void judge_unknown_fields(const Log& log) {
+    tools::CheckHistoryOptions options;
+    options.budget = std::chrono::milliseconds(10);
+    if (const auto verdict = tools::judge_log(log, "", options.budget))
+        for (const Omission& each : doubtful_fields(log, verdict.value(), options))
+            CHECK(each.line > 0 && !each.why.empty());
+}
+
 void judge(const Log& log) {
+    if (!log.unknown_fields.empty()) judge_unknown_fields(log);
     if (const Result<std::string> model = tools::suggested_model(log); !model)
         check_errors(model.errors());
     for (const StoreModel model : {StoreModel::kv, StoreModel::cas_register, StoreModel::append}) {
@@ -93,7 +104,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::size_t second = text.find('\f');
     std::vector<linearizability::NamedText> files = {{text.substr(0, second), fuzz::file}};
     if (second != std::string_view::npos) files.push_back({text.substr(second + 1), fuzz::file});
-    const auto log = linearizability::read_logs_together(files);
+    linearizability::Renamings renamings;
+    if (text.find("Op") != std::string_view::npos)
+        renamings = {{"op", "Op"}, {"get", "0"}, {"put", "1"}, {"group", "shard"}};
+    const auto log = linearizability::read_renamed_logs(files, std::nullopt, renamings);
     if (log)
         fuzz::judge(log.value());
     else

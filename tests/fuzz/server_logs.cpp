@@ -11,7 +11,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view text = as_text(ByteView{data, size});
     tools::is_server_log(text);
     tools::ServerLogs logs;
-    if (const auto problem = tools::add_server_log(text, "fuzzed.log", logs)) {
+    tools::LogOptions options;
+    if (text.find("shard") != std::string_view::npos)
+        options.renamings = {{"group", "span.shard"}, {"leader", "won"}};
+    if (const auto problem = tools::add_server_log(text, "fuzzed.log", logs, options)) {
         CHECK(!problem->message.empty() && problem->place.file == "fuzzed.log" &&
               problem->place.line > 0 && problem->place.column > 0);
         return 0;

@@ -17,6 +17,10 @@ bool is_known_operation(std::string_view f) {
     return std::find(known.begin(), known.end(), f) != known.end();
 }
 
+bool is_read_operation(std::string_view f) {
+    return f == "read" || f == "get" || f == "r" || f == "dequeue" || f == "pop";
+}
+
 std::string name_of_files(const std::vector<NamedText>& files) {
     if (files.size() == 1) return files[0].file;
     return fmt::format("{} and {} other file{}", files[0].file, files.size() - 1,

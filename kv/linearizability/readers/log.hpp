@@ -32,6 +32,9 @@ inline constexpr std::size_t max_operations = 10'000'000;
 // Returns true if one of the built-in models has an operation with this name.
 bool is_known_operation(std::string_view f);
 
+// Returns true if the answer to this operation is one value.
+bool is_read_operation(std::string_view f);
+
 // How an operation ended: it happened, it did not happen, or nobody knows.
 enum class Ending : std::uint8_t { ok, fail, info };
 
@@ -62,6 +65,7 @@ struct Logged {
     int call_column = 0;  // 0 means the whole line
     int end_line = 0;
     int end_column = 0;
+    std::uint32_t number = 0;  // its position in UnknownField::values
 };
 
 // An action of Jepsen's nemesis.
@@ -76,9 +80,21 @@ struct LogPart {
     int lines_before = 0;
 };
 
+// A field that no reader knows, with what its values show about its role.
+struct UnknownField {
+    std::string name;
+    std::vector<std::uint32_t> values{};  // hashes, by Logged::number; 0 if an operation lacks it
+    bool is_of_calls = false;
+    bool is_boolean = false;
+    bool is_in_empty_read = false;  // true if it is in the answer to a read that shows no value
+    bool is_in_full_read = false;   // likewise, that shows one
+    bool may_be_time = false;       // true if it could order the events, and not as the lines do
+};
+
 struct Log {
     // Returns the file with this line of the log, and the line's number there.
     Place place_of(int line) const;
+    std::string_view format_name() const { return style.empty() ? name_of(format) : style; }
     // Moves an error about a line of the log to that place.
     Diagnostic located(Diagnostic error) const;
 
@@ -109,6 +125,9 @@ struct Log {
     Omissions omissions{};
     // The names of those processes that got their numbers from the reader.
     std::map<std::uint32_t, std::string> process_names{};
+    std::vector<UnknownField> unknown_fields{};
+    std::string_view style{};  // "csv" or "porcupine-json", if that was read like JSON Lines
+    bool has_whole_operations = false;  // true if one line has both the call and the end
 };
 
 // Returns `text` without a leading byte order mark.

@@ -76,8 +76,10 @@ void LogBuilder::ignore(const Ignored& ignored, int line) {
 }
 
 std::optional<Diagnostic> LogBuilder::cut_off(const Diagnostic& error) {
-    // The other files may go on, and show what the lost events did.
-    const bool is_one_of_several = !log_.parts.empty() || log_.format == Format::etcd_report;
+    // The other files may go on, and show what the lost events did. So may earlier lines, if
+    // an operation is written only when it ends.
+    const bool is_one_of_several =
+        !log_.parts.empty() || log_.format == Format::etcd_report || log_.has_whole_operations;
     ignore({Ignored::Kind::line, "cut-off", is_one_of_several ? Doubt::of_violation : Doubt::none,
             "is incomplete, so this client's last writes may be missing"},
            error.place.line);
@@ -135,6 +137,7 @@ std::optional<Diagnostic> LogBuilder::finish() {
     std::optional<Diagnostic> problem;
     if (log_.order == EventOrder::times) problem = place_by_time();
     processes_.renumber(log_);
+    other_fields_.move_to(log_);
     return problem;
 }
 
@@ -188,8 +191,11 @@ void LogBuilder::note_contradictions(const LoggedEvent& end, const Logged& opera
 void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& operation) {
     const std::vector<Datum>& fields = event.other_fields;
     const auto time = event.has_time ? std::optional(event.time) : std::nullopt;
-    for (std::size_t i = 0; i < fields.size(); i += 2)
-        ignore(other_fields_.judge(fields[i].text, fields[i + 1], operation, time), event.line);
+    const bool is_counted = log_.has_whole_operations && operation.ending;  // with the call
+    for (std::size_t i = 0; i < fields.size(); i += 2) {
+        const Ignored field = other_fields_.judge(fields[i].text, fields[i + 1], operation, time);
+        if (!is_counted || field.doubt != Doubt::none) ignore(field, event.line);
+    }
 }
 
 // Returns the operation that `event` ends or, if `event` is a call, that has the same name.
@@ -217,6 +223,7 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.id = event.id.empty()
                        ? log_.store->keep(std::string_view(number.data(), number.size()))
                        : event.id;
+    operation.number = index;
     operation.process = event.process;
     operation.f = event.f;
     operation.key = event.key;

@@ -54,6 +54,7 @@ class LogBuilder {
     }
 
     Log& log() { return log_; }
+    std::size_t calls() const { return calls_; }
 
     // Call this before the events of each file, if there are several.
     void begin_file(const NamedText& file);

@@ -4,6 +4,8 @@
 #include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/readers/jepsen/events.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/readers/records/records.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -21,7 +23,7 @@ struct Fields {
     const Datum* index = nullptr;
 
     // Adds the names and values of all other fields to `others`.
-    Fields(const Datum& map, std::vector<Datum>& others) {
+    Fields(const Datum& map, const Renamings& renamings, std::vector<Datum>& others) {
         for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
             const Datum** field = named(map.items[i].text);
             if (field == nullptr)
@@ -29,6 +31,21 @@ struct Fields {
             else if (field == &value || !map.items[i + 1].is_nil())
                 *field = &map.items[i + 1];
         }
+        for (const auto& [ours, theirs] : renamings)
+            for (auto other = others.begin(); other != others.end(); other += 2) {
+                const Datum** field = renamed(ours);
+                if (field == nullptr || other->text != theirs) continue;
+                if (!other[1].is_nil() || (field == &value && value == nullptr))
+                    *field = map.find(theirs);
+                others.erase(other, other + 2);
+                break;
+            }
+    }
+
+    const Datum** renamed(std::string_view ours) {
+        if (ours == "client") return &process;
+        if (ours == "op") return &f;
+        return ours == "result" ? &value : named(ours);
     }
 
     const Datum** named(std::string_view name) {
@@ -46,20 +63,24 @@ struct Fields {
 // also have a :key. Elle needs no :f, and no :process if the operations don't overlap.
 class JepsenMaps {
   public:
-    explicit JepsenMaps(LogBuilder& builder) : builder_(builder) {}
+    JepsenMaps(LogBuilder& builder, const Renamings& renamings)
+        : builder_(builder), renamings_(renamings) {}
 
     Problem take(const Datum& map) {
         event_.clear();
         event_.line = map.line;
         if (map.kind != Datum::Kind::map)
             return builder_.wrong(map.line, fmt::format("{} is not an operation", to_text(map)));
-        const Fields fields(map, event_.other_fields);
+        const Fields fields(map, renamings_, event_.other_fields);
         if (is_first_) is_anonymous_ = fields.process == nullptr;
         is_first_ = false;
         if (fields.type == nullptr || is_anonymous_ != (fields.process == nullptr))
             return incomplete();
         if (Problem problem = take_time(fields)) return problem;
         if (fields.f != nullptr) event_.f = name_in(*fields.f, builder_);
+        for (const auto& [ours, theirs] : renamings_)
+            if (theirs == event_.f && is_known_operation(ours))
+                event_.f = builder_.log().store->keep(ours);
         if (fields.value != nullptr) event_.value = *fields.value;
         event_.has_value = fields.value != nullptr;
         if (fields.f == nullptr && is_transaction(event_.value)) event_.f = "txn";
@@ -87,10 +108,13 @@ class JepsenMaps {
     Problem take_time(const Fields& fields) {
         if (fields.time == nullptr)
             return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
-        const std::optional<std::int64_t> time = time_in(*fields.time);
+        std::optional<std::int64_t> time = time_in(*fields.time);
+        if (const auto date = time ? std::nullopt : date_in(fields.time->text))
+            time = *date * 1'000;
         if (!time)
-            return builder_.wrong(*fields.time,
-                                  ":time should be a whole number of nanoseconds, below 2^63");
+            return builder_.wrong(
+                *fields.time,
+                ":time should be a whole number of nanoseconds, below 2^63, or an ISO time");
         event_.time = *time;
         event_.has_time = true;
         return std::nullopt;
@@ -104,6 +128,7 @@ class JepsenMaps {
     }
 
     LogBuilder& builder_;
+    const Renamings& renamings_;
     LoggedEvent event_;
     bool is_first_ = true;
     bool is_anonymous_ = false;
@@ -112,9 +137,14 @@ class JepsenMaps {
 }  // namespace
 
 std::optional<Diagnostic> read_edn(std::string_view text, LogBuilder& builder) {
+    return read_maps(text, builder, {});
+}
+
+std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
+                                    const Renamings& renamings) {
     const Syntax syntax = builder.log().format == Format::jepsen_json ? Syntax::json : Syntax::edn;
     DataParser parser(text, syntax, *builder.log().store, builder.lines_before() + 1);
-    JepsenMaps maps(builder);
+    JepsenMaps maps(builder, renamings);
     for (Datum map; parser.next_event(map);)
         if (Problem problem = maps.take(map)) return problem;
     return error_unless_cut_off(parser, builder);

@@ -7,6 +7,8 @@
 #include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 #include "kv/linearizability/readers/plain_event.hpp"
+#include "kv/linearizability/readers/records/records.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -16,10 +18,14 @@ using Problem = std::optional<Diagnostic>;
 // Reads lines such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"k0","v":"v41"}
 class JsonLines {
   public:
-    explicit JsonLines(LogBuilder& builder) : builder_(builder), store_(*builder.log().store) {}
+    JsonLines(LogBuilder& builder, Dialect& dialect)
+        : builder_(builder),
+          store_(*builder.log().store),
+          records_(builder, dialect),
+          is_ours_(dialect.renamings.empty()) {}
 
     Problem take(std::string_view line, int number, std::string_view text) {
-        if (read_plain_event(line, number, store_, event_)) return add(event_);
+        if (is_ours_ && read_plain_event(line, number, store_, event_)) return add(event_);
         DataParser parser(line, Syntax::json, store_, number);
         Datum object;
         const bool is_there = parser.next(object);
@@ -37,8 +43,11 @@ class JsonLines {
 
     Problem take(const Datum& object) {
         const Datum* meta = object.find("meta");
-        const bool is_header = meta != nullptr && object.find("e") == nullptr;
-        return is_header ? take_meta(object, *meta) : take_event(object);
+        const bool is_header =
+            meta != nullptr && object.find("e") == nullptr && object.items.size() <= 4;
+        if (is_header) return take_meta(object, *meta);
+        if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
+        return is_ours_ ? take_event(object) : records_.take(object);
     }
 
   private:
@@ -55,11 +64,10 @@ class JsonLines {
         for (std::size_t i = 0; i < meta.items.size(); i += 2) {
             const std::string_view name = meta.items[i].text;
             if (name == "model" || name == "init") continue;
-            const bool is_misnamed = name.starts_with("init") || name.starts_with("default");
-            builder_.ignore(
-                {Ignored::Kind::field, name, is_misnamed ? Doubt::of_any_verdict : Doubt::none,
-                 "may be the initial value, which belongs in \"init\""},
-                meta.line);
+            builder_.ignore({Ignored::Kind::field, name,
+                             meta.find("init") == nullptr ? Doubt::of_violation : Doubt::none,
+                             "may be the initial value, which belongs in \"init\""},
+                            meta.line);
         }
         if (const Datum* model = meta.find("model")) {
             if (model->kind != Datum::Kind::text)
@@ -128,10 +136,12 @@ class JsonLines {
 
     Problem take_rest(const Datum& object, LoggedEvent& event) {
         if (const Datum* time = object.find("t"); time != nullptr && !time->is_nil()) {
-            const std::optional<std::int64_t> number = time_in(*time);
+            std::optional<std::int64_t> number = time_in(*time);
+            if (!number) number = date_in(time->text);
             if (!number)
-                return builder_.wrong(*time,
-                                      "\"t\" should be a whole number of microseconds, below 2^63");
+                return builder_.wrong(
+                    *time,
+                    "\"t\" should be a whole number of microseconds, below 2^63, or an ISO time");
             event.time = *number;
             event.has_time = true;
         }
@@ -152,6 +162,8 @@ class JsonLines {
 
     LogBuilder& builder_;
     DataStore& store_;
+    RecordReader records_;
+    bool is_ours_;       // false if the fields have other names
     LoggedEvent event_;  // of the latest plain line
     bool has_header_ = false;
     bool has_event_ = false;
@@ -168,7 +180,13 @@ bool has_object_per_line(std::string_view text) {
 }  // namespace
 
 std::optional<Diagnostic> read_json_lines(std::string_view text, LogBuilder& builder) {
-    JsonLines lines(builder);
+    const Renamings none;
+    Dialect dialect{none};
+    return read_json(text, builder, dialect);
+}
+
+std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder, Dialect& dialect) {
+    JsonLines lines(builder, dialect);
     if (has_object_per_line(text))
         return for_each_line(text, [&](std::string_view line, int number) {
             return lines.take(line, builder.lines_before() + number, text);

@@ -6,6 +6,7 @@
 
 #include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/readers/jepsen/events.hpp"
+#include "kv/linearizability/readers/records/records.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -13,13 +14,15 @@ namespace {
 using Problem = std::optional<Diagnostic>;
 using Texts = std::vector<NamedText>;
 
-Problem read_text(std::string_view text, LogBuilder& builder) {
-    if (builder.log().format == Format::json_lines) return read_json_lines(text, builder);
+Problem read_text(std::string_view text, LogBuilder& builder, Dialect& dialect) {
     if (builder.log().format == Format::etcd) return read_etcd_log(text, builder);
-    return read_edn(text, builder);
+    if (builder.log().format != Format::json_lines)
+        return read_maps(text, builder, dialect.renamings);
+    if (is_csv_history(text, dialect.renamings)) return read_csv(text, builder, dialect);
+    return read_json(text, builder, dialect);
 }
 
-Problem read_into(LogBuilder& builder, const Texts& files) {
+Problem read_into(LogBuilder& builder, const Texts& files, Dialect& dialect) {
     // Memory that is never used costs nothing, but moving the operations does.
     constexpr std::size_t usual_size = 100;
     std::size_t size = 0;
@@ -27,7 +30,7 @@ Problem read_into(LogBuilder& builder, const Texts& files) {
     builder.log().operations.reserve(std::min(size / usual_size, max_operations));
     for (const NamedText& file : files) {
         if (files.size() > 1) builder.begin_file(file);
-        if (Problem problem = read_text(file.text, builder)) return problem;
+        if (Problem problem = read_text(file.text, builder, dialect)) return problem;
     }
     return builder.finish();
 }
@@ -48,21 +51,22 @@ Result<Log> finished(LogBuilder& builder) {
 }
 
 // Returns the log in the order of the lines if the times agree with it, and otherwise sorted.
-Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope) {
+Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope, Dialect& dialect) {
     const std::string name = name_of_files(files);
     Problem problem;
     {
         LogBuilder in_lines(format, name, EventOrder::lines, scope);
-        problem = read_into(in_lines, files);
+        problem = read_into(in_lines, files, dialect);
         // Events with equal times are in the order of their lines, but not in that of their files.
         const bool needs_times = files.size() > 1 && in_lines.log().has_times;
         if (!problem && !needs_times && in_lines.is_in_order_of_times()) return finished(in_lines);
+        if (in_lines.log().has_whole_operations) problem.reset();
         if (problem) problem = in_lines.log().located(*problem);
     }
     // The lines may be in another order than their times. This also explains some problems, such as
     // an end before its call.
     LogBuilder by_time(format, name, EventOrder::times, scope);
-    const Problem problem_by_time = read_into(by_time, files);
+    const Problem problem_by_time = read_into(by_time, files, dialect);
     if (problem && by_time.is_in_order_of_times()) return *problem;
     if (problem_by_time) return by_time.log().located(*problem_by_time);
     return finished(by_time);
@@ -112,13 +116,14 @@ Diagnostic unknown_format(const std::string& file) {
 }
 
 // Porcupine's data is EDN whose first line happens to have a key.
-Result<Format> common_format(const Texts& files) {
+Result<Format> common_format(const Texts& files, const Renamings& renamings) {
     const auto family = [](Format one) {
         return one == Format::porcupine ? Format::jepsen_edn : one;
     };
     std::optional<Format> first;
     for (const NamedText& file : files) {
-        const std::optional<Format> format = detect_format(file.text);
+        const std::optional<Format> format =
+            is_csv_history(file.text, renamings) ? Format::json_lines : detect_format(file.text);
         if (!format) return unknown_format(file.file);
         if (!first) first = format;
         if (family(*format) != family(*first))
@@ -133,14 +138,23 @@ Result<Format> common_format(const Texts& files) {
 }  // namespace
 
 Result<Log> read_logs_together(std::vector<NamedText> files, std::optional<Format> format) {
-    const Result<Format> chosen = format ? Result<Format>(*format) : common_format(files);
+    return read_renamed_logs(std::move(files), format, {});
+}
+
+Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format> format,
+                              const Renamings& renamings) {
+    const Result<Format> chosen =
+        format ? Result<Format>(*format) : common_format(files, renamings);
     if (!chosen) return chosen.errors();
     for (NamedText& file : files) file.text = without_byte_order_mark(file.text);
     if (chosen.value() == Format::etcd_report) return read_etcd_report(files);
     if (Problem problem = too_many_operations(files)) return *problem;
-    Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files);
+    Dialect dialect{renamings};
+    Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
+    if (!log && dialect.has_fractions)
+        log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
     if (!log && files.size() > 1) {
-        Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file);
+        Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file, dialect);
         if (apart && apart.value().has_times) log = std::move(apart);
     }
     if (!log) return with_unseen_cause(log.errors().front(), files);

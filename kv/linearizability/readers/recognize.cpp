@@ -44,8 +44,15 @@ Format format_of_json(std::string_view text) {
         return text.substr(0, text.find('}')).find('"' + field + '"') != std::string_view::npos;
     };
     if (has("e")) return Format::json_lines;
-    if (has("ClientId")) return Format::etcd_report;
-    return has("type") && !has("p") ? Format::jepsen_json : Format::json_lines;
+    // etcd's reports are Porcupine's operations, too, but their inputs have no key of their own.
+    const Datum* input = is_whole ? first.find("Input") : nullptr;
+    if (has("ClientId") &&
+        (input == nullptr || (input->find("Type") != nullptr && input->find("Key") == nullptr)))
+        return Format::etcd_report;
+    if (!has("type") || has("p")) return Format::json_lines;
+    const bool is_jepsen = !is_whole || (has("process") && has("f")) ||
+                           (event_type(first.find("type")->text) && !has("client") && !has("op"));
+    return is_jepsen && !(has("start") && has("end")) ? Format::jepsen_json : Format::json_lines;
 }
 
 bool begins_with_map(std::string_view text) {

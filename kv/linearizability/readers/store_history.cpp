@@ -140,7 +140,9 @@ class Translation {
             return fail_in_call(logged, fmt::format("the model has no operation '{}'; it has {}",
                                                     logged.f, model.operations));
         if (must_name_key() && !logged.has_key)
-            return fail_in_call(logged, fmt::format("this {} has no key", logged.f));
+            return fail_in_call(logged, fmt::format("this {} has no key; name its field with "
+                                                    "--field key=NAME, or add --model cas-register",
+                                                    logged.f));
         RequestView request;
         request.kind = *kind;
         request.key = logged.key;

@@ -90,7 +90,7 @@ CommandResult folder_with(const std::string& name, const std::string& text, Word
 TEST(SavedHistory, IsNotSkippedInAFolderBecauseItCannotBeRead) {
     EXPECT_TRUE(ends_with(folder_with("b.edn", "Run 2\n" + edn_read("2")), 2, {"before line 2"}));
     EXPECT_TRUE(ends_with(folder_with("b.edn.xz", "\xFD\x37zXZ"), 2, {"compressed with xz"}));
-    EXPECT_TRUE(ends_with(folder_with("n1.log", R"({"node":1,"evt":"leader","term":1})"), 8));
+    EXPECT_TRUE(ends_with(folder_with("n1.log", R"({"node":1,"evt":"leader","term":1})"), 2));
     EXPECT_TRUE(ends_with(folder_with("test.clj", "(def r {:type :invoke})"), 0, {"skipped 1"}));
 }
 

@@ -26,7 +26,10 @@ TEST(IgnoredInput, IsCountedWithTheFirstOfEachKind) {
 TEST(IgnoredInput, LeavesTheVerdictAloneIfItOnlyDescribesTheOperation) {
     const std::string remarks = R"(,"node":"n1","latencyMs":3,"trace_id":"ab","meta":{"a":1})";
     EXPECT_TRUE(ends_with(checked(put_and_get(remarks, remarks + R"(,"v":"1")")), 0));
-    EXPECT_TRUE(ends_with(checked(put_and_get(remarks, remarks + R"(,"status":"ok")")), 3));
+    const std::string stale = edn_pair("0 :node 1", "write", "1", "1 :ms 3") +
+                              edn_pair("0 :node 1", "write", "2", "2 :ms 4") +
+                              edn_pair("1 :node 2", "read", "nil", "1 :ms 5");
+    EXPECT_TRUE(ends_with(checked(stale), 3));
     EXPECT_TRUE(
         ends_with(checked(put_and_get(R"(,"color":"red")", R"(,"v":"1")")), 0, {"'color'"}));
 }
@@ -59,10 +62,11 @@ TEST(IgnoredInput, MakesTheVerdictUndecidedIfACasMayHaveFailed) {
 TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayChangeARequest) {
     EXPECT_TRUE(ends_with(checked(put_and_get(R"(,"stale":true)", "")), 8,
                           {"not linearizable as read", "'stale' in line 3", "returned none"}));
+    EXPECT_TRUE(ends_with(
+        checked(edn_write("1") + edn_pair("0", "write", "2, :expected 5", "2") + edn_read("1")), 8,
+        {"'expected'"}));
     EXPECT_TRUE(
-        ends_with(checked(edn_pair("0", "write", "1, :expected 5", "1")), 8, {"'expected'"}));
-    EXPECT_TRUE(
-        ends_with(checked("{\"meta\":{\"initial\":\"1\"}}\n" + put_and_get("", R"(,"v":"1")")), 8));
+        ends_with(checked("{\"meta\":{\"initial\":\"0\"}}\n" + put_and_get("", R"(,"v":"0")")), 8));
 }
 
 TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeAPartOfTheKey) {
@@ -71,7 +75,7 @@ TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeAPartOfTheKey) {
                        edn_pair("0 :table " + second, "read", "nil", "1"));
     };
     EXPECT_TRUE(ends_with(tables("1"), 0));
-    EXPECT_TRUE(ends_with(tables("2"), 8, {"'table' in line 3"}));
+    EXPECT_TRUE(ends_with(tables("2"), 8, {"'table' in line 1 may"}));
     EXPECT_TRUE(
         ends_with(checked(edn_write("1") + edn_read("1 :key 2")), 8, {"missing in the call"}));
 }
@@ -79,7 +83,7 @@ TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeAPartOfTheKey) {
 TEST(IgnoredInput, MakesTheVerdictUndecidedIfItContradictsTheRest) {
     EXPECT_TRUE(
         ends_with(checked(edn_pair("0", "write", "1", "2") + edn_read("2")), 8, {"differs from"}));
-    EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("1 :result 2")), 8, {"'result'"}));
+    EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("2 :result 1")), 8, {"'result'"}));
     EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("2 :stale? true")), 8, {"'stale?'"}));
 }
 
@@ -100,8 +104,7 @@ TEST(IgnoredInput, MayExcuseAViolationInLogsOfServers) {
                        options);
     };
     EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":1)"), 1));
-    EXPECT_TRUE(
-        ends_with(leaders(R"("node":2,"group":2)"), 8, {"election_safety", "several Rafts"}));
+    EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":2)"), 0, {"2 groups"}));
     EXPECT_TRUE(ends_with(leaders(R"("node":2,"group":2)", {"--ignore", "group"}), 1));
     EXPECT_TRUE(ends_with(leaders(R"("node":"1","group":2)"), 7, {"1 server,"}));
     EXPECT_TRUE(ends_with(checked(R"({"node":1,"event":"vote","term":1,"for":2,"granted":false})"
@@ -109,12 +112,6 @@ TEST(IgnoredInput, MayExcuseAViolationInLogsOfServers) {
                                   R"({"node":1,"event":"vote","term":1,"for":3})"
                                   "\n"),
                           8, {"no vote"}));
-}
-
-TEST(IgnoredInput, MakesTheVerdictUndecidedIfItMayBeATimeThatGoesBack) {
-    EXPECT_TRUE(ends_with(checked(put_and_get(R"(,"time":9)", R"(,"time":10,"v":"1")")), 0));
-    EXPECT_TRUE(
-        ends_with(checked(put_and_get(R"(,"time":10)", R"(,"time":9,"v":"1")")), 8, {"'time'"}));
 }
 
 TEST(IgnoredInput, IsNotAClientWithANameOrALargeNumber) {

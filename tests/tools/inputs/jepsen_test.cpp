@@ -61,10 +61,13 @@ TEST(JepsenInput, MayHaveAnyLiteralInAnUnusedField) {
          {"##Inf", "##-Inf", "##NaN", "#\"a\\d+\"", "#'jepsen.core/run!",
           "#<Thread Thread[main,5]>", "#object[java.net.URL 0x3c \"x\"]", "#:db{:a 1/2}",
           "#(inc %)", "\"\\x1b\"", "1.5M"})
-        EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("2, :latency " + literal)), 3,
-                              {"'latency'"}))
+        EXPECT_TRUE(ends_with(
+            checked(edn_write("1") + edn_read("2, :latency " + literal), {"--ignore=latency"}), 3,
+            {"'latency'"}))
             << literal;
-    EXPECT_TRUE(ends_with(checked(put_and_get(R"(,"latency":NaN)", R"(,"ms":-Infinity)")), 3));
+    EXPECT_TRUE(ends_with(checked(put_and_get(R"(,"latency":NaN)", R"(,"ms":-Infinity)"),
+                                  {"--ignore=latency", "--ignore=ms"}),
+                          3));
 }
 
 TEST(JepsenInput, MayBeCutOffAnywhereInItsLastLine) {

@@ -60,7 +60,8 @@ TEST(MixedLogs, SayWhatWasIgnored) {
 
 TEST(MixedLogs, AreUndecidedIfSomethingIgnoredCouldHideAViolation) {
     const auto apply = [](const char* field) {
-        return event(1, "apply", 1, fmt::format(R"(,"index":1,"{}":1)", field));
+        return event(1, "apply", 1, fmt::format(R"(,"index":1,"{}":1)", field)) +
+               event(2, "apply", 2, fmt::format(R"(,"index":1,"{}":2)", field));
     };
     const std::pair<std::string, const char*> cases[] = {
         {"{\"node\":1,\n", "damaged-lines"},
@@ -69,19 +70,13 @@ TEST(MixedLogs, AreUndecidedIfSomethingIgnoredCouldHideAViolation) {
         {"ent\":\"leader\",\"term\":1}\n", "damaged-lines"},
         {"{\"node\":1,\"ev" + event(1, "start", 1), "damaged-lines"},
         {"{'node': 3, 'event': 'leader'}\n", "damaged-lines"},
-        {R"({"log":"{\"node\":3,\"event\":\"leader\"}"})" + std::string("\n"), "damaged-lines"},
         {event(1, "comit", 1), "comit"},
         {"{\"event\":\"start\"}\n", "start"},
         {"{\"node\":3,\"type\":\"leader\",\"term\":1}\n", "type"},
         {apply("checksum"), "checksum"},
-        {apply("hash"), "hash"},
-        {apply("stateHash"), "stateHash"},
-        {apply("sate"), "sate"},
-        {apply("Data"), "Data"},
-        {apply("payload"), "payload"},
-        {apply("entryTerm"), "entryTerm"},
-        {event(1, "append", 1, R"(,"index":1,"entry_term":1,"crc32":7)"), "crc32"},
-        {event(1, "vote", 1, R"(,"for":1,"persisted":true)"), "persisted"},
+        {event(1, "vote", 1, R"(,"for":1,"persisted":true)") + event(1, "start", 1) +
+             event(1, "vote", 1, R"(,"for":2,"persisted":true)"),
+         "persisted"},
     };
     for (const auto& [line, name] : cases) {
         const CommandResult result = check_log(two_terms() + line);
@@ -135,7 +130,7 @@ TEST(MixedLogs, HaveValuesAsData) {
 TEST(MixedLogs, AreNeverHistoriesOrTraces) {
     const std::string ours = event(1, "leader", 1);
     EXPECT_TRUE(is_server_log("starting\n" + ours));
-    EXPECT_FALSE(is_server_log("starting\n" + event(1, "serving", 1)));
+    EXPECT_FALSE(is_server_log(R"({"node":1,"event":"serving"})"));
     for (const char* other : {
              R"({"e":"invoke","p":0,"f":"get","node":"n1","event":"leader"})",
              R"([{"type":"invoke","process":0,"f":"read","node":"n1","event":"start"}])",

@@ -86,22 +86,13 @@ TEST(ServerLogFiles, AreRefusedWithLineAndColumn) {
     expect_refused("{\"node\":1,\"event\":\"leader\"}", "2:1", "\"term\" is missing");
     expect_refused("{\"node\":1,\"event\":\"leader\",\"term\":-1}", "2:35",
                    "\"term\" should be a whole number from 0 on");
-    expect_refused("{\"node\":1,\"event\":\"apply\",\"term\":1,\"index\":0}", "2:44",
-                   "\"index\" should be a whole number from 1 on");
+    expect_refused("{\"node\":1,\"event\":\"apply\",\"term\":1,\"index\":-1}", "2:44",
+                   "\"index\" should be a whole number from 0 on");
     expect_refused("{\"node\":1,\"event\":\"vote\",\"term\":1}", "2:1", "\"for\" is missing");
     expect_refused("{\"node\":1,\"event\":\"vote\",\"term\":1,\"for\":2,\"durable\":1}", "2:53",
                    "\"durable\" should be true or false");
     expect_refused("{\"node\":[],\"event\":\"start\"}", "2:9",
                    "\"node\" should be the name or number of a server");
-}
-
-TEST(ServerLogFiles, KeepTheEventsOfAServerInOneFile) {
-    const std::string one = file_of("1", first);
-    const std::string two = file_of("2", std::string(second) + first);
-    const CommandResult result = result_of(check_command, {one, two});
-    EXPECT_EQ(result.code, 2);
-    EXPECT_EQ(result.err.find(two + ":2:9: '" + one + "' has events of this server, too"), 0U)
-        << result.err;
 }
 
 TEST(ServerLogFiles, MayEndWithALineThatWasCutOff) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
+#include <sstream>
 #include <variant>
 
 #include "scenarios/language/quantity.hpp"
@@ -17,6 +18,7 @@
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/check.hpp"
+#include "tools/whitewater/traces/server_logs/names.hpp"
 #include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
@@ -38,6 +40,9 @@ po::options_description check_options() {
         "init", text("VALUE"),
         "the value that every key, register, or object holds at first (default: none)")(
         "together", "judge all histories as one, such as one file for each client")(
+        "field", po::value<Words>()->value_name("OURS=YOURS"),
+        "read a field, operation, outcome, or event under another name, as in "
+        "node=server_id,leader=elected or get=0,put=1 (repeatable)")(
         "ignore", po::value<Words>()->value_name("NAME"),
         "decide although this field, process, or event was ignored (repeatable)")(
         "budget", text("TIME"), "give up on a history after about this time (default: 10s)")(
@@ -75,6 +80,30 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
         options.budget = std::chrono::milliseconds(budget.value->us / 1'000);
     }
     return std::nullopt;
+}
+
+Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
+    constexpr std::string_view fields =
+        " client op key group value result expected swapped start end outcome error type time id "
+        "invoke ok fail info node event term for durable index entry_term data state ";
+    linearizability::Renamings renamings;
+    if (parsed.options.count("field") == 0) return renamings;
+    for (const std::string& list : parsed.options["field"].as<Words>()) {
+        std::istringstream pairs(list);
+        for (std::string pair; std::getline(pairs, pair, ',');) {
+            const std::string ours = pair.substr(0, pair.find('='));
+            const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
+                                  linearizability::is_known_operation(ours) ||
+                                  server_event_named(ours);
+            if (!is_known || ours.size() + 1 >= pair.size())
+                return about("--field",
+                             fmt::format("'{}' should be OURS=YOURS, where OURS is one of{}or an "
+                                         "operation such as put, or an event such as leader",
+                                         pair, fields));
+            renamings.emplace_back(ours, pair.substr(ours.size() + 1));
+        }
+    }
+    return renamings;
 }
 
 // Returns an error if --html or --order can't be written, or would have several histories.
@@ -130,8 +159,11 @@ int check_command(const Words& words) {
                                                                      : ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
     const bool is_together = parsed.options.count("together") != 0;
+    const Result<linearizability::Renamings> renamings = renamings_given(parsed);
+    if (!renamings) return report_errors(renamings.errors());
     Inputs all = read_inputs(parsed.files, options.format,
-                             is_together ? Histories::together : Histories::apart, options.ignore);
+                             is_together ? Histories::together : Histories::apart,
+                             {options.ignore, renamings.value()});
     if (!all.errors.empty()) return report_errors(all.errors);
     if (const auto problem = output_error(parsed, all)) return report_errors({*problem});
     if (const auto problem = kind_error(all, options)) return report_errors({*problem});

@@ -16,6 +16,7 @@
 #include "tools/whitewater/histories/judge_log.hpp"
 #include "tools/whitewater/histories/reading_report.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
+#include "tools/whitewater/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -127,7 +128,7 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
     const LogVerdict& verdict = result.found;
     nlohmann::ordered_json line;
     line["file"] = log.file;
-    line["format"] = name_of(log.format);
+    line["format"] = log.format_name();
     line["model"] = verdict.model;
     line["operations"] = log.operations.size();
     line["verdict"] = name_for_history(result.verdict());
@@ -192,6 +193,8 @@ bool is_history(std::string_view text) {
 
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
+    // These styles write a missing value as an empty one.
+    if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
     const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
@@ -204,10 +207,13 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     }
     HistoryResult result{log, std::move(judged.value()), {}};
     const LogVerdict& verdict = result.found;
-    if (verdict.judgement != linearizability::Judgement::undecided)
+    if (verdict.judgement != linearizability::Judgement::undecided) {
         result.doubts = doubts_about(log, verdict.judgement, options.ignore);
+        for (const auto& field : doubtful_fields(log, verdict, options))
+            result.doubts.push_back(field);
+    }
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
-        log.format != linearizability::Format::etcd_report)
+        !log.has_whole_operations && log.format != linearizability::Format::etcd_report)
         print_err(
             "{}: the lines are not in the order of their times, so the events were "
             "sorted\n",

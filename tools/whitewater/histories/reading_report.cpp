@@ -46,18 +46,19 @@ std::string first_text(const Log& log, const Omission& omission) {
 
 }  // namespace
 
+bool is_named_in(const std::vector<std::string>& names, const Omission& omission) {
+    return std::any_of(names.begin(), names.end(), [&omission](const std::string& name) {
+        return name == omission.name || name == ':' + omission.name;
+    });
+}
+
 std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
                                    const std::vector<std::string>& ignore) {
     const Doubt least =
         judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_any_verdict;
     std::vector<Omission> doubts;
-    for (const Omission& each : log.omissions.all()) {
-        const auto names_it = [&each](const std::string& name) {
-            return name == each.name || name == ':' + each.name;
-        };
-        if (each.doubt >= least && std::none_of(ignore.begin(), ignore.end(), names_it))
-            doubts.push_back(each);
-    }
+    for (const Omission& each : log.omissions.all())
+        if (each.doubt >= least && !is_named_in(ignore, each)) doubts.push_back(each);
     return doubts;
 }
 
@@ -73,7 +74,7 @@ std::string reading_text(const Log& log) {
                                counted(count_of_kind(log, kind), kind), first_text(log, *first));
     }
     const bool is_log = log.format == Format::etcd;
-    return fmt::format("read as {}; ignored {}", is_log ? "Jepsen's log" : name_of(log.format),
+    return fmt::format("read as {}; ignored {}", is_log ? "Jepsen's log" : log.format_name(),
                        ignored.empty() ? "nothing" : ignored);
 }
 

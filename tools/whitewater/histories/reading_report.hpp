@@ -10,6 +10,9 @@
 
 namespace whitewater::tools {
 
+// Returns true if one of the names is that of the omission.
+bool is_named_in(const std::vector<std::string>& names, const linearizability::Omission& omission);
+
 // Returns what could make this judgement wrong, except what `ignore` names.
 std::vector<linearizability::Omission> doubts_about(const linearizability::Log& log,
                                                     linearizability::Judgement judgement,

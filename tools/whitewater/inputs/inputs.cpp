@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "kv/linearizability/readers/records/records.hpp"
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/histories/history.hpp"
@@ -31,6 +32,10 @@ bool has_call(std::string_view text) {
     return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
 }
 
+bool has_operation(std::string_view text) {
+    return text.substr(0, text.find('}')).find("\"op\":") != std::string_view::npos;
+}
+
 // Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
 bool is_named_like_a_recording(const std::string& file) {
     constexpr std::array<std::string_view, 8> endings = {".edn", ".json", ".jsonl", ".ndjson",
@@ -45,25 +50,49 @@ bool is_named_like_a_recording(const std::string& file) {
 
 // A folder also holds settings, results, and sources, which may be JSON or EDN, too. But a history
 // that can't be read must be an error, or its violation would go unnoticed.
-bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes) {
+bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
+                     const linearizability::Renamings& renamings) {
     if (!bytes) return is_named_like_a_recording(file);
     const std::string_view text = as_text(bytes.value());
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
     if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
-        is_server_log(text))
+        is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
         return true;
-    return has_call(text) &&
-           (is_named_like_a_recording(file) || linearizability::read_log_in_place(text, file));
+    return ((has_call(text) || has_operation(text)) && is_named_like_a_recording(file)) ||
+           linearizability::read_renamed_logs({{text, file}}, std::nullopt, renamings);
+}
+
+// Returns true for a log whose "INFO" or "[10:00]" only looks like the beginning of a history.
+bool is_other_text(std::string_view text) {
+    const std::optional<Format> format = linearizability::detect_format(text);
+    return (format == Format::etcd || format == Format::jepsen_edn) && !has_call(text) &&
+           text.find(":ok") == std::string_view::npos && text.find("{:") == std::string_view::npos;
+}
+
+// Says what a text seems to be by its first line, and what to do.
+const char* advice_for(std::string_view text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 2; };
+    if (text.find('\0') != std::string_view::npos) return "binary data; export it as text";
+    if (has_several('='))
+        return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected";
+    if (line.find(':') == std::string_view::npos &&
+        (has_several(',') || has_several(';') || has_several('\t')))
+        return "a table; a history needs a header such as client,op,key,value,start,end, or "
+               "--field op=NAME";
+    return "plain text, without an election of etcd's or HashiCorp's library; leave it out, or log "
+           "the events that tools/docs/histories.md lists";
 }
 
 // Says what the file isn't, and which of its first lines is in the way, such as a title or a
 // comment.
 Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
+    const std::string advice = advice_for(text);
     for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
         text.remove_prefix(text.find('\n') + 1);
         const std::string_view next = text.substr(0, text.find('\n'));
-        if (has_call(next) && is_history(next))
+        if ((has_call(next) || has_operation(next)) && is_history(next))
             return {{file, 1, 0, 1},
                     fmt::format("this is no event; remove all before line {}", line + 1),
                     ""};
@@ -71,7 +100,8 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
     return about(
         file,
         "this is not a trace of Whitewater, not a log of a Raft server, and not a history in a "
-        "known format (jsonl, edn, json, porcupine, etcd, or etcd-report)");
+        "known format (jsonl, edn, json, porcupine, etcd, etcd-report, or CSV). It seems to be " +
+            advice);
 }
 
 // Returns the folder of the report with this file, such as r for r/client-1/operations.json.
@@ -97,8 +127,8 @@ bool has_unknown_order(const Log& log) {
 
 class InputsReader {
   public:
-    InputsReader(std::optional<Format> format, Histories histories, const Words& ignore)
-        : format_(format), histories_(histories), ignore_(ignore) {}
+    InputsReader(std::optional<Format> format, Histories histories, const LogOptions& options)
+        : format_(format), histories_(histories), options_(options) {}
 
     void add(const std::string& name) {
         std::error_code none;
@@ -112,7 +142,7 @@ class InputsReader {
         const std::size_t before = all_.files.size() + all_.errors.size();
         for (const std::string& file : files.value()) {
             Result<Bytes> bytes = read_input(file);
-            if (!is_worth_taking(file, bytes))
+            if (!is_worth_taking(file, bytes, options_.renamings))
                 all_.skipped.push_back(file);
             else if (is_fine(bytes))
                 take(std::move(bytes.value()), file);
@@ -138,12 +168,16 @@ class InputsReader {
     void take(Bytes bytes, const std::string& file) {
         all_.files.push_back(file);
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
-        if (!format_ && is_server_log(as_text(bytes))) {
-            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, ignore_))
+        if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
+            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, options_))
                 all_.errors.push_back(*problem);
             return;
         }
-        if (!format_ && !is_history(as_text(bytes))) return take_trace(bytes, file);
+        if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
+            if (!is_history(as_text(bytes))) return take_trace(bytes, file);
+            if (is_other_text(as_text(bytes)))
+                return all_.errors.push_back(unknown_file(as_text(bytes), file));
+        }
         const NamedText text{as_text(all_.texts.emplace_back(std::move(bytes))), file};
         if (histories_ == Histories::together)
             joined_[""].push_back(text);
@@ -162,7 +196,7 @@ class InputsReader {
     }
 
     void take_history(const std::vector<NamedText>& files) {
-        Result<Log> log = linearizability::read_logs_together(files, format_);
+        Result<Log> log = linearizability::read_renamed_logs(files, format_, options_.renamings);
         if (!is_fine(log)) return;
         if (has_unknown_order(log.value()))
             all_.errors.push_back(about(log.value().file,
@@ -173,7 +207,7 @@ class InputsReader {
 
     const std::optional<Format> format_;
     const Histories histories_;
-    const Words& ignore_;
+    const LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
     Inputs all_;
 };
@@ -181,8 +215,8 @@ class InputsReader {
 }  // namespace
 
 Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories,
-                   const Words& ignore) {
-    InputsReader reader(format, histories, ignore);
+                   const LogOptions& options) {
+    InputsReader reader(format, histories, options);
     for (const std::string& name : names) reader.add(name);
     return reader.finish();
 }

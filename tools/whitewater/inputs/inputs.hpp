@@ -33,8 +33,8 @@ struct Inputs {
 enum class Histories : std::uint8_t { apart, together };
 
 // Reads the files, and those in the folders. If there is a `format`, all are histories in it. Even
-// apart, the files of one report of etcd form one history. `ignore` is for the server logs.
+// apart, the files of one report of etcd form one history.
 Inputs read_inputs(const Words& names, std::optional<linearizability::Format> format,
-                   Histories histories, const Words& ignore);
+                   Histories histories, const LogOptions& options);
 
 }  // namespace whitewater::tools

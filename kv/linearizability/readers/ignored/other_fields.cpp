@@ -1,160 +1,76 @@
-// Splits the name of a field into words, and weighs what they suggest against the field's event.
+// Keeps a hash of each value, and follows the values that could be times.
 #include "kv/linearizability/readers/ignored/other_fields.hpp"
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {
 
-// The first row with one of the name's words decides, so "error_code" is an error, and "node_value"
-// is a value.
-constexpr std::array<std::pair<FieldMeaning, std::string_view>, 6> words_of_fields = {{
-    {FieldMeaning::error, " error errors err exception "},
-    {FieldMeaning::value, " value values val data payload "},
-    {FieldMeaning::result,
-     " result results res ret return returned output out response reply answer got found seen "
-     "read status outcome ok success succeeded swapped applied "},
-    {FieldMeaning::argument,
-     " key keys expect expected old new prev previous if cond condition compare arg args input "},
-    {FieldMeaning::time, " time timestamp ts wall clock date at "},
-    {FieldMeaning::remark,
-     " node server host hostname endpoint addr address port leader replica shard region client "
-     "process thread worker session pid id uuid index seq number count attempt attempts retries "
-     "latency duration elapsed took ms us ns term rev revision note notes comment remark msg "
-     "message description label tag tags meta metadata level logger source trace span debug run "
-     "test seed phase final extra "},
-}};
-
-// Returns the words of "clientID" or "op-index" in lower case, each between blanks.
-std::vector<std::string> words_in_name(std::string_view name) {
-    std::vector<std::string> words(1, " ");
-    bool follows_lower_case = false;
-    for (const char c : name) {
-        const bool is_upper = c >= 'A' && c <= 'Z';
-        const bool is_lower = c >= 'a' && c <= 'z';
-        if (!is_lower && (!is_upper || follows_lower_case)) words.emplace_back(" ");
-        if (is_upper || is_lower) words.back() += is_upper ? static_cast<char>(c - 'A' + 'a') : c;
-        follows_lower_case = is_lower;
-    }
-    for (std::string& word : words) word += ' ';
-    return words;
-}
-
-bool is_empty_field(const Datum& value) {
-    const bool is_collection = value.kind == Datum::Kind::list || value.kind == Datum::Kind::map;
-    return value.is_nil() || (is_collection && value.items.empty()) ||
-           (value.kind == Datum::Kind::text && value.text.empty());
-}
-
-bool says_success(const Datum& value) {
-    constexpr std::array<std::string_view, 5> words = {"true", "ok", "OK", "success", "done"};
-    return std::find(words.begin(), words.end(), text_of(value)) != words.end();
-}
-
-bool is_read_operation(const Logged& operation) {
-    constexpr std::array<std::string_view, 5> reads = {"read", "get", "r", "dequeue", "pop"};
-    return std::find(reads.begin(), reads.end(), operation.f) != reads.end();
-}
-
-// Returns true if the operation should have found something, and its end doesn't show that it did.
-bool shows_nothing(const Logged& operation) {
-    const Datum& result = operation.result;
-    if (operation.f == "txn") return to_text(result) == to_text(operation.argument);
-    if (!is_read_operation(operation)) return false;
-    return result.is_nil() || (result.is_list_of(2) && result.items[1].is_nil());
-}
-
-// Returns true for a field such as "result" beside a read that shows another value of its kind.
-bool contradicts_read(std::string_view name, const Datum& value, const Logged& operation) {
-    const bool is_named_like_it = name == "value" || name == "val" || name == "result";
-    return is_named_like_it && is_read_operation(operation) &&
-           value.kind == operation.result.kind && !says_success(value) &&
-           to_text(value) != to_text(operation.result);
-}
-
-Ignored of_success(const Ignored& field, FieldMeaning meaning, const Datum& value,
-                   const Logged& operation) {
-    const auto doubt = [&field](Doubt which, std::string_view why) {
-        return Ignored{field.kind, field.name, which, why};
-    };
-    const bool is_boolean = value.kind == Datum::Kind::boolean;
-    const bool is_false = is_boolean && value.integer == 0;
-    const bool is_zero = value.kind == Datum::Kind::integer && value.integer == 0;
-    const bool is_result = meaning == FieldMeaning::result || meaning == FieldMeaning::value;
-    const Doubt by_name = is_result ? Doubt::of_any_verdict : Doubt::of_violation;
-    if (meaning == FieldMeaning::argument || operation.is_mismatch) return field;
-    if (meaning == FieldMeaning::error)
-        return is_false || is_zero
-                   ? field
-                   : doubt(Doubt::of_violation,
-                           "may mean that the operation failed, although it ends with ok");
-    if (meaning == FieldMeaning::unknown && is_boolean && is_read_operation(operation))
-        return doubt(Doubt::of_violation, "may change what the answer means");
-    const bool is_status = meaning != FieldMeaning::value && (is_false || says_success(value));
-    if ((shows_nothing(operation) && !is_status) || contradicts_read(field.name, value, operation))
-        return doubt(by_name, "may be what the operation read");
-    const bool denies =
-        operation.f == "cas"
-            ? is_false || is_zero || (meaning == FieldMeaning::result && !says_success(value))
-            : is_false && is_result && !is_read_operation(operation);
-    return denies ? doubt(by_name, "may mean that the operation had no effect") : field;
-}
-
-// Orders times that are written alike, as numbers or as dates.
-bool is_earlier_time(std::string_view a, std::string_view b) {
-    const auto digits = [](std::string_view text) {
-        return std::find_if_not(text.begin(), text.end(), is_digit) - text.begin();
-    };
-    return std::pair(digits(a), a) < std::pair(digits(b), b);
+// Returns a hash that is quick for short values.
+std::uint64_t hash_of_field(const Datum& value) {
+    auto hash = static_cast<std::uint64_t>(value.integer) + 1;
+    for (const char c : value.text) hash = hash * 257 + static_cast<unsigned char>(c);
+    for (const Datum& item : value.items) hash = hash * 65'599 + hash_of_field(item);
+    return hash;
 }
 
 }  // namespace
 
-FieldMeaning meaning_of_field(std::string_view name) {
-    const std::vector<std::string> words = words_in_name(name);
-    for (const auto& [meaning, known] : words_of_fields)
-        for (const std::string& word : words)
-            if (known.find(word) != std::string_view::npos) return meaning;
-    return FieldMeaning::unknown;
+bool shows_nothing(const Logged& read) {
+    const Datum& result = read.result;
+    if (read.f == "txn") return is_same_value(result, read.argument);
+    return result.is_nil() || (result.is_list_of(2) && result.items[1].is_nil());
 }
 
 Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logged& operation,
                            std::optional<std::int64_t> event_time) {
-    Ignored field{Ignored::Kind::field, name};
-    Known& about = known(name);
-    if (about.meaning == FieldMeaning::remark || is_empty_field(value)) return field;
-    if (about.meaning == FieldMeaning::time) {
-        if (event_time) return field;
-        const std::string before = std::exchange(about.latest, text_of(value));
-        if (!is_earlier_time(about.latest, before)) return field;
-        field.doubt = Doubt::of_any_verdict;
-        field.why = "may be the time, and then the lines are not in the order of the events";
-        return field;
-    }
-    if (!operation.ending) {
-        // A field whose value varies may be a part of the key.
-        const std::string before = std::exchange(about.latest, to_text(value));
-        const bool is_argument = about.meaning == FieldMeaning::argument ||
-                                 about.meaning == FieldMeaning::value ||
-                                 (!before.empty() && before != about.latest);
-        field.doubt = is_argument ? Doubt::of_any_verdict : Doubt::of_violation;
-        field.why = "may change what the request means";
-        return field;
-    }
-    if (operation.ending != Ending::ok) return field;
-    return of_success(field, about.meaning, value, operation);
+    const Ignored plain{Ignored::Kind::field, name};
+    if (is_blank(value)) return plain;
+    auto known = std::find_if(known_.begin(), known_.end(),
+                              [name](const Known& each) { return each.field.name == name; });
+    if (known == known_.end() && known_.size() == Omissions::max_names)
+        return {plain.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
+    if (known == known_.end()) known = known_.insert(known, {{std::string(name)}});
+    if (!event_time && known->is_time) follow_time(*known, value, operation);
+    if (operation.ending.value_or(Ending::ok) != Ending::ok) return plain;
+    UnknownField& field = known->field;
+    if (field.values.size() <= operation.number) field.values.resize(operation.number + 256);
+    std::uint32_t& hash = field.values[operation.number];
+    if (hash == 0) hash = static_cast<std::uint32_t>(hash_of_field(value) % 0xFFFF'FFFB) + 1;
+    field.is_boolean = value.kind == Datum::Kind::boolean;
+    field.is_of_calls |= !operation.ending;
+    if (!operation.ending) return plain;
+    if (!field.is_in_full_read && (is_read_operation(operation.f) || operation.f == "txn"))
+        (shows_nothing(operation) ? field.is_in_empty_read : field.is_in_full_read) = true;
+    if (field.is_boolean && value.integer == 0 && operation.f == "cas" && !operation.is_mismatch)
+        return {plain.kind, name, Doubt::of_any_verdict,
+                "may mean that the operation had no effect"};
+    return plain;
 }
 
-OtherFields::Known& OtherFields::known(std::string_view name) {
-    for (Known& each : known_)
-        if (each.name == name) return each;
-    if (known_.size() == Omissions::max_names) known_.pop_back();
-    known_.push_back({std::string(name), meaning_of_field(name)});
-    return known_.back();
+// A time grows from a call to its end. The number of a server also goes back, but doesn't do that.
+void OtherFields::follow_time(Known& known, const Datum& value, const Logged& operation) {
+    std::optional<std::int64_t> time = value.is_word() ? date_in(value.text) : std::nullopt;
+    if (!time) time = time_in(value);
+    if (!time) time = millionths_in(value.text);
+    known.is_time = time && (!operation.ending || operation.number < known.calls.size());
+    if (!known.is_time) return;
+    known.goes_back |= *time < std::exchange(known.latest, *time);
+    if (!operation.ending) return known.calls.resize(operation.number + 1, *time);
+    known.is_time = *time >= known.calls[operation.number];
+    known.grows |= *time > known.calls[operation.number];
+}
+
+void OtherFields::move_to(Log& log) {
+    for (Known& each : std::exchange(known_, {})) {
+        each.field.may_be_time = each.is_time && each.grows && each.goes_back;
+        each.field.values.resize(log.operations.size());
+        log.unknown_fields.push_back(std::move(each.field));
+    }
 }
 
 }  // namespace whitewater::linearizability

@@ -1,6 +1,7 @@
 // Reads Jepsen's history.txt, and the operations among the other lines of its log.
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/readers/jepsen/events.hpp"
@@ -27,6 +28,13 @@ bool is_prefix_of_etcd_test(std::string_view prefix) {
            prefix.find(" - ") + 3 == prefix.size();
 }
 
+// Returns 2 if the text before an operation names Jepsen's logger, 1 for other text, and 0 for
+// none.
+int rank_of_prefix(std::string_view prefix) {
+    if (prefix.find("jepsen.") != std::string_view::npos) return 2;
+    return prefix.find_first_not_of(" \t") != std::string_view::npos ? 1 : 0;
+}
+
 class LogLines {
   public:
     LogLines(std::string_view text, LogBuilder& builder) : text_(text), builder_(builder) {}
@@ -34,13 +42,33 @@ class LogLines {
     Problem take(std::string_view line, int number) {
         is_unfinished_ = is_unfinished_line(line, text_);
         const std::optional<std::size_t> start = start_of_operation(line);
+        if (start && is_reprint(line.substr(0, *start), number)) return std::nullopt;
         Problem problem =
             start ? take_operation(without_color(line), *start, number) : skip(line, number);
         return problem && is_unfinished_ && !has_value_ ? builder_.cut_off(*problem) : problem;
     }
 
   private:
+    // After a failed run, the checker prints a heading and parts of the history, without the
+    // logger. If the logger's operations go on after such lines, these may have been history after
+    // all.
+    bool is_reprint(std::string_view prefix, int number) {
+        if (follows_text_ && rank_of_prefix(prefix) < rank_of_prefix(prefix_)) {
+            builder_.ignore({Ignored::Kind::line, "reprint"}, number);
+            last_reprint_ = number;
+            return true;
+        }
+        if (last_reprint_ > 0)
+            builder_.ignore({Ignored::Kind::line, "reprint", Doubt::of_any_verdict,
+                             "has an operation without the logger's prefix, but the run goes on"},
+                            std::exchange(last_reprint_, 0));
+        follows_text_ = false;
+        prefix_ = prefix;
+        return false;
+    }
+
     Problem skip(std::string_view line, int number) {
+        follows_text_ = true;
         has_value_ = false;
         if (has_operations_ && !has_logger_ && !may_go_on_)
             return builder_.wrong(number, "this is not a line of Jepsen's log");
@@ -128,6 +156,9 @@ class LogLines {
 
     const std::string_view text_;
     LogBuilder& builder_;
+    std::string_view prefix_;    // of the latest operation
+    bool follows_text_ = false;  // true if another line has come since then
+    int last_reprint_ = 0;
     bool has_operations_ = false;
     bool has_logger_ = false;  // true in a log, false in history.txt
     bool has_lines_without_value_ = false;

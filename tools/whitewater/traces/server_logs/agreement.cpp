@@ -43,13 +43,13 @@ void Agreement::add_entry(const ServerEvent& event, Term parent) {
     if (known.event->server != event.server) verdict_.count(Check::log_matching);
     const bool has_other_data = hashes_differ(known.data, event.data);
     if (has_other_data || differ(known.parent, parent))
-        verdict_.add(Check::log_matching,
-                     has_other_data ? "different_contents" : "different_predecessor",
-                     {{&event, known.event}, {event.entry}},
-                     fmt::format("{} and {} both have {}, but with different {}. Logs that share "
-                                 "an entry must be identical up to it.",
-                                 verdict_.name(*known.event), verdict_.name(event),
-                                 text(event.entry), has_other_data ? "data" : "entries before it"));
+        verdict_.add(
+            Check::log_matching, has_other_data ? "different_contents" : "different_predecessor",
+            {{&event, known.event}, {event.entry}},
+            fmt::format("{} and {} both have {}, but with different {}. Logs that share "
+                        "an entry must be identical up to it.",
+                        verdict_.name(*known.event), verdict_.name(event),
+                        verdict_.text(event.entry), has_other_data ? "data" : "entries before it"));
     if (!known.data) known.data = event.data;
     if (known.parent == Term{}) known.parent = parent;
 }
@@ -80,18 +80,18 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
     if (differ(known.entry.term, entry.entry.term)) {
         verdict_.add(Check::state_machine_safety, "committed_other_entry",
                      {{entry.event, known.event}, {entry.entry, known.entry}},
-                     fmt::format("{} committed {}, but {} committed {}.", first, text(known.entry),
-                                 second, text(entry.entry)));
+                     fmt::format("{} committed {}, but {} committed {}.", first,
+                                 verdict_.text(known.entry), second, verdict_.text(entry.entry)));
     } else if (hashes_differ(known.data, entry.data)) {
         verdict_.add(Check::state_machine_safety, "applied_other_entry",
                      {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} applied different data at index {}.", first, second,
-                                 entry.entry.index.value));
+                                 verdict_.number(entry.entry.index)));
     } else {
         verdict_.add(Check::state_machine_safety, "different_states",
                      {{entry.event, known.event}, {entry.entry}},
                      fmt::format("{} and {} had different states after applying index {}.", first,
-                                 second, entry.entry.index.value));
+                                 second, verdict_.number(entry.entry.index)));
     }
 }
 
@@ -139,8 +139,8 @@ void Agreement::leader_completeness(const Leadership& leader) {
                  fmt::format("{} led term {} without {}, which had been committed in term {} or "
                              "earlier ({}). It had {} instead.",
                              verdict_.name(*leader.elected), leader.elected->term.value,
-                             text(committed.entry), committed.by.value,
-                             verdict_.place(*committed.event), text(own)));
+                             verdict_.text(committed.entry), committed.by.value,
+                             verdict_.place(*committed.event), verdict_.text(own)));
 }
 
 }  // namespace whitewater::tools

@@ -80,7 +80,12 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
         parts.push_back(fmt::format("{} (first: '{}' in {})", counted(logs.fields.count, "field"),
                                     printable(logs.fields.name), place_of(logs.fields, logs)));
     if (parts.empty()) parts.emplace_back("nothing");
-    print_out("  read as server logs; ignored {}\n", fmt::format("{}", fmt::join(parts, ", ")));
+    std::string style =
+        logs.styles.empty() ? "" : fmt::format(" ({})", fmt::join(logs.styles, ", "));
+    if (!logs.groups.empty()) style += " of " + counted(logs.groups.size(), "group");
+    if (logs.index_shift > 0) style += ", with indexes from 0";
+    print_out("  read as server logs{}; ignored {}\n", style,
+              fmt::format("{}", fmt::join(parts, ", ")));
     for (const IgnoredInLogs& each : doubts_of(logs, judged))
         print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(each, logs),
                   printable(each.what), printable(scenarios::shell_word(each.name)));
@@ -128,6 +133,8 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["files"] = logs.files;
     line["format"] = "server_log";
     line["servers"] = logs.servers.size();
+    line["groups"] = logs.groups.size();
+    line["styles"] = logs.styles;
     line["events"] = logs.events.size();
     line["ignored"] = ignored_json(logs, judged);
     line["verdict"] = name_of(verdict);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -27,14 +28,17 @@ class ServerFollower {
     ServerFollower(const ServerLogs& logs, VerdictBuilder& verdict, Agreement& agreement)
         : logs_(logs), verdict_(verdict), agreement_(agreement) {}
 
-    void take(const ServerEvent& e) {
-        // A missing event may have been a start, after which the least is known.
-        if (e.follows_gap) start({});
+    // `life` counts how often the server's process may have started, with all of its groups.
+    void take(const ServerEvent& e, std::size_t life) {
+        if (e.is_out_of_order) return agreement_.add_leader(e);
+        if (std::exchange(life_, life) != life) start({});
+        if (e.kind == LogKind::presence) return;
         if (e.kind == LogKind::start) return start(e.term);
         monotonic_term(e);
         if (elected_ != nullptr && elected_->term != e.term) end_leadership();
         switch (e.kind) {
             case LogKind::start:
+            case LogKind::presence:
                 return;
             case LogKind::other_role:
                 return end_leadership();
@@ -123,14 +127,14 @@ class ServerFollower {
             verdict_.add(Check::leader_append_only, "removed_own_entries", {{&e}, {removed}},
                          fmt::format("{}, leader of term {}, removed {} from its own log. A leader "
                                      "may only append.",
-                                     verdict_.name(e), e.term.value, text(removed)));
+                                     verdict_.name(e), e.term.value, verdict_.text(removed)));
         verdict_.count(Check::keeps_committed);
         if (removed.index <= commit_)
             verdict_.add(
                 Check::keeps_committed, "removed", {{&e}, {removed}},
                 fmt::format("{} removed {} from its log, although it knew that the log was "
                             "committed up to index {}.",
-                            verdict_.name(e), text(removed), commit_.value));
+                            verdict_.name(e), verdict_.text(removed), verdict_.number(commit_)));
         log_->truncate(removed.index);
     }
 
@@ -140,7 +144,7 @@ class ServerFollower {
         if (index < commit_)
             verdict_.add(Check::monotonic_commit, "decreased", {{&e}},
                          fmt::format("{} lowered its commit index from {} to {}.", verdict_.name(e),
-                                     commit_.value, index.value));
+                                     verdict_.number(commit_), verdict_.number(index)));
         // The server has entries that it didn't log, so the known part may be outdated, too.
         if (log_ && index > log_->last().index) log_.reset();
         if (log_) {
@@ -161,12 +165,13 @@ class ServerFollower {
         verdict_.add(Check::commits_own_term_only, "other_term", {{&e}, {last}},
                      fmt::format("{}, leader of term {}, advanced its commit index to {}. A later "
                                  "leader can still overwrite it, even if a majority has it.",
-                                 verdict_.name(e), e.term.value, text(last)));
+                                 verdict_.name(e), e.term.value, verdict_.text(last)));
     }
 
     const ServerLogs& logs_;
     VerdictBuilder& verdict_;
     Agreement& agreement_;
+    std::size_t life_ = 0;
     Term term_;
     const ServerEvent* elected_ = nullptr;  // since this event, it is leader
     std::optional<raft::TermRuns> log_;     // the part that is known
@@ -209,11 +214,17 @@ std::string reason_for(Check check, raft::EvidenceSet missing) {
 ServerLogVerdict judge_server_logs(const ServerLogs& logs, raft::Gravity fail_on) {
     VerdictBuilder builder(logs);
     builder.verdict().findings.fail_on(fail_on);
-    Agreement agreement(builder);
-    std::vector<ServerFollower> servers(logs.servers.size(), {logs, builder, agreement});
-    for (const ServerEvent& event : logs.events) servers[event.server].take(event);
-    for (ServerFollower& server : servers) server.end_leadership();
-    agreement.finish();
+    std::vector<Agreement> groups(logs.groups.size() + 1, Agreement(builder));
+    std::map<ServerInGroup, ServerFollower> servers;
+    std::vector<std::size_t> lives(logs.servers.size());
+    for (const ServerEvent& e : logs.events) {
+        // A missing event may have been a start, after which the least is known.
+        if (e.follows_gap || (e.kind == LogKind::start && e.group == 0)) ++lives[e.server];
+        servers.try_emplace({e.server, e.group}, logs, builder, groups[e.group])
+            .first->second.take(e, lives[e.server]);
+    }
+    for (auto& [id, server] : servers) server.end_leadership();
+    for (Agreement& group : groups) group.finish();
     ServerLogVerdict& verdict = builder.verdict();
     const auto logged =
         std::count_if(logs.servers.begin(), logs.servers.end(),

@@ -6,6 +6,7 @@
 #include "kv/linearizability/readers/log.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 #include "sim/trace/binary.hpp"
+#include "tools/whitewater/traces/server_logs/libraries.hpp"
 #include "tools/whitewater/traces/server_logs/names.hpp"
 
 namespace whitewater::tools {
@@ -15,10 +16,6 @@ using linearizability::Datum;
 namespace {
 
 constexpr std::size_t nowhere = std::string_view::npos;
-
-bool contains(std::string_view text, std::string_view part) {
-    return text.find(part) != nowhere;
-}
 
 // Returns the position of the next `{` that a key follows.
 std::size_t start_of_object(std::string_view line, std::size_t from) {
@@ -48,6 +45,7 @@ std::size_t end_of_object(std::string_view line, std::size_t start) {
 }
 
 bool has_our_key(std::string_view text) {
+    if (!contains(text, "\":")) return false;  // as in most plain text
     return contains(text, "\"node\":") || contains(text, "\"event\":") ||
            contains(text, "term\":") || contains(text, "\"index\":");
 }
@@ -70,21 +68,6 @@ bool is_of_other_format(std::string_view line) {
             return true;
     }
     return false;
-}
-
-// The event may be misnamed or wrapped, so that the reader can only say that.
-bool has_event(std::string_view line) {
-    if (!contains(line, "node")) return false;
-    LineObjects objects(line, 1);
-    for (Datum object; objects.next(object);) {
-        const Datum* const name = object.find("event");
-        if (name != nullptr && server_event_named(name->text) && object.find("node") != nullptr)
-            return true;
-        if (name == nullptr &&
-            (misnamed_event_key(object) != nullptr || resembles_event(objects.text())))
-            return true;
-    }
-    return objects.is_damaged() && resembles_event(line);
 }
 
 }  // namespace
@@ -128,7 +111,7 @@ bool LineObjects::next(Datum& object) {
         // An event may have been cut off before any of its keys. If a process crashed there, the
         // next start may have continued the line.
         const bool may_be_cut_off = end == nowhere && (start == 0 || !contains(text_, "\":"));
-        is_damaged_ = is_damaged_ || may_be_cut_off || has_our_key(text_);
+        is_damaged_ = is_damaged_ || may_be_cut_off || has_our_key(text_) || resembles_event(text_);
         ++failures_;
         if (end == nowhere) at_ = start + 1;
     }
@@ -136,20 +119,53 @@ bool LineObjects::next(Datum& object) {
     return false;
 }
 
+bool may_have_event(std::string_view text, const linearizability::Renamings& renamings) {
+    return !renamings.empty() || contains(text, "vent") || contains(text, "VENT") ||
+           contains(text, "node");
+}
+
+LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings) {
+    LogStyle style = LogStyle::none;
+    const auto note = [&style](bool is_seen, LogStyle seen) {
+        style = is_seen ? std::max(style, seen) : style;
+    };
+    linearizability::FieldFinder record(renamings);
+    const auto take = [&](const Datum& map) {
+        record.assign(map);
+        const Datum* const name = take_event_name(record);
+        const bool has_term = record.find({"term"}) != nullptr;
+        note(name != nullptr ? has_term : misnamed_event(record) != nullptr,
+             LogStyle::misnamed_events);
+        note(name != nullptr &&
+                 (EtcdTrace::is_step(*name) || (server_event_of(*name, renamings) &&
+                                                (has_term || record.find({"node"}) != nullptr))),
+             LogStyle::events);
+        return style == LogStyle::events;
+    };
+    std::string_view line;
+    LineRecords records{renamings, take,
+                        [&] { note(resembles_event(line), LogStyle::misnamed_events); }};
+    while (!text.empty() && style != LogStyle::events) {
+        line = take_log_line(text);
+        if (may_have_event(line, renamings)) records.read(line);
+        note(style < LogStyle::library && is_library_line(plain_log_text(line)), LogStyle::library);
+    }
+    return style;
+}
+
 // A history has an invocation among its first lines, so this is quick for long ones.
-bool is_server_log(std::string_view text) {
+bool is_server_log(std::string_view text, const linearizability::Renamings& renamings) {
     text = linearizability::without_byte_order_mark(text);
     if (text.find_first_not_of(" \t\r\n") == nowhere) return true;
     if (sim::is_binary_trace(as_bytes(text)) || text.starts_with("{\"format\":\"whitewater"))
         return false;
-    bool is_log = false;
-    while (!text.empty()) {
-        const std::string_view line = take_log_line(text);
-        if (line.empty()) continue;
-        if (is_of_other_format(line)) return false;
-        is_log = is_log || has_event(line);
-    }
-    return is_log;
+    const std::string_view beginning = text.substr(0, 100);
+    if (contains(beginning, "\"ClientId\"") && contains(beginning, "\"Input\"")) return false;
+    for (std::string_view rest = text; !rest.empty();)
+        if (const std::string_view line = take_log_line(rest);
+            contains(line, "voke") || contains(line, "whitewater-trace"))
+            if (is_of_other_format(line)) return false;
+    return style_of_log(text, renamings) != LogStyle::none;
 }
 
 }  // namespace whitewater::tools

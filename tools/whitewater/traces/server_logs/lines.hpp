@@ -1,12 +1,32 @@
-// Splits a server log into lines, and finds the JSON objects among the text of other loggers.
+// Splits a server log into lines, and finds the records among the text of other loggers.
 #pragma once
 
+#include <cctype>
 #include <cstddef>
+#include <functional>
+#include <string>
 #include <string_view>
 
-#include "kv/linearizability/readers/datum.hpp"
+#include "kv/linearizability/readers/records/field_finder.hpp"
 
 namespace whitewater::tools {
+
+inline bool contains(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
+}
+inline bool is_name_character(char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.';
+}
+
+// Removes a terminal's colors, and turns the non-breaking spaces of a web page into spaces.
+std::string plain_log_text(std::string_view line);
+
+// What the lines of a file have. Of several styles, the last in this list counts.
+enum class LogStyle : std::uint8_t { none, misnamed_events, library, events };
+LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings);
+
+// Returns false if the text can't have an event. This is quicker than reading it.
+bool may_have_event(std::string_view text, const linearizability::Renamings& renamings);
 
 // Removes the first line from `text`, and returns it without its newline.
 std::string_view take_log_line(std::string_view& text);
@@ -34,6 +54,19 @@ class LineObjects {
     std::string_view text_;
     bool is_damaged_ = false;
     linearizability::DataStore store_;
+};
+
+// Finds the records of a line: JSON objects, or pairs of logfmt, or a line within one of these.
+struct LineRecords {
+    const linearizability::Renamings& renamings;
+    std::function<bool(const linearizability::Datum&)> take;  // returns true for an event
+    std::function<void()> damage;  // is called for text that looks like a damaged event
+    int number = 1;                // of the line
+    bool is_logfmt = false;        // of the record that `take` gets
+
+    // These return true if there was an event. `depth` counts the wrappers around the text.
+    bool read(std::string_view line, int depth = 0);
+    bool unwrap(const linearizability::Datum& value, int depth);
 };
 
 }  // namespace whitewater::tools

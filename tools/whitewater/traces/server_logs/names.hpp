@@ -1,4 +1,4 @@
-// The names of events and fields in server logs, and names that people use by mistake.
+// Finds the names of events and their numbers in the lines of server logs.
 #pragma once
 
 #include <optional>
@@ -11,20 +11,16 @@ namespace whitewater::tools {
 
 // Returns the kind of the event with this name, or nullopt.
 std::optional<ServerEvent::Kind> server_event_named(std::string_view name);
+std::optional<ServerEvent::Kind> server_event_of(const linearizability::Datum& name,
+                                                 const linearizability::Renamings& renamings);
+
+// Returns the value of the field "event", or null. The record then prefers the fields beside it.
+const linearizability::Datum* take_event_name(linearizability::FieldFinder& record);
 
 // Returns the field that holds the name of an event in place of "event", or null.
-const linearizability::Datum* misnamed_event_key(const linearizability::Datum& object);
+const linearizability::FieldFinder::Field* misnamed_event(linearizability::FieldFinder& record);
 
-// Returns true for a field such as "group", whose values may tell several Rafts apart.
-bool may_name_a_group(std::string_view name);
-// Returns true for a field of a vote such as "granted":false or "pre_vote":true.
-bool may_void_a_vote(std::string_view name, const linearizability::Datum& value);
-
-// Returns true if events of this kind have a field with this name.
-bool is_field_of(ServerEvent::Kind kind, std::string_view name);
-
-// Returns the optional field of this kind of event that `name` may stand for, such as "state" for
-// "checksum". Returns an empty text for the fields of loggers, such as "time" or "level".
-std::string_view field_meant_by(ServerEvent::Kind kind, std::string_view name);
+// Returns a term or an index, which may be in quotes, or else nullopt.
+std::optional<std::uint64_t> raft_number(const linearizability::Datum* datum);
 
 }  // namespace whitewater::tools

@@ -5,10 +5,14 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
+#include <utility>
 #include <vector>
 
+#include "kv/linearizability/readers/records/field_finder.hpp"
 #include "raft/types.hpp"
 #include "sim/base/result.hpp"
 
@@ -18,6 +22,7 @@ namespace whitewater::tools {
 struct ServerEvent {
     enum class Kind : std::uint8_t {
         start,       // the process started
+        presence,    // the server logged something, but not its term
         other_role,  // the server is a follower, candidate, or anything else but leader
         leader,
         vote,
@@ -29,11 +34,13 @@ struct ServerEvent {
     };
 
     Kind kind{};
-    bool is_durable = false;      // of a vote: a restart must not forget it
-    bool follows_gap = false;     // the event before it, of the same server, may be missing
-    std::uint32_t server = 0;     // position in ServerLogs::servers
-    std::uint32_t candidate = 0;  // of a vote: likewise
-    std::uint32_t file = 0;       // position in ServerLogs::files
+    bool is_durable = false;       // of a vote: a restart must not forget it
+    bool follows_gap = false;      // the event before it, of the same server, may be missing
+    bool is_out_of_order = false;  // of a leader: we know only that it led this term at some time
+    std::uint32_t group = 0;       // a value of ServerLogs::groups, or 0 if the line names none
+    std::uint32_t server = 0;      // position in ServerLogs::servers
+    std::uint32_t candidate = 0;   // of a vote: likewise
+    std::uint32_t file = 0;        // position in ServerLogs::files
     int line = 0;
     raft::Term term;                     // of the server at that time
     raft::EntryId entry;                 // its term is 0 if unknown
@@ -43,7 +50,7 @@ struct ServerEvent {
 
 struct LoggedServer {
     std::string name;
-    std::optional<std::uint32_t> file;  // with its events; nullopt if it occurs only in votes
+    std::optional<std::uint32_t> file;  // the last with its events; nullopt if only others name it
 };
 
 // How often the reader ignored something, and where it first did.
@@ -56,13 +63,38 @@ struct IgnoredInLogs {
     bool is_field = false;  // otherwise, a whole line
 };
 
+using ServerInGroup = std::pair<std::uint32_t, std::uint32_t>;
+
+// What the values of an unknown field have shown so far.
+struct FieldInLogs {
+    struct Group {
+        std::uint32_t server = 0;  // the first with this value
+        bool has_leader = false;
+    };
+
+    IgnoredInLogs first;
+    bool is_time = false;
+    bool is_in_start = false;
+    bool is_of_logger = false;                // true if events without an index have it, too
+    bool is_shared = false;                   // true if two servers have the same value
+    bool differs = false;                     // true if one entry has two values
+    std::map<std::uint64_t, Group> groups{};  // by the hash of the value
+    std::map<std::tuple<std::uint32_t, ServerEvent::Kind, raft::EntryId>, std::uint64_t> contents{};
+};
+
+struct FlaggedVote {
+    raft::Term term;
+    std::uint32_t candidate = 0;
+    std::set<std::pair<std::string, bool>> flags{};  // its unknown fields that are true or false
+};
+
 // The name of lines that look like events, but can't be read.
 inline constexpr std::string_view damaged_lines = "damaged-lines";
 
 // The limit of one file.
 inline constexpr std::size_t most_log_lines = 20'000'000;
 
-// The logs of one cluster. Only events of the same server are in order.
+// The logs of one cluster. Only events of the same server in the same file are in order.
 struct ServerLogs {
     std::vector<std::string> files;
     std::vector<LoggedServer> servers;
@@ -72,17 +104,32 @@ struct ServerLogs {
     IgnoredInLogs fields;                            // of events
     std::vector<IgnoredInLogs> doubts;   // the first few of those that could change the verdict
     std::vector<IgnoredInLogs> excuses;  // likewise, of those that could explain a violation
-    std::map<std::string, std::string> groups;  // the first value of each field such as "group"
+    std::map<std::string, std::uint32_t> groups;  // their numbers, from 1
+    std::set<std::string_view> styles;            // other than our own events
+    std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
+
+    // What the reader remembers from one file to the next.
+    std::map<std::string, FieldInLogs, std::less<>> unknown;
+    std::map<ServerInGroup, FlaggedVote> votes;  // the latest
+    std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;
+    std::optional<IgnoredInLogs> without_group;
+    std::string cluster;  // etcd's ID
+    bool has_start = false;
+    bool has_leader = false;
 };
 
-// Returns true if the text is blank, or if it has a known event and is neither a history nor a
-// trace.
-bool is_server_log(std::string_view text);
+struct LogOptions {
+    std::vector<std::string> ignore;  // names that cause no doubts
+    linearizability::Renamings renamings;
+};
 
-// Adds the events of a file to `logs`. Returns the first mistake, or nullopt. The names in `ignore`
-// cause no doubts, and neither does a last line that was cut off.
-std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& file,
-                                         ServerLogs& logs,
-                                         const std::vector<std::string>& ignore = {});
+// Returns true if the text is blank, or if it seems to have an event and is neither a history nor a
+// trace.
+bool is_server_log(std::string_view text, const linearizability::Renamings& renamings = {});
+
+// Adds the events of a file to `logs`. Returns the first mistake, or nullopt. A last line that was
+// cut off causes no doubt.
+std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
+                                         ServerLogs& logs, const LogOptions& options = {});
 
 }  // namespace whitewater::tools

@@ -28,6 +28,7 @@ class VerdictBuilder {
         for (const ServerEvent* event : involved.events)
             violation.involved.push_back(NodeId{static_cast<std::uint32_t>(event->server + 1)});
         violation.entries = std::move(involved.entries);
+        for (raft::EntryId& entry : violation.entries) entry.index.value -= logs_.index_shift;
         verdict_.findings.add(check, std::move(violation));
     }
 
@@ -40,17 +41,21 @@ class VerdictBuilder {
         return fmt::format("{} ({})", logs_.servers[event.server].name, place(event));
     }
 
+    // Returns an index as the logs have it.
+    std::int64_t number(raft::Index index) const {
+        return static_cast<std::int64_t>(index.value - logs_.index_shift);
+    }
+    // Returns the name of an entry for sentences.
+    std::string text(raft::EntryId entry) const {
+        return fmt::format("entry {} of term {}", number(entry.index), entry.term.value);
+    }
+
     ServerLogVerdict& verdict() { return verdict_; }
 
   private:
     const ServerLogs& logs_;
     ServerLogVerdict verdict_;
 };
-
-// Returns the name of an entry for sentences.
-inline std::string text(raft::EntryId entry) {
-    return fmt::format("entry {} of term {}", entry.index.value, entry.term.value);
-}
 
 // Returns true if the terms are known and differ. The term 0 is unknown.
 inline bool differ(raft::Term a, raft::Term b) {

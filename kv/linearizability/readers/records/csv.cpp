@@ -1,0 +1,113 @@
+// Reads a table whose header names the fields, with commas, semicolons, tabs, or bars.
+#include <fmt/format.h>
+
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/records/records.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+struct CsvRows {
+    std::string_view text;  // that is left
+    char separator;
+    DataStore& store;
+    int line = 1;
+
+    // Removes a cell up to its separator. Within quotes, "" is a quote, and lines may end.
+    std::string_view take_cell() {
+        std::string cell;
+        std::size_t length = 0;  // without the blanks at its end
+        while (text.starts_with(' ')) text.remove_prefix(1);
+        const bool has_quotes = text.starts_with('"');
+        for (bool is_quoted = false; !text.empty(); text.remove_prefix(1)) {
+            const char c = text[0];
+            if (!is_quoted && (c == separator || c == '\n')) break;
+            if (c == '"' && has_quotes) is_quoted = !is_quoted;
+            if (c == '"' && has_quotes && (is_quoted || !text.starts_with("\"\""))) continue;
+            cell += c;
+            line += c == '\n' ? 1 : 0;
+            if (is_quoted || (c != ' ' && c != '\r')) length = cell.size();
+        }
+        return store.keep(std::string_view(cell).substr(0, length));
+    }
+
+    std::vector<Datum> take_row() {
+        std::vector<Datum> cells;
+        const int first = line;
+        for (const std::size_t size = text.size();; text.remove_prefix(1)) {
+            const std::size_t column = size - text.size() + 1;
+            Datum& cell = cells.emplace_back(datum_of_word(take_cell(), first, column));
+            if (cell.text.starts_with('['))  // the pair of a cas, or a transaction
+                if (Datum list; cell.text.ends_with(']') &&
+                                DataParser(cell.text, Syntax::edn, store, first).next(list))
+                    cell = list;
+            if (!text.starts_with(separator)) break;
+        }
+        text.remove_prefix(text.empty() ? 0 : 1);
+        ++line;
+        return cells;
+    }
+};
+
+// Returns a map whose items are in `memory`.
+Datum map_of_row(const std::vector<Datum>& names, const std::vector<Datum>& row,
+                 std::vector<Datum>& memory) {
+    memory.clear();
+    for (std::size_t i = 0; i < names.size(); ++i) memory.insert(memory.end(), {names[i], row[i]});
+    return {Datum::Kind::map, row[0].line, 1, 0, {}, {memory.data(), memory.size()}};
+}
+
+// Returns the rows from the header on. A title or comments may come before it.
+std::optional<CsvRows> find_table(std::string_view text, const Renamings& renamings,
+                                  DataStore& store) {
+    constexpr int most_lines = 10;
+    constexpr std::size_t longest_header = 2'000;
+    FieldFinder record(renamings);
+    std::vector<Datum> memory;
+    for (int line = 1; line <= most_lines; ++line) {
+        const std::string_view header = text.substr(0, text.substr(0, longest_header).find('\n'));
+        if (header == text || header.find_first_of("{[") != std::string_view::npos) break;
+        for (const char separator : {',', ';', '\t', '|'}) {
+            const std::vector<Datum> names = CsvRows{header, separator, store}.take_row();
+            record.assign(map_of_row(names, names, memory));
+            if (names.size() > 2 && take_operation_name(record) != nullptr)
+                return CsvRows{text, separator, store, line};
+        }
+        text.remove_prefix(header.size() + 1);
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+bool is_csv_history(std::string_view text, const Renamings& renamings) {
+    DataStore store;
+    return find_table(without_byte_order_mark(text), renamings, store).has_value();
+}
+
+std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder, Dialect& dialect) {
+    CsvRows rows = *find_table(text, dialect.renamings, *builder.log().store);
+    builder.log().style = "csv";
+    rows.line += builder.lines_before();
+    for (int line = builder.lines_before() + 1; line < rows.line; ++line)
+        builder.ignore({Ignored::Kind::line, "before the header"}, line);
+    const std::vector<Datum> names = rows.take_row();
+    RecordReader reader(builder, dialect);
+    std::vector<Datum> memory;
+    while (!rows.text.empty()) {
+        const std::vector<Datum> row = rows.take_row();
+        const bool is_header =
+            std::equal(row.begin(), row.end(), names.begin(), names.end(), is_same_value);
+        if (is_header || std::all_of(row.begin(), row.end(), is_blank)) continue;
+        if (rows.text.empty() && rows.line > row[0].line + 1 &&
+            std::count(text.begin(), text.end(), '"') % 2 == 1)
+            return builder.wrong(row.back(), "this quote is never closed");
+        if (row.size() != names.size())
+            return builder.wrong(row[0], fmt::format("the header has {} cells, but this row has {}",
+                                                     names.size(), row.size()));
+        if (auto problem = reader.take(map_of_row(names, row, memory))) return problem;
+    }
+    return std::nullopt;
+}
+
+}  // namespace whitewater::linearizability

@@ -1,0 +1,145 @@
+// Flattens a map, and compares paths from their ends.
+#include "kv/linearizability/readers/records/field_finder.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "sim/base/printable.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+// Removes the end that both names share, whatever their case and their separators.
+void remove_common_end(std::string_view& a, std::string_view& b) {
+    const auto goes_on = [](std::string_view& name) {
+        while (name.ends_with('_') || name.ends_with('-') || name.ends_with(' '))
+            name.remove_suffix(1);
+        return !name.empty();
+    };
+    while (goes_on(a) && goes_on(b) && (a.back() | ' ') == (b.back() | ' ')) {
+        a.remove_suffix(1);
+        b.remove_suffix(1);
+    }
+}
+
+}  // namespace
+
+bool is_blank(const Datum& value) {
+    return value.kind != Datum::Kind::integer && value.kind != Datum::Kind::boolean &&
+           value.text.empty() && value.items.empty();
+}
+
+Datum datum_of_word(std::string_view word, int line, std::size_t column) {
+    const auto is = [word](FieldFinder::Names all) {
+        return std::find(all.begin(), all.end(), word) != all.end();
+    };
+    const auto datum = [&](Datum::Kind kind, std::int64_t number, std::string_view text = {}) {
+        return Datum{kind, line, static_cast<int>(column), number, text, {}};
+    };
+    if (is({"", "null", "NULL", "nil", "<nil>", "None"})) return datum(Datum::Kind::nil, 0);
+    if (is({"true", "True", "TRUE"})) return datum(Datum::Kind::boolean, 1);
+    if (is({"false", "False", "FALSE"})) return datum(Datum::Kind::boolean, 0);
+    std::int64_t number = 0;
+    std::from_chars(word.data(), word.data() + word.size(), number);
+    return word == fmt::format_int(number).c_str() ? datum(Datum::Kind::integer, number)
+                                                   : datum(Datum::Kind::text, 0, word);
+}
+
+void FieldFinder::assign(const Datum& map) {
+    fields_.clear();
+    ambiguity_.clear();
+    home_ = 0;
+    add(map, 0);
+}
+
+void FieldFinder::add(const Datum& map, std::size_t parent) {
+    if (map.kind == Datum::Kind::list)
+        for (const Datum& item : map.items) add(item, parent);
+    for (std::size_t i = 0; map.kind == Datum::Kind::map && i < map.items.size(); i += 2) {
+        fields_.push_back({&map.items[i], &map.items[i + 1], parent});
+        if (!map.items[i + 1].items.empty()) add(map.items[i + 1], fields_.size());
+    }
+}
+
+bool FieldFinder::has_path(const Field& field, std::string_view path) const {
+    std::string_view name = field.name->text;
+    if (name == path) return true;
+    remove_common_end(name, path);
+    if (path.empty()) return name.empty() || name.ends_with('.');  // logfmt nests as raft.term
+    return name.empty() && path.ends_with('.') && field.parent > 0 &&
+           has_path(fields_[field.parent - 1], path.substr(0, path.size() - 1));
+}
+
+bool FieldFinder::is_used(const Field& field) const {
+    return field.is_taken || (field.parent > 0 && is_used(fields_[field.parent - 1]));
+}
+
+const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
+    const auto distance = [this](const Field& field) {
+        const bool is_nested = field.parent > 0 || field.name->text.find('.') != std::string::npos;
+        return (field.parent == home_ ? 0 : 2) + (is_nested ? 1 : 0);
+    };
+    const auto nearest = [&](std::string_view path, auto is_eligible) {
+        const Field* best = nullptr;
+        const Field* rival = nullptr;
+        for (const Field& each : fields_) {
+            const std::string_view name = each.name->text;
+            if (name.empty() || (name.back() | ' ') != (path.back() | ' ')) continue;  // for speed
+            if (!has_path(each, path) || !is_eligible(each)) continue;
+            if (best == nullptr || distance(each) < distance(*best))
+                best = &each;
+            else if (distance(each) == distance(*best) && !is_same_value(*each.value, *best->value))
+                rival = &each;
+        }
+        if (rival != nullptr && distance(*rival) == distance(*best))
+            ambiguity_ = fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME",
+                                     *names.begin(), path_of(*best), path_of(*rival));
+        return best;
+    };
+    for (const auto& [ours, theirs] : renamings_)
+        if (ours == *names.begin())
+            if (const Field* found = nearest(theirs, [](const Field&) { return true; }))
+                return found;
+    const auto is_free = [&](const Field& each) {
+        return !each.is_open && !is_used(each) &&
+               (reach == Reach::anywhere || each.parent == home_);
+    };
+    for (const std::string_view name : names)
+        if (const Field* found = nearest(name, is_free)) return found;
+    return nullptr;
+}
+
+const Datum* FieldFinder::take(Names names, Reach reach) {
+    const Field* const field = find(names, reach);
+    if (field == nullptr) return nullptr;
+    fields_[static_cast<std::size_t>(field - fields_.data())].is_taken = true;
+    for (std::size_t up = field->parent; up > 0; up = fields_[up - 1].parent)
+        fields_[up - 1].is_open = true;
+    return field->value;
+}
+
+void FieldFinder::add_unused(std::vector<Datum>& unused) const {
+    for (const Field& each : fields_)
+        if (!each.is_taken && !each.is_open &&
+            (each.parent == 0 || fields_[each.parent - 1].is_open))
+            unused.insert(unused.end(), {*each.name, *each.value});
+}
+
+std::string FieldFinder::path_of(const Field& field) const {
+    return (field.parent == 0 ? "" : path_of(fields_[field.parent - 1]) + '.') +
+           printable(field.name->text.substr(0, 40));
+}
+
+std::string FieldFinder::missing(std::string_view name) const {
+    constexpr std::size_t most_paths = 16;
+    std::vector<std::string> paths;
+    for (const Field& each : fields_)
+        if (each.value->kind != Datum::Kind::map && paths.size() < most_paths)
+            paths.push_back(path_of(each));
+    return fmt::format(
+        "\"{0}\" is missing among the fields ({1}); if it has another name, add --field {0}=NAME",
+        name, fmt::join(paths, ", "));
+}
+
+}  // namespace whitewater::linearizability

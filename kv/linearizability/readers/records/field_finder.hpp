@@ -1,0 +1,81 @@
+// Finds the fields of a line by name, however they are nested, spelled, or renamed.
+#pragma once
+
+#include <cstddef>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "kv/linearizability/readers/datum.hpp"
+
+namespace whitewater::linearizability {
+
+// Our name for a field, operation, outcome, or event, and what a file calls it.
+using Renamings = std::vector<std::pair<std::string, std::string>>;
+
+// Returns our name for a value, such as "put" for 1 or "PUT". The value 1 may also stand for an
+// outcome, so `is_wanted` selects among our names.
+template <class IsWanted>
+std::string our_word(const Datum& value, const Renamings& renamings, IsWanted is_wanted) {
+    std::string word = text_of(value);
+    for (const auto& [ours, theirs] : renamings)
+        if (theirs == word && is_wanted(ours)) return ours;
+    for (char& c : word)
+        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    return word;
+}
+
+// Returns true for nil, "", [], and {}.
+bool is_blank(const Datum& value);
+
+// Returns the value that a word of CSV or logfmt stands for: nil, a boolean, a number, or a text.
+Datum datum_of_word(std::string_view word, int line, std::size_t column);
+
+// The fields of one map, and of the maps in it. The map must outlive their use.
+class FieldFinder {
+  public:
+    using Names = std::initializer_list<std::string_view>;
+    enum class Reach : std::uint8_t { home, anywhere };
+
+    struct Field {
+        const Datum* name;
+        const Datum* value;
+        std::size_t parent;     // the position of the field around it, plus 1; or 0
+        bool is_taken = false;  // true if a reader has used it
+        bool is_open = false;   // true if a reader has used a field in it
+    };
+
+    explicit FieldFinder(const Renamings& renamings) : renamings_(renamings) {}
+    void assign(const Datum& map);
+
+    // Returns the field that the user gave for the first name, or else the first unused field with
+    // one of the names, or nullptr. "Input.Key" is a path, and "entryTerm" equals "entry_term".
+    const Field* find(Names names, Reach reach = Reach::anywhere);
+    // Does the same, marks the field as used, and returns its value.
+    const Datum* take(Names names, Reach reach = Reach::anywhere);
+    // Prefers the fields beside this one from now on. At first, home is the outermost map.
+    void make_home(const Field& field) { home_ = field.parent; }
+
+    const std::vector<Field>& fields() const { return fields_; }
+    // Appends the names and values of the unused fields in turn.
+    void add_unused(std::vector<Datum>& unused) const;
+    // Returns an error's text if two different fields have fitted a name equally well, or else "".
+    const std::string& ambiguity() const { return ambiguity_; }
+    // Returns an error's text that lists the fields, and says how to name the right one.
+    std::string missing(std::string_view name) const;
+
+  private:
+    void add(const Datum& map, std::size_t parent);
+    bool has_path(const Field& field, std::string_view path) const;
+    bool is_used(const Field& field) const;
+    std::string path_of(const Field& field) const;
+
+    const Renamings& renamings_;
+    std::vector<Field> fields_;
+    std::size_t home_ = 0;
+    std::string ambiguity_;
+};
+
+}  // namespace whitewater::linearizability

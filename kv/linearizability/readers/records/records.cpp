@@ -1,0 +1,227 @@
+// Finds the parts of an operation among the fields of a record.
+#include "kv/linearizability/readers/records/records.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "kv/linearizability/readers/jepsen/events.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
+
+namespace whitewater::linearizability {
+namespace {
+
+using Problem = std::optional<Diagnostic>;
+using EventType = LoggedEvent::Type;
+
+bool is_given(const Datum* value) {
+    return value != nullptr && !is_blank(*value);
+}
+
+}  // namespace
+
+Problem RecordReader::take(const Datum& map) {
+    record_.assign(map);
+    Log& log = builder_.log();
+    LoggedEvent event;
+    event.line = map.line;
+    event.column = map.column;
+    if (log.style.empty() && map.find("Input") != nullptr) log.style = "porcupine-json";
+    if (const Datum* f = take_operation_name(record_); is_given(f)) {
+        event.f = log.store->keep(our_word(*f, dialect_.renamings, is_known_operation));
+        if (!f->is_word() && !is_known_operation(event.f))
+            return builder_.wrong(
+                *f, fmt::format("this history has codes for its operations; say what {0} "
+                                "and the others mean, as in --field get={0} or --field put={0}",
+                                event.f));
+    }
+    if (const Datum* client = record_.take({"client", "p", "process", "client_id"})) {
+        const std::optional<std::uint32_t> number = builder_.number_of_process(*client);
+        if (!number) return builder_.wrong(*client, "the client should be a number or a name");
+        event.process = *number;
+    }
+    take_argument(event);
+    const Datum* start = record_.take({"start", "call", "invoke", "begin", "start_time"});
+    return start != nullptr ? take_operation(event, *start) : take_event(event);
+}
+
+void RecordReader::take_argument(LoggedEvent& event) {
+    const Datum* key = record_.take({"key", "k"}, FieldFinder::Reach::home);
+    const Datum* value = record_.take({"value", "v"}, FieldFinder::Reach::home);
+    if (key == nullptr) key = record_.take({"input.key", "key"});
+    if (value == nullptr) value = record_.take({"input.value"});
+    if (value == nullptr) value = record_.take({"input"}, FieldFinder::Reach::home);
+    event.has_key = key != nullptr && !key->is_nil();
+    if (event.has_key) event.key = name_in(*key, builder_);
+    // A field that happens to be called "group" may be anything, so only the user can name this
+    // one.
+    for (const auto& [ours, theirs] : dialect_.renamings)
+        if (const Datum* group =
+                ours == "group" && event.has_key ? record_.take({theirs}) : nullptr)
+            event.key =
+                builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), event.key));
+    event.has_value = value != nullptr;
+    if (event.has_value) event.value = *value;
+    if (event.f != "cas") return;
+    if (const Datum* expected = record_.take({"expected"})) {
+        const std::array pair = {*expected, event.value};
+        event.value = {Datum::Kind::list,
+                       event.line,
+                       event.column,
+                       0,
+                       {},
+                       builder_.log().store->keep(Datum::Items(pair.data(), pair.size()))};
+    }
+}
+
+// "false" and "error" don't say whether the operation had an effect, so its outcome is unknown.
+std::optional<EventType> RecordReader::type_of(const Datum& word) const {
+    const std::string name = our_word(word, dialect_.renamings, event_type);
+    if (name == "true" || name == "success") return EventType::ok;
+    if (name == "false" || name == "error" || name == "timeout" || name == "unknown")
+        return EventType::info;
+    return event_type(name);
+}
+
+Problem RecordReader::take_event(LoggedEvent& event) {
+    const Datum* type = record_.take({"type", "e", "event"});
+    const std::optional<EventType> known = type != nullptr ? type_of(*type) : std::nullopt;
+    if (!known && event.f.empty() && builder_.calls() == 0)
+        return builder_.wrong(
+            event, "this seems to be JSON of another kind. For a history, " +
+                       record_.missing("op") +
+                       ". For a server's log, put each object on one line (jq -c) and name "
+                       "\"node\", \"event\", and \"term\", or leave it out if it has no election");
+    if (type == nullptr)
+        return builder_.wrong(
+            event, "this seems to be a history, but " + record_.missing("start") +
+                       ". If calls and answers have their own lines, do so for \"type\"");
+    if (!known)
+        return builder_.wrong(
+            *type, fmt::format(
+                       "{} should be invoke, ok, fail, or info; say which, as in --field invoke={}",
+                       to_text(*type), text_of(*type)));
+    event.type = *known;
+    if (const Datum* id = record_.take({"id"}, FieldFinder::Reach::home); is_given(id))
+        event.id = name_in(*id, builder_);
+    if (Problem problem = take_time(record_.take({"time", "t", "ts", "timestamp"}), event))
+        return problem;
+    if (event.type == EventType::ok)
+        if (Problem problem = take_result(event)) return problem;
+    return add(event);
+}
+
+Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
+    builder_.log().has_whole_operations = true;
+    if (builder_.log().order == EventOrder::lines) return builder_.wrong(call, "sort by time");
+    if (call.f.empty()) return builder_.wrong(call, record_.missing("op"));
+    if (is_blank(start)) return builder_.wrong(start, "this operation has no start");
+    call.id = builder_.log().store->keep(fmt::to_string(builder_.calls()));
+    LoggedEvent end = call;
+    const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
+    end.type = is_given(ended) ? EventType::ok : EventType::info;
+    if (Problem problem = take_outcome(end)) return problem;
+    // The first operation shows whether we know the name of the field.
+    if (ended == nullptr && builder_.calls() == 0)
+        return builder_.wrong(call,
+                              record_.missing("end") + ". If there was no answer, write null");
+    if (Problem problem = take_time(&start, call)) return problem;
+    if (Problem problem = take_time(end.type == EventType::ok ? ended : &start, end))
+        return problem;
+    if (!end.has_time || end.time < call.time)
+        return builder_.wrong(
+            call, "this operation has succeeded, so it needs an end that isn't before its start");
+    if (Problem problem = take_result(end)) return problem;
+    if (is_read_operation(call.f)) call.value = Datum();
+    if (Problem problem = add(call)) return problem;
+    return add(end);
+}
+
+Problem RecordReader::take_outcome(LoggedEvent& end) {
+    const Datum* outcome =
+        record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
+    if (is_given(outcome)) {
+        end.type = type_of(*outcome).value_or(EventType::invoke);
+        if (end.type == EventType::invoke)
+            return builder_.wrong(
+                *outcome,
+                fmt::format("say what this outcome means: --field ok={0}, fail={0} (it had no "
+                            "effect), or info={0} (nobody knows)",
+                            text_of(*outcome)));
+    } else if (outcome != nullptr) {
+        end.type = EventType::info;
+    }
+    const Datum* error = record_.take({"error", "err"});
+    const bool has_error = is_given(error) && to_text(*error) != "0" && to_text(*error) != "false";
+    if (has_error && end.type == EventType::ok &&
+        (!error->is_word() || type_of(*error) != EventType::ok))
+        end.type = EventType::info;
+    if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
+        our_word(*outcome, dialect_.renamings, event_type) == "false")
+        builder_.ignore({Ignored::Kind::field, "false", Doubt::of_any_verdict,
+                         "may be a timeout (--field info=false), a missing key (ok=false), or a "
+                         "cas that found another value (ok=false,swapped=NAME)"},
+                        end.line);
+    else if (end.type == EventType::info)
+        builder_.ignore({Ignored::Kind::field, "unknown outcome"}, end.line);
+    return std::nullopt;
+}
+
+Problem RecordReader::take_result(LoggedEvent& end) {
+    const bool may_be_cas = end.f == "cas" || end.f.empty();
+    const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
+    const Datum* result = record_.take({"output.value", "result.value"});
+    if (const Datum* named = record_.take({"result", "output"})) result = named;
+    if (end.type != EventType::ok) return std::nullopt;
+    const bool reads = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
+    if (end.f == "cas" && !is_given(swapped)) swapped = result;
+    if (is_given(swapped) && swapped->kind != Datum::Kind::boolean)
+        return builder_.wrong(*swapped,
+                              "the result of a cas should be true or false; name its field with "
+                              "--field swapped=NAME");
+    end.is_mismatch = is_given(swapped) && swapped->integer == 0;
+    // The value of such a cas repeats the call, or is an empty cell. It isn't what the cas found.
+    if (end.is_mismatch && (end.value.is_list_of(2) || end.value.is_nil())) end.has_value = false;
+    if (is_given(result) && result != swapped) {
+        const std::optional<EventType> word = type_of(*result);
+        if (reads ? word && result->is_word() : word && word != EventType::ok)
+            builder_.ignore({Ignored::Kind::field, "result", Doubt::of_violation,
+                             "may be the outcome (--field outcome=NAME)"},
+                            end.line);
+    }
+    if (reads && result != nullptr &&
+        (is_given(result) || is_blank(end.value) || builder_.log().style == "porcupine-json")) {
+        end.value = *result;
+        end.has_value = true;
+    }
+    // Go and CSV write a missing value as an empty one.
+    if (!builder_.log().style.empty() && is_blank(end.value)) end.value = Datum();
+    return std::nullopt;
+}
+
+Problem RecordReader::take_time(const Datum* time, LoggedEvent& event) {
+    if (!is_given(time)) return std::nullopt;
+    std::optional<std::int64_t> number = date_in(time->text);
+    const bool is_date = number.has_value();
+    if (!number && !dialect_.has_fractions) number = time_in(*time);
+    if (!number && std::exchange(dialect_.has_fractions, true))
+        number = millionths_in(text_of(*time));
+    if (!number || dialect_.has_dates.value_or(is_date) != is_date)
+        return builder_.wrong(*time, fmt::format("{} can't be read as a time; write all times as "
+                                                 "numbers, or all like 2026-03-01T10:00:00.25Z",
+                                                 to_text(*time)));
+    dialect_.has_dates = is_date;
+    event.time = *number;
+    event.has_time = true;
+    return std::nullopt;
+}
+
+Problem RecordReader::add(LoggedEvent& event) {
+    if (!record_.ambiguity().empty()) return builder_.wrong(event, record_.ambiguity());
+    if (event.type == EventType::invoke && event.f.empty())
+        return builder_.wrong(event, record_.missing("op"));
+    record_.add_unused(event.other_fields);
+    return builder_.add(event);
+}
+
+}  // namespace whitewater::linearizability

@@ -1,0 +1,63 @@
+// Reads histories whose form we don't define: objects of JSON and rows of CSV, with any names.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/records/field_finder.hpp"
+
+namespace whitewater::linearizability {
+
+// What the user has said about the files of a history, and what reading them has shown so far.
+struct Dialect {
+    const Renamings& renamings;
+    bool has_fractions = false;  // so all times count millionths, also the whole numbers
+    std::optional<bool> has_dates{};
+};
+
+// Turns each record into one event or, if it has a start, into the two events of an operation.
+class RecordReader {
+  public:
+    using Problem = std::optional<Diagnostic>;
+
+    RecordReader(LogBuilder& builder, Dialect& dialect)
+        : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
+
+    // Also returns an error if the caller must read all files again: at the first time with a
+    // fraction, and at a whole operation if the builder doesn't sort by time.
+    Problem take(const Datum& map);
+
+  private:
+    Problem take_event(LoggedEvent& event);
+    Problem take_operation(LoggedEvent& call, const Datum& start);
+    Problem take_outcome(LoggedEvent& end);
+    Problem take_result(LoggedEvent& end);
+    Problem take_time(const Datum* time, LoggedEvent& event);
+    void take_argument(LoggedEvent& event);
+    std::optional<LoggedEvent::Type> type_of(const Datum& word) const;
+    Problem add(LoggedEvent& event);
+
+    LogBuilder& builder_;
+    Dialect& dialect_;
+    FieldFinder record_;
+};
+
+// Returns true if one of the first lines is the header of a table with a column of operations.
+bool is_csv_history(std::string_view text, const Renamings& renamings);
+
+// These are like the functions in formats.hpp and log.hpp.
+std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder, Dialect& dialect);
+std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder, Dialect& dialect);
+std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
+                                    const Renamings& renamings);
+Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format> format,
+                              const Renamings& renamings);
+
+// Returns the field that names the operation, or nullptr.
+inline const Datum* take_operation_name(FieldFinder& record) {
+    return record.take({"op", "f", "operation"});
+}
+
+}  // namespace whitewater::linearizability

@@ -1,0 +1,23 @@
+// Reads times that are dates or fractions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace whitewater::linearizability {
+
+// Returns a million times a number such as 12, 1.5, or 2e-3, without further digits.
+std::optional<std::int64_t> millionths_in(std::string_view number);
+
+// Returns the microseconds since 1970 of a time such as 2026-03-01T10:00:00.25+01:00, and removes
+// it from the start of `text`. Without a zone, it is in UTC. The year must be from 1970 to 2199.
+std::optional<std::int64_t> take_date(std::string_view& text);
+
+// Does the same for a text that has nothing else.
+inline std::optional<std::int64_t> date_in(std::string_view text) {
+    const std::optional<std::int64_t> time = take_date(text);
+    return text.empty() ? time : std::nullopt;
+}
+
+}  // namespace whitewater::linearizability

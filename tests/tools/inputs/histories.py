@@ -1,0 +1,130 @@
+#!/usr/bin/python3 -B
+"""Histories in other people's forms get the right verdict, or an error that says what to do."""
+import json
+import unittest
+
+from checking import NOT_LINEARIZABLE, PASSED, REFUSED, UNDECIDED, CheckTest, json_lines
+
+PUT = dict(client=1, op="put", key="x", value="a", start=10, end=20, ok=True)
+GET = dict(client=2, op="get", key="x", value=None, start=30, end=40, ok=True)
+TABLE = "client,op,key,value,start,end\n1,put,x,a,10,20\n2,get,x,{},30,40\n"
+
+
+class Operations(CheckTest):
+    def test_the_times_count_and_not_the_lines(self) -> None:
+        self.expect(NOT_LINEARIZABLE, json_lines(PUT, GET), says="ignored nothing")
+        self.expect(NOT_LINEARIZABLE, json.dumps([GET, PUT], indent=2))
+        self.expect(PASSED, json_lines(GET | {"value": "a"}, PUT))
+        self.expect(PASSED, json_lines(PUT, GET | {"start": 20}))
+        self.expect(REFUSED, json_lines(PUT, GET | {"end": 29}), says=":2:")
+
+    def test_fractions_compare_with_whole_numbers(self) -> None:
+        self.expect(PASSED, json_lines(PUT, GET | {"start": 19.5}))
+        self.expect(NOT_LINEARIZABLE, json_lines(PUT, GET | {"start": 20.001}))
+
+    def test_dates_have_zones(self) -> None:
+        put = PUT | {"start": "2026-02-28T23:59:59Z", "end": "2026-03-01T00:00:00.25Z"}
+        for code, start in [(PASSED, "2026-03-01T05:30:00.125+05:30"),
+                            (NOT_LINEARIZABLE, "2026-02-28 16:00:00,3-0800"),
+                            (REFUSED, "2026-02-30T00:00:00Z"), (REFUSED, "01/03/2026 00:00:01"),
+                            (REFUSED, "30")]:
+            self.expect(code, json_lines(put, GET | {"start": start, "end": "2026-03-02 00:00:00"}))
+
+    def test_only_fail_says_that_a_write_had_no_effect(self) -> None:
+        seen = GET | {"value": "a"}
+        for put in PUT | {"ok": False}, PUT | {"error": "lost"}, PUT | {"end": None, "ok": None}:
+            self.expect(PASSED, json_lines(put, GET), says="unknown outcome")
+            self.expect(PASSED, json_lines(put, seen))
+        self.expect(NOT_LINEARIZABLE, json_lines(PUT | {"ok": "fail"}, seen))
+        self.expect(NOT_LINEARIZABLE, json_lines(PUT | {"ok": False}, seen), "--field fail=false")
+        self.expect(REFUSED, json_lines(PUT | {"ok": 503}), says="info=503")
+
+    def test_false_is_ambiguous_for_a_read(self) -> None:
+        text = json_lines(PUT, GET | {"ok": False})
+        self.expect(UNDECIDED, text, says="a missing key")
+        self.expect(PASSED, text, "--field info=false")
+        self.expect(NOT_LINEARIZABLE, text, "--field ok=false")
+
+    def test_a_cas_says_whether_it_swapped(self) -> None:
+        cas = GET | {"op": "cas", "expected": "b", "value": "c"}
+        self.expect(PASSED, json_lines(PUT, cas | {"result": False}))
+        self.expect(NOT_LINEARIZABLE, json_lines(PUT, cas | {"result": True}))
+        self.expect(REFUSED, json_lines(PUT, cas | {"result": "a"}), says="swapped=")
+
+    def test_porcupine_needs_its_codes(self) -> None:
+        def history(key: str) -> str:
+            return json.dumps([
+                dict(ClientId=0, Input=dict(Op=1, Key="x", Value="a"), Call=10,
+                     Output=dict(Value=""), Return=20),
+                dict(ClientId=1, Input=dict(Op=0, Key=key), Call=30, Output=dict(Value=""),
+                     Return=40)])
+        self.expect(REFUSED, history("x"), says="--field put=1")
+        self.expect(NOT_LINEARIZABLE, history("x"), "--field get=0,put=1")
+        self.expect(PASSED, history("y"), "--field get=0 --field put=1")
+
+    def test_tables(self) -> None:
+        for separator in ",", ";", "\t", " | ":
+            table = "Run 7\n" + TABLE.replace(",", separator)
+            self.expect(NOT_LINEARIZABLE, table.format(""), says="read as csv")
+            self.expect(PASSED, table.format('"a"').upper())
+        self.expect(NOT_LINEARIZABLE, TABLE.format('"b,""c"'), says='b,"c')
+        self.expect(REFUSED, TABLE.format("a,b"), says="this row has 7")
+        self.expect(REFUSED, TABLE.format('"a'), says="never closed")
+
+    def test_each_field_may_have_another_name(self) -> None:
+        for name in "op", "key", "start", "end":
+            for text in TABLE.format(""), json_lines(PUT, GET):
+                self.expect(REFUSED, text.replace(name, "mine"), says=f"--field {name}=")
+                self.expect(NOT_LINEARIZABLE, text.replace(name, "mine"), f"--field {name}=mine")
+        self.expect(REFUSED, TABLE, "--field mine=op", says="OURS=YOURS")
+
+
+def put_and_get(name: str, first: object, second: object, read: object = None) -> str:
+    return json_lines({"p": 1, "e": "invoke", "f": "put", "k": "x", "v": "1", name: first},
+                      {"p": 1, "e": "ok"},
+                      {"p": 2, "e": "invoke", "f": "get", "k": "x", name: second},
+                      {"p": 2, "e": "ok", "v": read})
+
+
+class Events(CheckTest):
+    def test_the_name_of_an_unknown_field_never_matters(self) -> None:
+        for name in "shard", "group", "node", "latency", "result", "zebra":
+            self.expect(UNDECIDED, put_and_get(name, 1, 2), says="part of the key")
+            self.expect(PASSED, put_and_get(name, 1, 2), f"--field group={name}")
+            self.expect(NOT_LINEARIZABLE, put_and_get(name, 1, 2), f"--ignore {name}")
+            self.expect(NOT_LINEARIZABLE, put_and_get(name, 1, 1))
+            self.expect(NOT_LINEARIZABLE, put_and_get(name, 1, 2, "wrong in any shard"))
+            self.expect(PASSED, put_and_get(name, 1, 2, "1"))
+
+    def test_times_may_be_dates_under_any_name(self) -> None:
+        events = map(json.loads, put_and_get("k", "x", "x").splitlines())
+        text = json_lines(*(event | {"t": f"2026-03-01T10:00:0{second}Z"}
+                            for event, second in zip(events, [1, 3, 2, 4])))
+        self.expect(PASSED, text)
+        self.expect(UNDECIDED, text.replace('"t"', '"when"'), says="may be the time")
+        self.expect(PASSED, text.replace('"t"', '"when"'), "--field time=when")
+
+    def test_edn_may_have_other_names(self) -> None:
+        text = "{:type :invoke :who 0 :f :fetch}\n{:type :ok :who 0 :f :fetch :got 2}\n"
+        self.expect(NOT_LINEARIZABLE, text, "--field client=who,read=fetch,result=got")
+
+    def test_the_reprint_of_a_checker_is_no_history(self) -> None:
+        def write_and_read(prefix: str, found: int) -> str:
+            lines = [":invoke\t:write\t7", ":ok\t:write\t7", ":invoke\t:read\tnil",
+                     f":ok\t:read\t{found}"]
+            return "".join(f"{prefix}0\t{line}\n" for line in lines)
+        logger = "INFO  jepsen.util - "
+        reprint = "The prefix was:\n" + write_and_read("", 8) + "0\t:invoke\t:write\t7\n" * 2
+        self.expect(NOT_LINEARIZABLE, write_and_read(logger, 9) + reprint, says="2 operations")
+        self.expect(PASSED, write_and_read(logger, 7) + reprint)
+        self.expect(UNDECIDED, (write_and_read(logger, 7) + reprint) * 2, says="goes on")
+
+    def test_a_refusal_says_what_the_file_seems_to_be(self) -> None:
+        for text, kind in [('{"level":"info","type":"up"}\n', "JSON"), ("a=1 b=2 c=3\n", "logfmt"),
+                           ("a,b,c,d\n1,2,3,4\n", "a table"), ("INFO up\n", "plain text"),
+                           ("[10:00] up\n", "plain text")]:
+            self.expect(REFUSED, text, says=f"seems to be {kind}")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,192 @@
+#!/usr/bin/python3 -B
+"""Logs of servers get the same verdict in every style, and healthy ones raise no alarm."""
+import json
+import unittest
+from collections.abc import Iterator
+
+from checking import PASSED, REFUSED, UNDECIDED, UNSAFE, VACUOUS, CheckTest, json_lines
+
+
+def wrapped(text: str) -> Iterator[str]:
+    """Yields the text as it is, and as containers and system loggers store it."""
+    lines = text.splitlines()
+    for prefix in "", "n-1  | ", "2026-03-01T10:00:00.1Z stderr F ", "Mar  1 10:00:00 a db[7]: ":
+        yield "".join(f"{prefix}{line}\n" for line in lines)
+    yield json_lines(*({"log": line + "\n", "stream": "stderr"} for line in lines))
+    yield json_lines(*({"_PID": "7", "MESSAGE": line} for line in lines))
+    yield "".join(f"level=info msg={json.dumps(line)}\n" for line in lines)
+
+
+def event(node: int, name: str, term: int, **more: object) -> str:
+    return json_lines({"node": node, "event": name, "term": term, **more})
+
+
+class OurEvents(CheckTest):
+    def test_styles(self) -> None:
+        for form in ['{"node":N,"event":"leader","term":T}',
+                     '{"fields":{"event":"leader","term":"T"},"span":{"node":N,"term":0}}',
+                     '{"node":N,"Event":"LEADER","data":{"term":T}}',
+                     "time=10:00:0N level=info node=N event=leader term=T pid=N",
+                     'raft{node=N}: won \x1b[3mevent\x1b[0m="leader" raft.term=T msg="a term=9"']:
+            for code, term in (UNSAFE, "1"), (PASSED, "2"):
+                lines = [form.replace("N", n).replace("T", t) for n, t in [("1", "1"), ("2", term)]]
+                for text in wrapped("\n".join(lines)):
+                    self.expect(code, text, says="2 servers, 2 events")
+
+    def test_a_damaged_wrapper_is_not_skipped(self) -> None:
+        damaged = json_lines({"log": event(3, "leader", 2)}).replace('"}', '",}')
+        self.expect(UNDECIDED, event(1, "leader", 1) + event(2, "leader", 2) + damaged)
+
+    def test_other_names(self) -> None:
+        text = json_lines(*({"id": n, "msg": "won", "a": {"term": 1}, "b": {"term": n + 1}}
+                            for n in (1, 2)))
+        names = "--field node=id,event=msg,leader=won"
+        self.expect(REFUSED, text, says="id, msg, a.term, b.term")
+        self.expect(REFUSED, text, names, says="may be a.term or b.term")
+        self.expect(UNSAFE, text, names + ",term=a.term")
+        self.expect(PASSED, text, names + ",term=b.term")
+        self.expect(REFUSED, "node=1 msg=leader term=1\n", says="--field event=msg")
+
+    def test_indexes_may_count_from_zero(self) -> None:
+        first = event(1, "append", 1, index=0, entry_term=1) + event(1, "commit", 1, index=0)
+        second = event(2, "commit", 1, index=-1) + event(2, "append", 1, index=0, entry_term=1)
+        self.expect(PASSED, first + second, says="indexes from 0")
+        self.expect(UNSAFE, first + event(1, "truncate", 1, index=0), says="removed entry 0 of")
+        late = event(2, "apply", 1, index=1, data="a")
+        self.expect(UNSAFE, [late, first + event(1, "apply", 1, index=1, data="b")], says="index 1")
+
+    def test_groups_are_judged_apart_and_start_together(self) -> None:
+        starts = event(1, "start", 0) + event(2, "start", 0)
+        text = starts + event(1, "leader", 2, group=10) + event(2, "leader", 2, group=11)
+        self.expect(PASSED, text, says="2 groups")
+        self.expect(UNSAFE, text + event(1, "leader", 2, group=11))
+        self.expect(UNSAFE, text + event(1, "follower", 1, group=10))
+        self.expect(PASSED, text + starts + event(1, "follower", 1, group=10))
+        self.expect(UNDECIDED, text + event(3, "leader", 2), says="without a group")
+        for name in "shard", "zebra":
+            self.expect(UNDECIDED, text.replace("group", name), says=f"--field group={name}")
+            self.expect(PASSED, text.replace("group", name), f"--field group={name}")
+
+    def test_an_unknown_field_matters_if_it_differs_for_one_entry(self) -> None:
+        for name in "checksum", "zebra":
+            def applied(node: int, value: int) -> str:
+                return event(node, "apply", 1, index=1, **{name: value})
+            self.expect(PASSED, applied(1, 5) + applied(2, 5))
+            text = applied(1, 5) + applied(2, 6)
+            self.expect(UNDECIDED, text)
+            self.expect(UNSAFE, text, f"--field state={name}")
+            self.expect(PASSED, event(1, "leader", 1, **{name: 5}) + text)
+
+    def test_rotated_files_may_come_in_any_order(self) -> None:
+        old = event(1, "leader", 1) + event(1, "follower", 2) + event(2, "leader", 2)
+        self.expect(PASSED, [event(1, "leader", 3), old])
+        self.expect(UNSAFE, [event(1, "leader", 2), old])
+        self.expect(UNDECIDED, [event(1, "follower", 1) + event(1, "leader", 2), old])
+
+    def test_logfmt_may_end_anywhere(self) -> None:
+        text = "node=1 event=leader term=1\nnode=2 event=candidate term=12\n"
+        last = "node=2 event=leader term=12"
+        for length in range(len(last)):
+            self.expect(PASSED, text + last[:length])
+
+
+ETCD = """\
+2026/03/01 10:00:00 INFO: a1 became follower at term 0
+2026/03/01 10:00:01 INFO: a1 became candidate at term 1
+2026/03/01 10:00:01 INFO: b2 [logterm: 0, index: 0, vote: 0] cast MsgVote for a1 [] at term 1
+2026/03/01 10:00:02 INFO: a1 became leader at term 1
+2026/03/01 10:00:03 INFO: b2 became candidate at term 12
+2026/03/01 10:00:04 INFO: b2 became follower at term 11
+2026/03/01 10:00:04 INFO: newRaft b2 [peers: [], term: 11, commit: 0]
+2026/03/01 10:00:05 INFO: b2 became candidate at term 12
+2026/03/01 10:00:06 INFO: b2 became leader at term 12
+"""
+
+
+def step(node: int, name: str, term: int, log: int = 1, **state: object) -> str:
+    role = "StateLeader" if name in ("BecomeLeader", "Commit") else "StateFollower"
+    return json_lines({"tag": "trace", "event": {
+        "name": name, "nid": str(node), "role": role, "log": log,
+        "state": {"term": term, "vote": "0", "commit": 0, **state}}})
+
+
+class Etcd(CheckTest):
+    def test_each_check_in_each_wrapper(self) -> None:
+        for code, line, says in [
+                (PASSED, "b2 [logterm: 1] cast MsgPreVote for a1 [] at term 12", "log_matching ("),
+                (UNSAFE, "b2 [logterm: 1] cast MsgVote for a1 [] at term 12", "two_votes"),
+                (UNSAFE, "a1 became leader at term 12", "two_leaders"),
+                (UNSAFE, "raft.node: a1 elected leader c3 at term 12", "two_leaders"),
+                (UNSAFE, "b2 became follower at term 3", "decreased"),
+                (UNDECIDED, "b2 became leader at term 12 a1 became leader at term 12", "several"),
+                (UNDECIDED, "a1 became leader at term", "damaged")]:
+            for text in wrapped(f"{ETCD}2026/03/01 10:00:07 {line}\n"):
+                self.expect(code, text, "--json" if code == UNSAFE else "", says)
+
+    def test_lines_may_be_copied_from_a_web_page(self) -> None:
+        self.expect(UNSAFE, ETCD + "a1 became\u00A0leader at term 12\n")
+
+    def test_rotation_and_truncation_raise_no_alarm(self) -> None:
+        lines = ETCD.splitlines(keepends=True)
+        for cut in 1, 2, 3, 4, 5, 7, 8:
+            new, old = "".join(lines[cut:]), "".join(lines[:cut])
+            self.expect(PASSED, [new, old])
+            self.expect(PASSED, new + old)
+        for cut in range(1, 30):
+            self.expect(PASSED, ETCD[cut:-cut])
+
+    def test_several_runs_or_groups_are_no_violation(self) -> None:
+        other = ETCD.replace("b2", "c3")
+        self.expect(UNDECIDED, ETCD + other, says="several runs")
+        mixed = "".join(f"a1 became follower at term {term}\n" for term in (9, 4, 10, 5))
+        self.expect(UNDECIDED, mixed, says="several groups")
+        ranges = ETCD.replace("INFO:", "[n1,r5/1]") + other.replace("INFO:", "[n1,r6/1]")
+        self.expect(PASSED, ranges, "--field group=r", says="2 groups")
+
+    def test_the_trace(self) -> None:
+        text = step(1, "BecomeLeader", 4) + step(1, "Commit", 4, 2, commit=2)
+        text += step(2, "Ready", 4, vote="1")
+        self.expect(PASSED, text + step(1, "InitState", 0) + step(1, "BecomeFollower", 4))
+        for check, line in [("election_safety", step(2, "BecomeLeader", 4)),
+                            ("vote_once_per_term", step(2, "Ready", 4, vote="3")),
+                            ("monotonic_term", step(2, "Ready", 3)),
+                            ("leader_append_only", step(1, "Commit", 4, 1, commit=2)),
+                            ("leader_completeness",
+                             step(2, "BecomeLeader", 5) + step(2, "Commit", 5, 2))]:
+            self.expect(UNSAFE, text + line, says=f"safety: {check}")
+        self.expect(REFUSED, text.replace("commit", "c"), says="etcd's trace")
+
+
+def election(address: str, term: int) -> str:
+    return (f'[INFO]  raft: entering candidate state: node="Node at {address} [Candidate]" '
+            f"term={term}\n[INFO]  raft: election won: term={term} tally=2\n"
+            f'[INFO]  raft: entering leader state: leader="Node at {address} [Leader]"\n')
+
+
+class Hashicorp(CheckTest):
+    def test_merged_lines_may_alternate(self) -> None:
+        for code, term in (UNSAFE, 2), (PASSED, 3):
+            pairs = zip(election("a:1", 2).splitlines(), election("b:1", term).splitlines())
+            for text in wrapped("\n".join(line for pair in pairs for line in pair)):
+                self.expect(code, text, says="hashicorp/raft")
+
+    def test_the_file_stands_for_a_server_without_an_address(self) -> None:
+        self.expect(UNSAFE, [election("[::]:1", 2)] * 2)
+        self.expect(VACUOUS, election("[::]:1", 3) + election("[::]:1", 2))
+        self.expect(UNSAFE, [json_lines({"@message": "election won", "term": 2},
+                                        {"@message": "entering leader state", "leader": {}})] * 2)
+
+    def test_early_versions_log_the_term_only_for_the_candidate(self) -> None:
+        text = ("raft: Node at a:1 [Candidate] entering Candidate state in term 2\n"
+                "raft: Election won. Tally: 2\nraft: Node at a:1 [Leader] entering Leader state\n")
+        self.expect(UNSAFE, [text, election("b:1", 2)])
+        self.expect(UNDECIDED, [text.replace(" in term 2", ""), election("b:1", 2)])
+
+    def test_a_win_without_a_winner_is_not_lost(self) -> None:
+        first, second = election("a:1", 2), election("b:1", 3) + "election won: term=2\n"
+        self.expect(UNSAFE, [first, second])
+        self.expect(UNDECIDED, first + second)
+
+
+if __name__ == "__main__":
+    unittest.main()
