@@ -15,7 +15,8 @@ from dataclasses import replace
 
 import library
 import whitewater as ww
-from adapter import Adapter
+from adapter import Adapter, message_for
+from example_raft import VoteReply
 
 EMPTY = ww.Message(b"", ww.MessageKind.PLAIN)
 
@@ -38,6 +39,21 @@ async def sleep_milliseconds(server):
 
 async def forget_await(server):
     asyncio.sleep(1)  # forget_await says: put `await` before the call
+
+
+async def apply_early(server):
+    server.save_entries(1, [(0, b""), (0, b"x")])
+    ww.apply(1, b"x")  # apply_early says: saved as entry 2, not 1
+
+
+async def apply_text(server):
+    server.save_entries(1, [(0, b"x")])
+    ww.apply(1, str(b"x").encode())  # apply_text says: commands are binary
+
+
+async def be_vague(server):
+    open("state", "w").close()
+    ww.send(2, replace(message_for(VoteReply(0, False)), accepted=None))
 
 
 async def catch_everything(server):
@@ -129,6 +145,8 @@ CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefu
     "assign": lambda s: setattr(s.disk, "term", 1),  # assign says: call its save()
     "reply": lambda s: json.loads(ww.call(2, EMPTY)),  # reply says: put `await` before the call
     "json": lambda s: json.dumps(b"x"),  # json says: latin-1
+    "decode": lambda s: json.loads("{"),  # decode says: JSONDecodeError
+    "return": lambda s: EMPTY,
     "thread": lambda s: threading.Timer(1, print).start(),  # thread says: starts a thread
     "queue": lambda s: queue.Queue().get(),  # queue says: waits for another thread
     "socket": lambda s: socket.socket(),  # socket says: give your library a transport

@@ -2,7 +2,9 @@
 import asyncio
 
 from . import _checked as checked, _running
+from ._disk import Disk
 from ._message import Message
+from ._mistakes import mistake
 from ._pipe import pack, pipe, text
 from ._requests import Outcome, Watch
 from ._server import require
@@ -45,6 +47,21 @@ def apply(index: int, command: bytes) -> None:
     if command is None or command == b"":
         checked.wrong("the command", command, "skip the entries that no client has proposed")
     act(b"A", checked.index("the index", index), checked.data("the command", command))
+    if (node := _running.required()).owes_first_apply:
+        node.owes_first_apply = False
+        check_first_apply(node.start.disk, index, command)
+
+
+def check_first_apply(disk: Disk, index: int, command: bytes) -> None:
+    """Notices two errors of translation. Any other difference may be a bug, for the checks."""
+    before, saved, after = (b"".join(entry.data for entry in disk.entries(i, i + 1))
+                            for i in (index - 1, index, index + 1))
+    if command != saved and command in (before, after):
+        mistake(f"this command was saved as entry {index + (1 if command == after else -1)}, not "
+                f"{index}; count entries from 1, and include the no-ops")
+    if command != saved and command in (str(saved).encode(), saved.decode("latin-1").encode()):
+        mistake('this command has changed since it was saved; commands are binary, so use '
+                '.decode("latin-1") and .encode("latin-1")')
 
 
 def apply_delay() -> float:

@@ -24,8 +24,8 @@ class Clock:
         if self.readings > FREE_READINGS:
             self.now += self.step
             if self.readings > MOST_READINGS and not self.step:
-                mistake("this loop waits for the clock, which stands still during a call; pass "
-                        "clock_step=0.001 to whitewater.Raft")
+                mistake("this loop waits for the clock, which stands still during a call; use "
+                        "`await asyncio.sleep()` in it, or pass clock_step=0.001 to whitewater.Raft")
         return self.now
 
     def microseconds(self, time: float) -> int:

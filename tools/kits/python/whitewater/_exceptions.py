@@ -1,13 +1,14 @@
 """Decides whether an exception is a slip in the adapter or a finding, and reports it."""
 import inspect
 import os
+import pickle
 import re
 import sys
 import traceback
 from types import FrameType
 from typing import NoReturn
 
-from ._mistakes import closest, is_users, mistake, place
+from ._mistakes import KIT, closest, is_users, mistake, place
 from ._pipe import counted, pipe, text
 
 
@@ -21,6 +22,21 @@ def is_adapters(frame: FrameType) -> bool:
     kit = sys.modules[__package__]
     ours = {id(kit), *(id(getattr(kit, name)) for name in kit.__all__)}
     return any(id(value) in ours for value in frame.f_globals.values())
+
+
+def mixes_loops(error: BaseException) -> bool:
+    return isinstance(error, RuntimeError) and bool(re.search("a different .*loop", str(error)))
+
+
+def is_slip(error: BaseException, frames: list[FrameType]) -> bool:
+    if isinstance(error, (AttributeError, NameError, TypeError, UnicodeError)):
+        return not frames or is_adapters(frames[0])
+    # An adapter's store may raise these because the library asks for an entry that doesn't exist.
+    # So they are slips only in a method that the kit has called, with no library in between.
+    if isinstance(error, (KeyError, ValueError, pickle.PickleError)):
+        files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
+        return KIT + "_node.py" in files and all(map(is_adapters, frames))
+    return isinstance(error, (ImportError, SyntaxError)) or mixes_loops(error)
 
 
 def remedy_for(error: BaseException) -> str:
@@ -51,6 +67,9 @@ def remedy_for(error: BaseException) -> str:
 def blame_adapter(error: BaseException) -> NoReturn:
     frames = users_frames(error)
     where = place(frames[0][0].f_code.co_filename, frames[0][1]) if frames else ""
+    if mixes_loops(error):
+        mistake("two servers share this object of asyncio; create it in __init__, or declare "
+                "Needs.NEW_PROCESS", where)
     words = str(error)
     if isinstance(error, SyntaxError) and error.filename:
         where, words = place(error.filename, error.lineno), error.msg
@@ -62,9 +81,7 @@ def crash(error: BaseException) -> NoReturn:
     while isinstance(error, BaseExceptionGroup):  # a TaskGroup's own message names no cause
         error = error.exceptions[0]
     frames = [frame for frame, _ in users_frames(error)]
-    is_slip = isinstance(error, (AttributeError, NameError, TypeError, UnicodeError))
-    is_in_adapter = not frames or is_adapters(frames[0])
-    if isinstance(error, (ImportError, SyntaxError)) or (is_slip and is_in_adapter):
+    if is_slip(error, frames):
         blame_adapter(error)
     pipe.write(b"F", text(error), text(type(error).__qualname__),
                counted(text(frame.f_code.co_name) for frame in frames))

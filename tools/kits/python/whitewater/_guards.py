@@ -2,15 +2,17 @@
 import _thread
 import asyncio
 import builtins
+import io
 import os
 import socket
 import subprocess
 import threading
 import time
-from typing import NoReturn
+from typing import Any, NoReturn
 
+from . import _running
 from ._loop import Loop
-from ._mistakes import mistake
+from ._mistakes import mistake, warn_once
 
 THREAD = ("this starts a thread, which Whitewater can't simulate; do the work in tick() or in a "
           "task of asyncio")
@@ -36,6 +38,20 @@ def forbid(owner: object, names: str, sentence: str) -> None:
         setattr(owner, name, refuse)
 
 
+def warn_of_files() -> None:
+    """Only warns, because a file may just be a log."""
+    real_open = open
+
+    def watched_open(file: Any, mode: str = "r", *arguments: Any, **keywords: Any) -> Any:
+        if _running.node and set(mode) & set("wax+"):
+            warn_once("this writes a real file, which the checks don't see; save the term, the "
+                      "vote, and the log with start.disk.save()")
+        return real_open(file, mode, *arguments, **keywords)
+
+    for module in builtins, io:
+        setattr(module, "open", watched_open)
+
+
 def install() -> None:
     forbid(threading.Thread, "start", THREAD)
     forbid(_thread, "start_new_thread", THREAD)
@@ -56,3 +72,4 @@ def install_for_run() -> None:
     forbid(socket, "getaddrinfo gethostbyname", SOCKET)
     forbid(subprocess.Popen, "__init__", PROCESS)
     forbid(os, "fork system", PROCESS)
+    warn_of_files()

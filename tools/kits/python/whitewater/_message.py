@@ -5,6 +5,7 @@ from enum import Enum
 from . import _checked as checked
 from ._checked import number
 from ._disk import Save
+from ._mistakes import warn_once
 from ._pipe import pack, pipe, sized, text
 
 
@@ -23,6 +24,9 @@ class MessageKind(Enum):
     PLAIN = 10  # it promises nothing, such as a forwarded request
     FETCH = 11  # a follower asks for the entries after `index`
     OTHER = 0  # you don't know, so it might be a vote or an acknowledgement
+
+
+PROMISES = (MessageKind.REQUEST_VOTE_REPLY, MessageKind.APPEND_ENTRIES_REPLY)
 
 
 @dataclass(slots=True)
@@ -58,6 +62,9 @@ def transmit(to: int, m: Message, header: bytes) -> None:
     """Sends the kit's `header`, followed by the message's data."""
     if m.accepted not in (None, True, False):
         checked.wrong("Message.accepted", m.accepted, "make it True or False")
+    if m.kind in PROMISES and (m.accepted is None or (m.accepted and not m.term)):
+        warn_once(f"the checks can't tell what this {m.kind.name} promises; give it `term` and "
+                  "`accepted`")
     pipe.write(
         b"M", pack(to), checked.constant("Message.kind", m.kind, MessageKind),
         pack((None, True, False).index(m.accepted)),

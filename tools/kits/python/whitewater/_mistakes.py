@@ -4,11 +4,12 @@ import os
 import sys
 import traceback
 from collections.abc import Iterable
+from functools import cache
 from types import FrameType
 from typing import Any, NoReturn
 
 from . import _running
-from ._pipe import pipe
+from ._pipe import pipe, text
 
 KIT = os.path.dirname(__file__) + os.sep
 STANDARD_LIBRARY = os.path.dirname(traceback.__file__) + os.sep
@@ -47,6 +48,12 @@ def mistake(sentence: str, where: str = "") -> NoReturn:
         pipe.abandon_run(sentence)
     os.write(2, f"{sentence}\n".encode(errors="backslashreplace"))
     os._exit(2)
+
+
+@cache
+def warn_once(sentence: str) -> None:
+    """Adds a warning to the run, for something that is probably a mistake."""
+    pipe.write(b"C", text(f"{caller()}: {sentence}"))
 
 
 def closest(name: str, names: Iterable[str]) -> str | None:

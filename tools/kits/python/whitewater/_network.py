@@ -27,8 +27,8 @@ class Network:
     def check_peer(self, peer: int) -> None:
         checked.server("the receiver", peer)
         if peer == self.node.start.id:
-            mistake("a server can't send to itself; send only to start.peers, or hand this message "
-                    "straight back to your library")
+            mistake("a server can't send to itself; skip it, or hand this message straight back, "
+                    "or declare Needs.NEW_PROCESS if your servers share global variables")
 
     def connection(self, peer: int) -> Connection:
         if peer not in self.connections:

@@ -9,9 +9,11 @@ from typing import Any
 
 from . import _checked as checked, _running
 from ._description import Raft, Supports
+from ._disk import EntryKind
 from ._events import Event
 from ._exceptions import blame_adapter, crash
 from ._loop import Loop
+from ._message import Message
 from ._mistakes import mistake, place_of
 from ._network import Network
 from ._pipe import Fields, pack, pipe, text
@@ -41,6 +43,7 @@ class Node:
         self.next_tick, self.tick_lag, self.futile_ticks = math.inf, 0.0, 0
         self.first_timeout = self.clock.now + self.start.election_timeout_min
         self.early_terms: set[int] = set()
+        self.owes_first_apply = self.start.incarnation == 1 and not defines(adapter, "request")
         self.method: object = adapter.__init__  # the place for a mistake in a result
         self.server: Server | None = None
         self.reported, self.unfinished_line, self.has_ended = b"", "", False
@@ -99,6 +102,8 @@ class Node:
             self.method = method
             if on_result and result is not None:
                 on_result(result)
+            elif isinstance(result, Message):
+                mistake(f"{name} returns a Message, which goes nowhere; pass it to send()")
 
         async def wait_for(result: Awaitable[object]) -> None:
             try:
@@ -148,12 +153,13 @@ class Node:
         if not (self.has_ended and self.reported):  # a closed library may have no status
             status = self.status()
             self.plan_tick(status.next_tick)
-            self.check_pace(status)
             wake = min(self.next_tick, self.loop.next_timer())
             if self.loop.ready:
                 wake = self.stalled_until
             wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
             self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
+            self.check_pace(status)
+            self.check_applying(status)
         pipe.write(b"D", self.reported)
 
     def plan_tick(self, time: float | None) -> None:
@@ -179,6 +185,13 @@ class Node:
                 mistake(f"this server has started {len(self.early_terms)} elections within its "
                         "first timeout; if your library counts milliseconds, multiply the seconds "
                         "of Start by 1000", place_of(self.adapter.__init__))
+
+    def check_applying(self, status: Status) -> None:
+        if self.owes_first_apply and not self.start.disk.snapshot:
+            applied = self.start.disk.entries(stop=status.applied_index + 1)
+            if any(entry.kind is EntryKind.COMMAND for entry in applied):
+                mistake("Status.applied_index covers a command that apply() hasn't got; call "
+                        "whitewater.apply() first, or no client gets an answer")
 
     def check_first_timeout(self) -> None:
         """Explains why a new voter would never start an election."""

@@ -33,6 +33,8 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
     Raises RuntimeError if it can't search, as after a mistake in the adapter.
     """
     __tracebackhide__ = True  # pytest then shows the report, and not this function
+    if not isinstance(adapter, (str, os.PathLike)):
+        raise TypeError('search() takes the path of a file that calls serve(), as in "adapter.py"')
     if isinstance(scenarios, str) or isinstance(args, str):
         raise TypeError('scenarios and args are lists, such as ["@election"]')
     if seeds is not None and not (isinstance(seeds, range) and seeds and seeds.step == 1):
@@ -47,11 +49,14 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
     results = Path(tempfile.mkdtemp(prefix="whitewater-"))
     command += [*args, f"--out={results}", "--raft-command", command_for(file, project)]
     done = run(command, project)
-    if done.returncode not in (0, USAGE_ERROR):  # the results stay, for the commands in the report
-        raise AssertionError(f"whitewater ended with exit code {done.returncode}\n"
-                             f"{reports_in(results)}{done.stdout}")
+    # pytest's summary shows the first line. The results stay, for the commands in the output.
     if done.returncode == USAGE_ERROR:
-        raise RuntimeError(f"whitewater can't test this adapter\n{done.stdout}")
+        found = re.search(r"\S+\.py:\d+: .*", done.stdout)
+        raise RuntimeError(f"{found[0] if found else 'bad input'}\n{done.stdout}")
+    if done.returncode != 0:
+        reports = reports_in(results)
+        titles = "; ".join(re.findall(r"REPORT\.md\n# (.*)", reports)) or "the search has failed"
+        raise AssertionError(f"{titles}\n{reports}{done.stdout}")
     shutil.rmtree(results)
     print(done.stdout, end="")  # it names each check that was skipped
 
