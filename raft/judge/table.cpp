@@ -338,8 +338,9 @@ constexpr JudgeRow all[] = {
      &Traits::learners_never_stand},
 
     // The setup has a latency of up to 100 ms, and elections after 150 ms. Each leader of
-    // hashicorp/raft loses its lease before its followers' answers arrive.
-    {"recovery", Facts(round_outlasts_timeout) | leaders_come_and_go, advice,
+    // hashicorp/raft loses its lease before its followers' answers arrive. MicroRaft needs four
+    // syncs for a vote, so with slow ones, each candidate times out.
+    {"recovery", Facts(round_outlasts_timeout) | terms_come_and_go, advice,
      "Raft promises progress only if a round trip and a sync are shorter than an election timeout "
      "(§3.9)",
      "Verdicts.EndlessElectionsAreAdviceOnlyInASlowSetup"},

@@ -52,7 +52,7 @@ enum class Fact : std::uint8_t {
     voters_in_use_lost_disks,
     no_voter_can_win,        // and the best log is at a server that takes itself for no voter
     round_outlasts_timeout,  // by the setup, which no repair changes
-    leaders_come_and_go,     // ten or more were elected in the phase
+    terms_come_and_go,       // the phase had ten or more elections, won or not
     members_changed,
     leader_changed,
     needs_vote_of_leader,  // it has asked for votes, and there is no check-quorum

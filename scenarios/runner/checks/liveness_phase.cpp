@@ -26,6 +26,12 @@ bool applies_changes_late(const kv::Cluster& cluster) {
     return !cluster.safety().findings().has({raft::Evidence::configurations});
 }
 
+std::uint64_t highest_term(const kv::Cluster& cluster) {
+    raft::Term highest;
+    for (const NodeId id : cluster.servers()) highest = std::max(highest, cluster.view(id).term);
+    return highest.value;
+}
+
 // Returns the running voters with the best log. Only they are sure to get every vote (§3.6.1).
 NodeSet best_voters(const kv::Cluster& cluster) {
     NodeSet best;
@@ -117,6 +123,7 @@ LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administr
       has_pre_vote_(setup.raft.pre_vote),
       is_slow_(longest_latency(setup) * 2 + with_saves_of(cluster, setup).disk.sync.max >=
                setup.raft.election.min),
+      term_before_(highest_term(cluster)),
       core_key_(Key(seed).with("closing core")),
       began_(cluster.world().now()),
       limit_(setup, cluster, patience),
@@ -280,12 +287,14 @@ Finding LivenessPhase::failure() const {
     // A cluster must serve, whoever its members are. Only what comes after that needs them.
     const bool needs_members =
         clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
+    const bool has_many_terms =
+        cluster_.elections() >= elections_before_ + 10 ||
+        (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + 10);
     if (missing_members().is_empty())
-        finding.facts = facts_of_stall(cluster_) |
-                        raft::Facts{{raft::Fact::members_unknown, needs_members},
-                                    {raft::Fact::round_outlasts_timeout, is_slow_},
-                                    {raft::Fact::leaders_come_and_go,
-                                     cluster_.elections() >= elections_before_ + 10}};
+        finding.facts =
+            facts_of_stall(cluster_) | raft::Facts{{raft::Fact::members_unknown, needs_members},
+                                                   {raft::Fact::round_outlasts_timeout, is_slow_},
+                                                   {raft::Fact::terms_come_and_go, has_many_terms}};
     return found_now(std::move(finding), cluster_.world());
 }
 

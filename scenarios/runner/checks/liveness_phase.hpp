@@ -77,6 +77,7 @@ class LivenessPhase {
     bool has_pre_vote_;
     bool is_slow_;  // a round trip and a sync can outlast an election timeout
     std::uint64_t elections_before_ = cluster_.elections();
+    std::uint64_t term_before_;
     Key core_key_;
     bool has_core_ = false;  // only a majority runs
     Time began_;

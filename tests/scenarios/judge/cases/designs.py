@@ -226,6 +226,13 @@ class Shy(Server):
         return self.become(FOLLOWER) if self.id == 2 else super().tick()
 
 
+class NeverVotes(Server):
+    """BROKEN. No candidate gets an answer."""
+
+    def answer_candidate(self, peer, m):
+        pass
+
+
 class Silent(Server):
     """BROKEN. A follower neither forwards nor refuses a command."""
 
