@@ -239,7 +239,7 @@ inline constexpr Row remedies[] = {
      "its folder in files/ with your store. The manual's files.md says what a disk may lose."},
     {"stop", "Repeat the run with --verbose, and look at what the server's threads wait for."},
     {"adapter.unobservable_call",
-     "Avoid the call that the message names. The manual's files.md and rust.md list the limits."},
+     "Correct the line that the message names. The guide for your language lists the limits."},
     {"adapter.unobserved_change",
      "Let the store use only the calls that the manual's files.md allows."},
     {"adapter", "Correct the adapter, with whitewater.h and the manual's adapters.md at hand."},

@@ -219,7 +219,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
         if (each.status == Status::found) each.status = Status::is_new;
         ++counts[each.status];
         if (!digest.next.empty() || each.folder.empty()) continue;
-        if (each.status == Status::is_new)
+        if (each.status == Status::is_new && each.finding.verdict != scenarios::Verdict::usage)
             digest.next =
                 next_step("mend it, or accept it for now",
                           "whitewater keep " + shell_word(each.folder) + " --known 'why'");

@@ -40,10 +40,10 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     ProgressLine& progress_;
 };
 
-// Returns whether a failure with this verdict has a shorter form.
+// Returns whether a failure with this verdict is worth shrinking. Bad input names its own place.
 inline bool can_shrink(scenarios::Verdict verdict) {
     using enum scenarios::Verdict;
-    return verdict != undecided && verdict != nondeterministic;
+    return verdict != undecided && verdict != nondeterministic && verdict != usage;
 }
 
 }  // namespace whitewater::tools
