@@ -25,6 +25,8 @@ public final class Launcher {
           "-enableassertions",
           // A job has one processor. This also chooses the serial collector.
           "-XX:ActiveProcessorCount=1",
+          // The optimizing compiler would take half of a JVM's first 20 seconds.
+          "-XX:TieredStopAtLevel=1",
           "-Xms96m",
           "-Xmx640m",
           "-XX:+ExitOnOutOfMemoryError",
