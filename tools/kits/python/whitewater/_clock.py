@@ -25,7 +25,7 @@ class Clock:
             self.now += self.step
             if self.readings > MOST_READINGS and not self.step:
                 mistake("this loop waits for the clock, which stands still during a call; use "
-                        "`await asyncio.sleep()` in it, or pass clock_step=0.001 to whitewater.Raft")
+                        "`await asyncio.sleep()` in it, or pass clock_step=0.001 to Raft()")
         return self.now
 
     def microseconds(self, time: float) -> int:
